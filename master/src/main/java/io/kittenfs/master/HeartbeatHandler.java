@@ -8,15 +8,19 @@ import io.kittenfs.master.membership.Registrar;
 import io.kittenfs.master.rebalance.GroupOrders;
 import io.kittenfs.master.rebalance.MemberPlan;
 import io.kittenfs.master.rebalance.Orders;
+import io.kittenfs.master.rebalance.StalledGroups;
 import io.kittenfs.master.registry.RegisterOutcome;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.GroupOrder;
+import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -32,12 +36,18 @@ final class HeartbeatHandler {
   private final MemberPlan members;
   private final Duration keepDeleted;
   private final LongSupplier nanoTime;
+  private final StalledGroups stalled;
   private final ViewChanges views = new ViewChanges();
 
   /**
-   * @param members decides which members of replicated groups are replaced
    * @param keepDeleted how long stores keep deleted and replaced values
-   * @param nanoTime a monotonic clock, in nanoseconds
+   * @param clock measures how long groups make no progress
+   * @param nanoTime a monotonic clock, in nanoseconds, with which workers compare theirs
+   */
+  record Settings(Duration keepDeleted, InstantSource clock, LongSupplier nanoTime) {}
+
+  /**
+   * @param members decides which members of replicated groups are replaced
    */
   HeartbeatHandler(
       Registry registry,
@@ -45,15 +55,15 @@ final class HeartbeatHandler {
       Registrar registrar,
       Orders orders,
       MemberPlan members,
-      Duration keepDeleted,
-      LongSupplier nanoTime) {
+      Settings settings) {
     this.registry = registry;
     this.directory = directory;
     this.registrar = registrar;
     this.orders = orders;
     this.members = members;
-    this.keepDeleted = keepDeleted;
-    this.nanoTime = nanoTime;
+    this.keepDeleted = settings.keepDeleted();
+    this.nanoTime = settings.nanoTime();
+    this.stalled = new StalledGroups(settings.clock());
   }
 
   /**
@@ -109,16 +119,34 @@ final class HeartbeatHandler {
         given.group().map(led -> now.slots().revoked(led.id(), claims)).orElse(List.of()),
         given.orders(),
         directory.down(),
+        groupOrders(now, index, whole, clocks),
+        clock(clocks.median()),
+        directory.keepDeleted() ? keepDeleted.toMillis() : null);
+  }
+
+  /** Elections come last, because the leader steps down for them. */
+  private List<GroupOrder> groupOrders(
+      RegistrySnapshot now, int index, Heartbeat heartbeat, Clocks clocks) {
+    List<GroupOrder> usual =
         GroupOrders.of(
             now,
             index,
-            whole,
-            (member, group) -> directory.member(member).flatMap(known -> known.copyOf(group)),
+            heartbeat,
+            this::copy,
             clocks,
             group -> members.isWhole(directory.facts(), group),
-            this::outdated),
-        clock(clocks.median()),
-        directory.keepDeleted() ? keepDeleted.toMillis() : null);
+            this::outdated);
+    Stream<GroupOrder> elections =
+        heartbeat.groups().stream()
+            .filter(GroupReport::leads)
+            .flatMap(report -> now.view().group(report.group()).stream())
+            .filter(group -> group.isReplicated() && group.isLedBy(index))
+            .flatMap(group -> stalled.election(group, member -> copy(member, group.id())).stream());
+    return Stream.concat(usual.stream(), elections).toList();
+  }
+
+  private Optional<GroupReport> copy(int worker, int group) {
+    return directory.member(worker).flatMap(known -> known.copyOf(group));
   }
 
   /**

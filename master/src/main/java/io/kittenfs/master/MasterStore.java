@@ -98,7 +98,12 @@ final class MasterStore implements Closeable {
     MemberPlan members = new MemberPlan(parts.clock(), parts.replaceAfter(), parts.autoRebalance());
     heartbeats =
         new HeartbeatHandler(
-            registry, directory, registrar, orders, members, parts.keepDeleted(), System::nanoTime);
+            registry,
+            directory,
+            registrar,
+            orders,
+            members,
+            new HeartbeatHandler.Settings(parts.keepDeleted(), parts.clock(), System::nanoTime));
     rebalancer =
         new Rebalancer(
             registry,

@@ -1,5 +1,6 @@
 package io.kittenfs.master;
 
+import io.kittenfs.model.Configuration;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
@@ -16,6 +17,12 @@ final class FakeCopy {
   long missingBlobs;
   String problem;
 
+  /** The members by its log; null while unknown. */
+  Configuration agreed;
+
+  /** The highest term that it was ordered to begin; 0 for none. */
+  long orderedTerm;
+
   /** Whether the problem is in the copy itself. */
   boolean failed;
 
@@ -28,7 +35,7 @@ final class FakeCopy {
     SlotReport slots =
         leads ? new SlotReport(claims(), List.of(), List.of(), Set.of(), group) : null;
     return new GroupReport(
-        group, term, slots, applied, missingBlobs, problem, null, false, 0, failed, false, null);
+        group, term, slots, applied, missingBlobs, problem, agreed, false, 0, failed, false, null);
   }
 
   private List<SlotRange> claims() {
@@ -41,6 +48,7 @@ final class FakeCopy {
     if (!leads && !(order.assignments().isEmpty() && order.revoked().isEmpty())) {
       throw new AssertionError("slots were given to a follower");
     }
+    orderedTerm = Math.max(orderedTerm, order.term());
     for (SlotRange range : order.assignments()) {
       for (int slot = range.from(); slot <= range.to(); slot++) {
         owned.putIfAbsent(slot, range.epoch());

@@ -24,8 +24,8 @@ import java.util.Objects;
  * @param leave whether the worker, which is not a member, should give up its copy
  * @param dissolve for the leader: whether the group should refuse all slots from now on
  * @param term for the leader: the lowest term in which the group may continue, because a future
- *     member does not follow leaders of earlier terms. With {@code leave}: a term in which the
- *     group agreed on its members. 0, and not written, for none
+ *     member does not follow leaders of earlier terms, or a change of members has stalled. With
+ *     {@code leave}: a term in which the group agreed on its members. 0, and not written, for none
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record GroupOrder(

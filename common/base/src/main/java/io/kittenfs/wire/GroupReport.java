@@ -103,6 +103,11 @@ public record GroupReport(
     return group == known.id() && (uuid == null || uuid.equals(known.uuid()));
   }
 
+  /** Whether the copy has applied the entry that gave the group these members, or a later one. */
+  public boolean hasMembersOf(Group known) {
+    return agreed != null && agreed.index() >= known.configuration();
+  }
+
   /** Whether the copy takes part in the group now. */
   public boolean takesPart() {
     return problem == null;

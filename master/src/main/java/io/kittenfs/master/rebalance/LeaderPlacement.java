@@ -27,11 +27,13 @@ final class LeaderPlacement {
   static Optional<Integer> successor(
       Group group, int leader, IntFunction<Optional<GroupReport>> reports, Clocks clocks) {
     Optional<GroupReport> own = reports.apply(leader);
-    long term = own.map(GroupReport::term).orElse(0L);
-    long applied = own.map(GroupReport::applied).orElse(0L) - LARGEST_LAG;
     return Stream.concat(Stream.of(group.preferred(), leader), group.members().stream().sorted())
         .filter(member -> !isToGo(group, member))
-        .filter(member -> isFit(reports.apply(member), term, applied, member == leader))
+        .filter(
+            member ->
+                member == leader
+                    ? own.filter(GroupReport::takesPart).isPresent()
+                    : isUpToDate(reports.apply(member), own))
         .filter(member -> clocks.mayLead(member, member == leader))
         .findFirst()
         .filter(member -> member != leader);
@@ -70,16 +72,17 @@ final class LeaderPlacement {
   }
 
   /**
-   * A member that has not reported the current term may have just died as the former leader,
-   * although it still counts as up. A member that lacks large values would have to fetch them while
-   * clients wait.
+   * Whether a copy takes part and has about everything that the leader's copy has. A member that
+   * has not reported the current term may have just died as the former leader, although it still
+   * counts as up. A member that lacks large values would have to fetch them while clients wait.
    */
-  private static boolean isFit(
-      Optional<GroupReport> report, long term, long applied, boolean leads) {
+  static boolean isUpToDate(Optional<GroupReport> report, Optional<GroupReport> leader) {
+    long term = leader.map(GroupReport::term).orElse(0L);
+    long applied = leader.map(GroupReport::applied).orElse(0L) - LARGEST_LAG;
     return report
         .filter(GroupReport::takesPart)
         .filter(copy -> copy.term() >= term && copy.applied() >= applied)
-        .filter(copy -> leads || copy.missingBlobs() == 0)
+        .filter(copy -> copy.missingBlobs() == 0)
         .isPresent();
   }
 }

@@ -322,8 +322,7 @@ public final class MemberPlan {
           .filter(worker -> worker.takesPartIn(group.id()))
           .flatMap(worker -> worker.reportOf(group.id()))
           .filter(report -> report.missingBlobs() == 0)
-          .filter(report -> report.agreed() != null)
-          .filter(report -> report.agreed().index() >= group.configuration())
+          .filter(report -> report.hasMembersOf(group))
           .isPresent();
     }
   }

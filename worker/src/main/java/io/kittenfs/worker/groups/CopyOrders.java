@@ -172,8 +172,7 @@ final class CopyOrders {
               }
               if (order.term() > 0) {
                 LOGGER.info(
-                    "Group {} elects a leader, because a new member waits for one of a later term",
-                    group.id());
+                    "Group {} holds an election, so that its members can change", group.id());
                 node.raiseTerm(group.id(), order.term());
               } else if (group.change() != null) {
                 node.changeMembers(group);
