@@ -77,6 +77,7 @@ class PackageArrowsTest {
             "client.routed",
             "http",
             "http.access",
+            "http.request",
             "http.server",
             "wire",
             "model",

@@ -3,18 +3,18 @@ package io.kittenfs.s3;
 import com.google.common.primitives.Longs;
 import io.kittenfs.client.ReplayableBody;
 import io.kittenfs.http.Exchange;
-import java.io.ByteArrayOutputStream;
+import io.kittenfs.http.request.BodySource;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
 
 /**
- * The value in the body of a request. Its last bytes are sent to the owner of the key only after
- * all signatures and checksums were checked, so that a damaged value is never complete there. Used
- * by one thread.
+ * The value in the body of a request. The owner of the key gets its end only after all signatures
+ * and checksums were checked, so that a damaged value is never complete there. Used by one thread.
  */
-final class CheckedBody extends ReplayableBody {
+final class CheckedBody extends ReplayableBody implements BodySource {
   private static final String DECODED_LENGTH = "X-Amz-Decoded-Content-Length";
   private static final int BUFFER_BYTES = 32 << 10;
   private static final int LONGEST_DOCUMENT = 4 << 20;
@@ -24,6 +24,9 @@ final class CheckedBody extends ReplayableBody {
   private final Checks checks;
   private final long length;
   private boolean isConsumed;
+
+  /** All of a small value; null for another one. */
+  private byte[] kept;
 
   private CheckedBody(Exchange exchange, Signer signer, Checks checks) {
     this.exchange = exchange;
@@ -37,10 +40,12 @@ final class CheckedBody extends ReplayableBody {
    *
    * @throws S3Error when its length is unknown, or it is small and damaged
    */
-  static ReplayableBody of(Exchange exchange, Signer signer) throws IOException {
+  static CheckedBody of(Exchange exchange, Signer signer) throws IOException {
     CheckedBody value = new CheckedBody(exchange, signer, Checks.ofValue(exchange));
-    boolean isSmall = value.length >= 0 && value.length <= SMALL_BYTES;
-    return isSmall ? ReplayableBody.of(value.read()) : value;
+    if (value.length >= 0 && value.length <= SMALL_BYTES) {
+      value.kept = value.read();
+    }
+    return value;
   }
 
   /**
@@ -58,9 +63,11 @@ final class CheckedBody extends ReplayableBody {
   }
 
   private byte[] read() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    writeTo(bytes);
-    return bytes.toByteArray();
+    InputStream value = open();
+    byte[] bytes = value.readNBytes((int) length);
+    // The checks run at the end of the stream.
+    int unused = value.read();
+    return bytes;
   }
 
   private static long length(Exchange exchange) {
@@ -85,38 +92,78 @@ final class CheckedBody extends ReplayableBody {
 
   @Override
   public boolean isOneShot() {
-    return true;
+    return kept == null;
   }
 
   @Override
   public boolean isConsumed() {
-    return isConsumed;
+    return isConsumed && kept == null;
   }
 
+  /** The value as a stream, which throws {@link S3Error} instead of ending if it is damaged. */
   @Override
-  public void writeTo(OutputStream out) throws IOException {
+  public InputStream open() throws IOException {
+    if (kept != null) {
+      return new ByteArrayInputStream(kept);
+    }
     InputStream body = exchange.body();
     isConsumed = true;
     boolean isSigned = exchange.header(Checks.SHA256).filter(it -> it.contains("HMAC")).isPresent();
-    InputStream value =
-        isChunked(exchange) ? new ChunkedBody(body, signer, isSigned, checks) : body;
+    return new Checking(
+        isChunked(exchange) ? new ChunkedBody(body, signer, isSigned, checks) : body);
+  }
+
+  /** Holds the last bytes back, because another node knows the end by the length. */
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    if (kept != null) {
+      out.write(kept);
+      return;
+    }
+    InputStream value = open();
     byte[] held = {};
-    long total = 0;
     byte[] buffer = new byte[BUFFER_BYTES];
     for (int read = value.read(buffer); read >= 0; read = value.read(buffer)) {
-      total += read;
-      if (length >= 0 && total > length) {
-        throw incomplete();
-      }
-      checks.update(buffer, read);
       out.write(held);
       held = Arrays.copyOf(buffer, read);
     }
-    if (length >= 0 && total != length) {
-      throw incomplete();
-    }
-    checks.verify(exchange);
     out.write(held);
+  }
+
+  /** Checks the length and the checksums of what is read. */
+  private final class Checking extends InputStream {
+    private final InputStream value;
+    private long total;
+    private boolean isVerified;
+
+    Checking(InputStream value) {
+      this.value = value;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int most) throws IOException {
+      if (most == 0 || isVerified) {
+        return most == 0 ? 0 : -1;
+      }
+      int read = value.read(bytes, offset, most);
+      total += Math.max(0, read);
+      if (length >= 0 && (read < 0 ? total != length : total > length)) {
+        throw incomplete();
+      }
+      if (read < 0) {
+        checks.verify(exchange);
+        isVerified = true;
+      } else {
+        checks.update(bytes, offset, read);
+      }
+      return read;
+    }
   }
 
   private S3Error incomplete() {

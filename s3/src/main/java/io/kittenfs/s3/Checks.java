@@ -100,8 +100,8 @@ final class Checks {
     }
   }
 
-  void update(byte[] bytes, int length) {
-    sums.values().forEach(sum -> sum.update(bytes, 0, length));
+  void update(byte[] bytes, int offset, int length) {
+    sums.values().forEach(sum -> sum.update(bytes, offset, length));
   }
 
   /**

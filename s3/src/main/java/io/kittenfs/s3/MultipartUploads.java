@@ -138,10 +138,7 @@ final class MultipartUploads {
         List.of(
             Map.entry(KvRequest.RAW_BODY, "raw"), Map.entry(RepresentationFields.MD5, "wanted"));
     if (!ObjectRoutes.isCopy(exchange)) {
-      exchange.header(
-          "ETag",
-          objects.store(part(id, number, target), raw, A_WEEK, CheckedBody.of(exchange, signer)));
-      exchange.status(200);
+      objects.put(exchange, signer, part(id, number, target), raw, A_WEEK);
       return;
     }
     Target source = objects.source(exchange, signer);

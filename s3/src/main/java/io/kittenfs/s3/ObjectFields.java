@@ -63,6 +63,15 @@ final class ObjectFields {
     return etag == null ? "" : etag.replaceFirst("\"$", "-1\"");
   }
 
+  /**
+   * The ETag for S3 in a response of a key's owner.
+   *
+   * @param header returns a header field of the response, or null
+   */
+  static String etag(UnaryOperator<String> header) {
+    return etag(header.apply(RepresentationFields.MD5), header.apply("ETag"));
+  }
+
   /** The ETags of the cluster in a condition of S3; clients may leave out the quotes. */
   static String ofCluster(String etags) {
     return Splitter.on(',')
@@ -190,7 +199,7 @@ final class ObjectFields {
     for (String name : OF_ANSWERS) {
       Optional.ofNullable(header.apply(name)).ifPresent(it -> exchange.header(name, it));
     }
-    exchange.header("ETag", etag(header.apply(RepresentationFields.MD5), header.apply("ETag")));
+    exchange.header("ETag", etag(header));
     if (exchange.header("x-amz-checksum-mode").isPresent()
         && header.apply("Content-Range") == null) {
       Optional.ofNullable(header.apply("Repr-Digest"))

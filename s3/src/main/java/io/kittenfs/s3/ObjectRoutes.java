@@ -1,5 +1,6 @@
 package io.kittenfs.s3;
 
+import io.kittenfs.api.KvRoutes;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.ReplayableBody;
@@ -7,105 +8,42 @@ import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.util.Promise;
+import org.eclipse.jetty.util.Callback;
 
-/** Reads, stores, copies and deletes objects. Safe for use by many threads. */
+/** Stores, copies and deletes objects. Safe for use by many threads. */
 final class ObjectRoutes {
-  private static final byte[] NOTHING = {};
-  private static final int PROBLEM_BYTES = 64 << 10;
   private static final int MOST_DELETED = 1_000;
-  private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
   static final String SOURCE = "x-amz-copy-source";
 
   private final ClusterClient client;
+  private final KvRoutes keys;
   private final AccessControl control;
   private final InstantSource clock;
 
-  ObjectRoutes(ClusterClient client, AccessControl control, InstantSource clock) {
+  /**
+   * @param keys has the values that are on this node
+   */
+  ObjectRoutes(ClusterClient client, KvRoutes keys, AccessControl control, InstantSource clock) {
     this.client = client;
+    this.keys = keys;
     this.control = control;
     this.clock = clock;
   }
 
-  private static KvRequest read(Exchange exchange, Target target) {
-    return new KvRequest(
-        exchange.method(),
-        KvRequest.VALUES,
-        target.key(),
-        Map.of(),
-        ObjectFields.conditions(exchange),
-        Optional.empty());
-  }
-
-  /**
-   * GET and HEAD without a waiting thread, however slowly the client reads.
-   *
-   * @return completes with false when {@link #get} must take over
-   */
-  CompletableFuture<Boolean> getNow(AsyncExchange exchange, Target target) {
-    return client.trySend(
-        read(exchange, target),
-        NOTHING,
-        (status, fields, body) -> {
-          if (status >= 400) {
-            Promise.Completable<String> problem = new Promise.Completable<>();
-            Content.Source.asString(body, StandardCharsets.UTF_8, problem);
-            return problem.thenCompose(text -> refuse(exchange, S3Error.of(status, text)));
-          }
-          exchange.status(status);
-          ObjectFields.answer(exchange, fields::get);
-          return exchange.send(body);
-        });
-  }
-
-  private static CompletableFuture<Boolean> refuse(AsyncExchange exchange, S3Error error) {
-    exchange.status(error.status());
-    exchange.header("Content-Type", "application/xml");
-    String document =
-        exchange.method().equals("HEAD")
-            ? ""
-            : Xml.DECLARATION + Xml.ofError(error, exchange.requestId()).element();
-    return exchange.send(Content.Source.from(StandardCharsets.UTF_8.encode(document)));
-  }
-
-  /** GET and HEAD. */
-  void get(Exchange exchange, Target target) throws IOException {
-    if (Parameters.of(exchange).number("partNumber", 1, 1, Integer.MAX_VALUE) > 1) {
-      throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
-    }
-    try (NodeStream value = client.send(read(exchange, target))) {
-      if (value.status() >= 400) {
-        throw refusal(value);
-      }
-      exchange.status(value.status());
-      ObjectFields.answer(exchange, value::header);
-      if (exchange.method().equals("GET") && !WITHOUT_BODY.contains(value.status())) {
-        value.body().transferTo(exchange.output());
-      }
-    }
-  }
-
-  private static S3Error refusal(NodeStream answer) throws IOException {
-    byte[] problem = answer.body().readNBytes(PROBLEM_BYTES);
-    return S3Error.of(answer.status(), new String(problem, StandardCharsets.UTF_8));
-  }
-
   /** The refusal of a change: a 404 if a value must match, and there is none. */
-  private S3Error refusal(NodeStream answer, Key key, List<Map.Entry<String, String>> headers)
+  private S3Error explained(S3Error refusal, Key key, List<Map.Entry<String, String>> headers)
       throws IOException {
-    S3Error refusal = refusal(answer);
     if (refusal.status() == 412
         && headers.stream().anyMatch(it -> it.getKey().equals("If-Match"))) {
       try {
@@ -117,13 +55,86 @@ final class ObjectRoutes {
     return refusal;
   }
 
-  /** PUT with a body. */
-  void put(Exchange exchange, Signer signer, Target target) throws IOException {
+  private static List<Map.Entry<String, String>> fieldsOfPut(Exchange exchange) {
     List<Map.Entry<String, String>> headers = ObjectFields.conditions(exchange);
     headers.addAll(ObjectFields.stored(exchange));
     headers.addAll(ObjectFields.once(exchange));
-    String etag = store(target.key(), headers, Map.of(), CheckedBody.of(exchange, signer));
-    exchange.header("ETag", etag);
+    return headers;
+  }
+
+  private static KvRequest write(
+      Key key,
+      List<Map.Entry<String, String>> headers,
+      Map<String, String> parameters,
+      ReplayableBody body) {
+    return new KvRequest("PUT", KvRequest.VALUES, key, parameters, headers, Optional.of(body));
+  }
+
+  /** PUT with a small body that has arrived, without waiting; see {@link QuickRoute}. */
+  CompletableFuture<Boolean> putNow(AsyncExchange exchange, Signer signer, Key key)
+      throws IOException {
+    // The refusal of If-Match needs a second request.
+    if (isCopy(exchange) || exchange.header("If-Match").isPresent()) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    CheckedBody body = CheckedBody.of(exchange, signer);
+    if (body.isOneShot()) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    KvRequest put = write(key, fieldsOfPut(exchange), Map.of(), body);
+    if (keys.isHere(key)) {
+      OwnExchange own = new OwnExchange(exchange, put, body);
+      return keys.values(key)
+          .putRawNow(own, key, body.bytes())
+          .thenApply(isStored -> isStored && answerStored(exchange, own.answered()::get));
+    }
+    return client.trySend(
+        put,
+        body.bytes(),
+        (status, fields, answer) -> {
+          if (status >= 300) {
+            return S3Error.passOn(exchange, status, answer);
+          }
+          Callback.Completable read = new Callback.Completable();
+          Content.Source.consumeAll(answer, read);
+          return read.thenApply(nothing -> answerStored(exchange, fields::get));
+        });
+  }
+
+  /**
+   * @param header returns a header field of the owner's response, or null
+   * @return always true
+   */
+  private static boolean answerStored(Exchange exchange, UnaryOperator<String> header) {
+    exchange.header("ETag", ObjectFields.etag(header));
+    exchange.status(200);
+    return true;
+  }
+
+  /** PUT with a body. */
+  void put(Exchange exchange, Signer signer, Key key) throws IOException {
+    put(exchange, signer, key, fieldsOfPut(exchange), Map.of());
+  }
+
+  /** Stores the body of a request with these fields and parameters, and answers with its ETag. */
+  void put(
+      Exchange exchange,
+      Signer signer,
+      Key key,
+      List<Map.Entry<String, String>> headers,
+      Map<String, String> parameters)
+      throws IOException {
+    CheckedBody body = CheckedBody.of(exchange, signer);
+    KvRequest put = write(key, headers, parameters, body);
+    OwnExchange own = new OwnExchange(exchange, put, body);
+    Optional<NodeStream> sent;
+    try {
+      sent = client.send(put, () -> keys.values(key).putRaw(own, key));
+    } catch (KittenException refusal) {
+      throw explained(S3Error.of(refusal), key, headers);
+    }
+    exchange.header(
+        "ETag", sent.isPresent() ? etag(sent.get(), put) : ObjectFields.etag(own.answered()::get));
     exchange.status(200);
   }
 
@@ -134,13 +145,17 @@ final class ObjectRoutes {
       Map<String, String> parameters,
       ReplayableBody body)
       throws IOException {
-    KvRequest put =
-        new KvRequest("PUT", KvRequest.VALUES, key, parameters, headers, Optional.of(body));
-    try (NodeStream answer = client.send(put)) {
+    KvRequest put = write(key, headers, parameters, body);
+    return etag(client.send(put), put);
+  }
+
+  /** Closes the owner's response to a PUT, and returns its ETag for S3. */
+  private String etag(NodeStream answer, KvRequest put) throws IOException {
+    try (answer) {
       if (answer.status() >= 300) {
-        throw refusal(answer, key, headers);
+        throw explained(S3Error.of(answer), put.key(), put.headers());
       }
-      return ObjectFields.etag(answer.header(RepresentationFields.MD5), answer.header("ETag"));
+      return ObjectFields.etag(answer::header);
     }
   }
 
@@ -201,7 +216,7 @@ final class ObjectRoutes {
     try (value) {
       throw value.status() == 304
           ? new S3Error(412, "PreconditionFailed", "The condition on the source does not hold.")
-          : refusal(value);
+          : S3Error.of(value);
     }
   }
 
@@ -247,7 +262,7 @@ final class ObjectRoutes {
             new KvRequest(
                 "DELETE", KvRequest.VALUES, key, parameters, conditions, Optional.empty()))) {
       if (answer.status() >= 300) {
-        S3Error refusal = refusal(answer, key, conditions);
+        S3Error refusal = explained(S3Error.of(answer), key, conditions);
         if (refusal.status() != 404) {
           throw refusal;
         }

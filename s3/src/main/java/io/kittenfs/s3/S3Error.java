@@ -1,14 +1,28 @@
 package io.kittenfs.s3;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.QuickRoute;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.util.Promise;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A refusal as S3 clients know it: a status, a code for programs, and a message for users. */
 final class S3Error extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  /** The header field of every response with the id of its request. */
+  static final String REQUEST_ID = "x-amz-request-id";
+
+  private static final Logger LOG = LoggerFactory.getLogger(S3Error.class);
+  private static final int PROBLEM_BYTES = 64 << 10;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final int status;
@@ -53,6 +67,43 @@ final class S3Error extends RuntimeException {
    */
   static S3Error of(int status, String problem) {
     return of(new KittenException(ErrorCode.ofAnswer(status, null), detail(status, problem)));
+  }
+
+  /** The refusal in a response of a key's owner. */
+  static S3Error of(NodeStream answer) throws IOException {
+    byte[] problem = answer.body().readNBytes(PROBLEM_BYTES);
+    return of(answer.status(), new String(problem, StandardCharsets.UTF_8));
+  }
+
+  /** Answers with the refusal in a response of a key's owner, without a waiting thread. */
+  static CompletableFuture<Boolean> passOn(Exchange exchange, int status, Content.Source problem) {
+    Promise.Completable<String> text = new Promise.Completable<>();
+    Content.Source.asString(problem, StandardCharsets.UTF_8, text);
+    return text.thenCompose(read -> of(status, read).answerNow(exchange));
+  }
+
+  /** Answers with this refusal, or breaks off a response that has begun. Does not wait. */
+  void answer(Exchange exchange) throws IOException {
+    if (exchange.committed()) {
+      exchange.abort(this);
+      return;
+    }
+    if (status == 500) {
+      LOG.warn("Request {} failed", exchange.requestId(), this);
+    }
+    exchange.reset();
+    exchange.header(REQUEST_ID, exchange.requestId());
+    Xml.ofError(this, exchange.requestId()).write(exchange, status);
+  }
+
+  /** The same as the result of a {@link QuickRoute}. */
+  CompletableFuture<Boolean> answerNow(Exchange exchange) {
+    try {
+      answer(exchange);
+      return QuickRoute.ANSWERED;
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   private static String detail(int status, String problem) {

@@ -3,6 +3,7 @@ package io.kittenfs.s3;
 import io.kittenfs.api.Bulkhead;
 import io.kittenfs.api.KvRoutes;
 import io.kittenfs.client.routed.ClusterClient;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
@@ -21,14 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletionException;
 
 /** Answers the requests of S3 clients. Safe for use by many threads. */
 public final class S3Routes {
-  private static final Logger LOG = LoggerFactory.getLogger(S3Routes.class);
-  private static final String REQUEST_ID = "x-amz-request-id";
-
   /** Settings of a bucket or an object that clients ask for, and the refusal if there are none. */
   private static final Map<String, String> MISSING =
       Map.of(
@@ -80,6 +77,7 @@ public final class S3Routes {
 
   private final AccessControl control;
   private final Signatures signatures;
+  private final Downloads downloads;
   private final ObjectRoutes objects;
   private final Buckets buckets;
   private final Listings listings;
@@ -91,7 +89,8 @@ public final class S3Routes {
       ClusterClient client, KvRoutes others, AccessControl control, InstantSource clock) {
     this.control = control;
     this.signatures = new Signatures(control, clock);
-    this.objects = new ObjectRoutes(client, control, clock);
+    this.downloads = new Downloads(client, others);
+    this.objects = new ObjectRoutes(client, others, control, clock);
     this.buckets = new Buckets(client, objects);
     this.listings = new Listings(client);
     this.uploads = new MultipartUploads(client, objects, new SecureRandom(), clock);
@@ -102,30 +101,53 @@ public final class S3Routes {
   /**
    * Adds the routes of a node.
    *
-   * @param others share their threads with these
+   * @param others share their threads, and the values on this node, with these
    */
   public static void addTo(
       Routes routes, ClusterClient client, KvRoutes others, InstantSource clock) {
     S3Routes s3 = new S3Routes(client, others, routes.control(), clock);
-    routes.openTo(Access.EVERYBODY).aws(s3::getNow, s3::answer);
+    routes.openTo(Access.EVERYBODY).aws(s3::answerNow, s3::answer);
   }
 
-  /** Answers most requests that only read an object; see {@link QuickRoute}. */
-  private CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key unused, byte[] body)
+  /** Answers most requests that read an object or store a small one; see {@link QuickRoute}. */
+  private CompletableFuture<Boolean> answerNow(AsyncExchange exchange, Key unused, byte[] body)
       throws IOException {
+    boolean isPut = exchange.method().equals("PUT");
+    Admitted admitted;
     try {
       boolean isPlain = Parameters.of(exchange).values().keySet().stream().allMatch(this::isPlain);
-      if (!isPlain || body.length > 0) {
+      if (!isPlain || (body.length > 0 && !isPut)) {
         return QuickRoute.NEEDS_THREAD;
       }
-      Target target = admit(exchange).target();
-      return target.isObject() ? objects.getNow(exchange, target) : QuickRoute.NEEDS_THREAD;
+      admitted = admit(exchange);
+      refuseUnknown(exchange);
     } catch (S3Error e) {
-      refuse(exchange, e);
+      return e.answerNow(exchange);
     } catch (KittenException e) {
-      refuse(exchange, S3Error.of(e));
+      return S3Error.of(e).answerNow(exchange);
     }
-    return QuickRoute.ANSWERED;
+    if (!admitted.target().isObject()) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    Key key = admitted.target().key();
+    try {
+      return isPut
+          ? objects
+              .putNow(exchange, admitted.signer(), key)
+              .exceptionallyCompose(failure -> afterFailedWrite(exchange, failure))
+          : downloads.getNow(exchange, key);
+    } catch (S3Error e) {
+      return e.answerNow(exchange);
+    }
+  }
+
+  /** A write that may have been stored must not be repeated on a thread, as other failures are. */
+  private static CompletableFuture<Boolean> afterFailedWrite(
+      AsyncExchange exchange, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof KittenException refusal && refusal.code() == ErrorCode.OUTCOME_UNKNOWN
+        ? S3Error.of(refusal).answerNow(exchange)
+        : CompletableFuture.failedFuture(cause);
   }
 
   /** Whether a parameter belongs to a signature, or changes only header fields of the answer. */
@@ -142,7 +164,7 @@ public final class S3Routes {
   private record Admitted(Signer signer, Target target) {}
 
   private Admitted admit(Exchange exchange) {
-    exchange.header(REQUEST_ID, exchange.requestId());
+    exchange.header(S3Error.REQUEST_ID, exchange.requestId());
     Signer signer = signatures.of(exchange);
     Target target = Target.of(exchange);
     signer
@@ -178,9 +200,9 @@ public final class S3Routes {
         answerBucket(exchange, admitted.signer(), admitted.target());
       }
     } catch (S3Error e) {
-      refuse(exchange, e);
+      e.answer(exchange);
     } catch (KittenException e) {
-      refuse(exchange, S3Error.of(e));
+      S3Error.of(e).answer(exchange);
     }
   }
 
@@ -216,19 +238,6 @@ public final class S3Routes {
     }
   }
 
-  private static void refuse(Exchange exchange, S3Error error) throws IOException {
-    if (exchange.committed()) {
-      exchange.abort(error);
-      return;
-    }
-    if (error.status() == 500) {
-      LOG.warn("Request {} failed", exchange.requestId(), error);
-    }
-    exchange.reset();
-    exchange.header(REQUEST_ID, exchange.requestId());
-    Xml.ofError(error, exchange.requestId()).write(exchange, error.status());
-  }
-
   private void answerObject(Exchange exchange, Signer signer, Target target) throws IOException {
     Parameters parameters = Parameters.of(exchange);
     Optional<String> upload = parameters.get("uploadId");
@@ -237,7 +246,7 @@ public final class S3Routes {
         if (upload.isPresent()) {
           uploads.list(exchange, target, upload.get());
         } else {
-          objects.get(exchange, target);
+          downloads.get(exchange, target.key());
         }
       }
       case "PUT" -> {
@@ -246,7 +255,7 @@ public final class S3Routes {
         } else if (ObjectRoutes.isCopy(exchange)) {
           objects.copy(exchange, signer, target);
         } else {
-          objects.put(exchange, signer, target);
+          objects.put(exchange, signer, target.key());
         }
       }
       case "POST" -> {

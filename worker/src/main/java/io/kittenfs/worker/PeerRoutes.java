@@ -168,12 +168,13 @@ final class PeerRoutes {
 
   private CompletableFuture<Boolean> putNow(Exchange exchange, Key key, byte[] body)
       throws IOException {
-    if (exchange.header(KvRequest.RAW_BODY).isPresent()
-        || exchange.query().flag(KvRequest.JOINED)) {
+    if (exchange.query().flag(KvRequest.JOINED)) {
       return QuickRoute.NEEDS_THREAD;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).putNow(exchange, key, body);
+    return exchange.header(KvRequest.RAW_BODY).isPresent()
+        ? values(key).putRawNow(exchange, key, body)
+        : values(key).putNow(exchange, key, body);
   }
 
   private void get(Exchange exchange, Key key) throws IOException {

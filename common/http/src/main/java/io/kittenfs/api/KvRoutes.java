@@ -138,7 +138,8 @@ public final class KvRoutes {
     return proxy.forwardNow(exchange, key, body);
   }
 
-  private boolean isHere(Key key) {
+  /** Whether this node answers for a key, as far as it knows without waiting. */
+  public boolean isHere(Key key) {
     return local.isPresent() && local.get().owned().test(slot(key));
   }
 
@@ -212,12 +213,15 @@ public final class KvRoutes {
     answer(exchange, key, Optional.of(body), () -> values(key).put(exchange, key, head, body));
   }
 
-  private Values values(Key key) {
+  /**
+   * The copy on this node that has a key, for other protocols.
+   *
+   * @throws NotOwnerException when there is none
+   */
+  public Values values(Key key) {
     int slot = slot(key);
     return local
-        .orElseThrow()
-        .values()
-        .apply(slot)
+        .flatMap(here -> here.values().apply(slot))
         .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
   }
 

@@ -14,7 +14,7 @@ public interface Values {
   /**
    * As {@link #get}, without waiting for the disk or the client.
    *
-   * @return as a {@link io.kittenfs.http.QuickRoute} does
+   * @return as a {@link io.kittenfs.http.QuickRoute} does, and already completed
    */
   CompletableFuture<Boolean> getNow(Exchange exchange, Key key) throws IOException;
 
@@ -27,6 +27,12 @@ public interface Values {
    * @return as a {@link io.kittenfs.http.QuickRoute} does
    */
   CompletableFuture<Boolean> putNow(Exchange exchange, Key key, byte[] body) throws IOException;
+
+  /** Stores the body of the request as it is, even if it has the type of a form. */
+  void putRaw(Exchange exchange, Key key) throws IOException;
+
+  /** As {@link #putRaw}, in the way of {@link #putNow}. */
+  CompletableFuture<Boolean> putRawNow(Exchange exchange, Key key, byte[] body) throws IOException;
 
   /** Deletes a value. */
   void delete(Exchange exchange, Key key) throws IOException;

@@ -117,11 +117,11 @@ public final class BodyRules {
    * @return the header fields of the value, with a content type
    * @throws KittenException as {@link #read} does
    */
-  public RepresentationFields readRaw(Exchange exchange, PutHead head, ValueWriter writer)
-      throws IOException {
+  public RepresentationFields readRaw(
+      Exchange exchange, PutHead head, BodySource body, ValueWriter writer) throws IOException {
     DigestCheck digests = new DigestCheck(head);
     OutputStream out = digests.value(new LimitedOutput(writer, maximumBytes));
-    readAll(exchange, () -> digests.body(exchange.body()), out);
+    readAll(exchange, () -> digests.body(body.open()), out);
     return digests.verify(typed(head));
   }
 

@@ -69,9 +69,14 @@ public final class ValueRoutes implements Values {
   }
 
   /** The same with a body that is the value, with any type. */
+  @Override
   public void putRaw(Exchange exchange, Key key) throws IOException {
     PutHead head = PutHead.ofRaw(exchange);
-    put(exchange, key, head, (store, writer) -> bodies.readRaw(exchange, head, writer));
+    put(
+        exchange,
+        key,
+        head,
+        (store, writer) -> bodies.readRaw(exchange, head, exchange::body, writer));
   }
 
   /** Joins values of the same slot, which the body lists, under a key. */
@@ -122,19 +127,29 @@ public final class ValueRoutes implements Values {
     if (MediaTypes.isForm(head.fields().contentType().orElse(""))) {
       return QuickRoute.NEEDS_THREAD;
     }
-    return stores.call(
-        store ->
-            body.length > store.nonBlocking().maxBytes()
-                ? QuickRoute.NEEDS_THREAD
-                : put(exchange, key, head, body, store));
+    BodySource source = () -> new ByteArrayInputStream(body);
+    Reading reading = (store, writer) -> bodies.read(exchange, head, key, source, writer);
+    return stores.call(store -> putNow(exchange, key, head, body.length, reading, store));
   }
 
-  private CompletableFuture<Boolean> put(
-      Exchange exchange, Key key, PutHead head, byte[] body, Store store) throws IOException {
+  @Override
+  public CompletableFuture<Boolean> putRawNow(Exchange exchange, Key key, byte[] body)
+      throws IOException {
+    PutHead head = PutHead.ofRaw(exchange);
+    BodySource source = () -> new ByteArrayInputStream(body);
+    Reading reading = (store, writer) -> bodies.readRaw(exchange, head, source, writer);
+    return stores.call(store -> putNow(exchange, key, head, body.length, reading, store));
+  }
+
+  private static CompletableFuture<Boolean> putNow(
+      Exchange exchange, Key key, PutHead head, int length, Reading reading, Store store)
+      throws IOException {
+    if (length > store.nonBlocking().maxBytes()) {
+      return QuickRoute.NEEDS_THREAD;
+    }
     PutRequest request;
     try (ValueWriter writer = store.newValue()) {
-      RepresentationFields fields =
-          bodies.read(exchange, head, key, () -> new ByteArrayInputStream(body), writer);
+      RepresentationFields fields = reading.into(store, writer);
       request = new PutRequest(writer.finish(), fields, head.condition(), head.ttl(), head.once());
     }
     return store

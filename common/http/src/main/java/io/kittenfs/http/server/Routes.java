@@ -252,11 +252,10 @@ public final class Routes {
    * Adds the route for all requests that are signed as AWS does, whatever their path. It checks
    * everything itself.
    *
-   * @param read answers common requests that need no waiting thread
+   * @param quick answers common requests that need no waiting thread
    */
-  public Routes aws(QuickRoute read, Route route) {
-    keys.addQuick("GET", AWS, read);
-    keys.addQuick("HEAD", AWS, read);
+  public Routes aws(QuickRoute quick, Route route) {
+    List.of("GET", "HEAD", "PUT").forEach(method -> keys.addQuick(method, AWS, quick));
     for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE")) {
       add(method, AWS, (exchange, key) -> route.handle(exchange));
       addList(method, AWS, route);
