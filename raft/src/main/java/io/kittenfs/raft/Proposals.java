@@ -62,6 +62,19 @@ final class Proposals {
         && (renewal || !commands.isEmpty() || !readers.isEmpty());
   }
 
+  /** Whether only commands wait, and the next entry has room for more. */
+  boolean hasRoomForMore() {
+    return !renewal
+        && readers.isEmpty()
+        && commands.size() < RaftLimits.ENTRY_COMMANDS
+        && waitingBytes < RaftLimits.ENTRY_BYTES;
+  }
+
+  /** The number of commands that wait or are in flight. */
+  int unanswered() {
+    return commands.size() + flights.stream().mapToInt(flight -> flight.commands().size()).sum();
+  }
+
   /** Creates an entry from the commands that have waited longest. */
   Flight takeOff(long term, long writer, long number, long now) {
     List<PendingCommand<?>> batch = new ArrayList<>();

@@ -46,6 +46,7 @@ final class Proposer {
 
   private final Object lock = new Object();
   private final Proposals proposals = new Proposals();
+  private final Gathering gathering = new Gathering();
   private volatile long term;
   private long serves;
   private long lastNumber;
@@ -218,7 +219,10 @@ final class Proposer {
       lease.committed(flight.proposed());
     }
     if (!flight.commands().isEmpty()) {
-      commits.committed(flight.commands().size(), clock.getAsLong() - flight.proposed());
+      long now = clock.getAsLong();
+      commits.committed(flight.commands().size(), now - flight.proposed());
+      gathering.committed(
+          flight.commands().size() + proposals.unanswered(), flight.proposed(), now);
     }
     answers.add(() -> flight.complete(outcomes));
   }
@@ -299,7 +303,7 @@ final class Proposer {
     while (true) {
       Flight next;
       synchronized (lock) {
-        if (proposing || role != Role.LEADER || !proposals.canTakeOff()) {
+        if (proposing || role != Role.LEADER || !proposals.canTakeOff() || isGathering()) {
           return;
         }
         proposing = true;
@@ -317,6 +321,11 @@ final class Proposer {
         }
       }
     }
+  }
+
+  private boolean isGathering() {
+    return proposals.hasRoomForMore()
+        && gathering.holds(proposals.unanswered(), clock.getAsLong(), timer, this::propose);
   }
 
   /** Schedules a check for overdue callers while any caller waits. */

@@ -18,6 +18,9 @@ final class RaftLimits {
    */
   static final int ENTRIES_IN_FLIGHT = 2;
 
+  /** The longest time for which commands wait for others, to share an entry with them. */
+  static final long GATHERING_NANOS = Duration.ofMillis(20).toNanos();
+
   /** The maximum number of waiting commands, and of waiting reads. */
   static final int WAITING = 1 << 16;
 

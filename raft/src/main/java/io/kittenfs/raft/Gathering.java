@@ -1,0 +1,41 @@
+package io.kittenfs.raft;
+
+/**
+ * Decides how long waiting commands are held back, so that more of them share an entry. An entry
+ * costs far more processor time than a small command in it, and most clients write again as soon as
+ * they have their answer. So after a commit, the next entry waits until there are as many commands
+ * as there were before it, but no longer than that commit took. A single client never waits. Used
+ * under the lock of its {@link Proposer}.
+ */
+final class Gathering {
+  private int expected;
+  private long end;
+  private boolean isTimed;
+
+  /**
+   * An entry with commands was committed.
+   *
+   * @param unanswered its commands, and all others without a result
+   * @param proposed when it was proposed, by the same clock as now
+   */
+  void committed(int unanswered, long proposed, long now) {
+    expected = unanswered;
+    end = now + Math.min(now - proposed, RaftLimits.GATHERING_NANOS);
+    isTimed = false;
+  }
+
+  /**
+   * Whether the waiting commands are held back.
+   *
+   * @param unanswered the number of commands without a result
+   * @param timer runs {@code then} at the end of the wait; used once after each commit
+   */
+  boolean holds(int unanswered, long now, Timer timer, Runnable then) {
+    boolean holds = unanswered < expected && now < end;
+    if (holds && !isTimed) {
+      isTimed = true;
+      timer.after(end - now, then);
+    }
+    return holds;
+  }
+}
