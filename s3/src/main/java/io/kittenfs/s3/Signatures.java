@@ -1,7 +1,10 @@
 package io.kittenfs.s3;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
 import com.google.common.net.PercentEscaper;
 import io.kittenfs.http.Exchange;
@@ -22,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -36,6 +40,16 @@ final class Signatures {
   private static final PercentEscaper PATHS = new PercentEscaper("-._~/", false);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private static final Pattern SCOPE = Pattern.compile("/[^/\n]+/s3/aws4_request");
+  private static final CharMatcher SPACE = CharMatcher.is(' ');
+
+  /** One for each token that a cluster can have. */
+  private static final int KEPT_KEYS = 1_000;
+
+  /** The keys of valid signatures, by secret and scope: deriving one takes four HMACs. */
+  private final Cache<List<String>, byte[]> keys =
+      CacheBuilder.newBuilder().maximumSize(KEPT_KEYS).build();
 
   private final AccessControl control;
   private final InstantSource clock;
@@ -74,7 +88,8 @@ final class Signatures {
     int slash = parts.credential().indexOf('/');
     String accessKey = parts.credential().substring(0, Math.max(0, slash));
     String scope = parts.credential().substring(slash + 1);
-    if (!scope.matches(parts.time().substring(0, 8) + "/[^/\n]+/s3/aws4_request")) {
+    String day = parts.time().substring(0, 8);
+    if (!scope.startsWith(day) || !SCOPE.matcher(scope.substring(day.length())).matches()) {
       throw new S3Error(403, "AccessDenied", "The scope of the signature must be DATE/REGION/s3.");
     }
     requireSigned(exchange, parts.headers());
@@ -91,7 +106,9 @@ final class Signatures {
                           + accessKey
                           + "\". POST /tokens on the master creates one, with its keys for S3.");
                 });
-    byte[] key = Signer.key(token.sha256(), scope);
+    List<String> keyName = List.of(token.sha256(), scope);
+    byte[] known = keys.getIfPresent(keyName);
+    byte[] key = known == null ? Signer.key(token.sha256(), scope) : known;
     String lines = parts.time() + "\n" + scope;
     String expected =
         Signer.sign(
@@ -102,6 +119,9 @@ final class Signatures {
           403,
           "SignatureDoesNotMatch",
           "The request was changed, or signed with another secret key.");
+    }
+    if (known == null) {
+      keys.put(keyName, key);
     }
     return new Signer(Optional.of(token), key, lines, parts.signature());
   }
@@ -202,9 +222,8 @@ final class Signatures {
   private static String value(Exchange exchange, String name) {
     String sent = String.join(",", exchange.headers(name));
     // The server reads each byte as a character, and the client signed UTF-8.
-    return new String(sent.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
-        .strip()
-        .replaceAll(" +", " ");
+    String signed = new String(sent.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    return SPACE.collapseFrom(signed.strip(), ' ');
   }
 
   private static String sha256(String text) {
