@@ -5,10 +5,10 @@ dofile("nodes.lua")
 
 function init(arguments)
   requests = {}
-  local headers = { ["Content-Type"] = "application/octet-stream" }
+  wrk.headers["Content-Type"] = "application/octet-stream"
   local body = string.rep("x", 100)
   for path in io.lines(arguments[number % #arguments + 1]) do
-    requests[#requests + 1] = wrk.format("PUT", path, headers, body)
+    requests[#requests + 1] = wrk.format("PUT", path, nil, body)
   end
   math.randomseed(number + 1)
 end

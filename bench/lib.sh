@@ -120,6 +120,16 @@ measured() { # CASE WRK_ARGUMENTS...
   esac
 }
 
+# Transfers 100 MB once, and records MB/s unless round is 0. The time includes a sync of the file SYNCED, if that is set.
+transfer() { # CASE CURL_ARGUMENTS...
+  local begin
+  begin=$(now)
+  curl -fsS -o /dev/null "${@:2}"
+  [ -z "${SYNCED:-}" ] || sync "$SYNCED"
+  [ "$round" -eq 0 ] ||
+    awk -v begin="$begin" -v end="$(now)" 'BEGIN { print 100 / (end - begin) }' >>"$scratch/result.$1"
+}
+
 # Prints the median of a column.
 median() { # CASE COLUMN DIVISOR FORMAT
   summary "$@" | sed 's/ (.*//'

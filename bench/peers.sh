@@ -107,25 +107,15 @@ small_values() {
   run master-put "$master" kv-put.lua "$scratch/kv"
 }
 
-# Transfers 100 MB once and records MB/s.
-move() { # CASE CURL_ARGUMENTS...
-  local begin
-  begin=$(now)
-  curl -fsS -o /dev/null "${@:2}"
-  [ "$1" != nginx-put-synced ] || sync "$scratch/nginx/files/large"
-  [ "$round" -eq 0 ] ||
-    awk -v begin="$begin" -v end="$(now)" 'BEGIN { print 100 / (end - begin) }' >>"$scratch/result.$1"
-}
-
 large_values() {
   local to="http://127.0.0.1"
-  move nginx-large-put -T "$scratch/100MB" "$to:$nginx/files/large"
-  move nginx-put-synced -T "$scratch/100MB" "$to:$nginx/files/large"
-  move own-large-put -T "$scratch/100MB" "$to:$worker/kv/large"
-  move master-large-put -T "$scratch/100MB" "$to:$master/kv/large"
-  move nginx-large-get "$to:$nginx/files/large"
-  move own-large-get "$to:$worker/kv/large"
-  move master-large-get "$to:$master/kv/large"
+  transfer nginx-large-put -T "$scratch/100MB" "$to:$nginx/files/large"
+  SYNCED=$scratch/nginx/files/large transfer nginx-put-synced -T "$scratch/100MB" "$to:$nginx/files/large"
+  transfer own-large-put -T "$scratch/100MB" "$to:$worker/kv/large"
+  transfer master-large-put -T "$scratch/100MB" "$to:$master/kv/large"
+  transfer nginx-large-get "$to:$nginx/files/large"
+  transfer own-large-get "$to:$worker/kv/large"
+  transfer master-large-get "$to:$master/kv/large"
 }
 
 say "starting everything"
