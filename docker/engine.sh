@@ -84,7 +84,7 @@ install_packages() ( # LOG
 )
 
 # Whether base images are available: those that the user named, or those of the Dockerfile, if they can be downloaded.
-# For an engine that this script started, make_base_images makes them instead.
+# For an engine that this script started, provide_base_images makes them instead.
 has_base_images() { # ENGINE_DIRECTORY
   [ -z "${KITTEN_BUILD_IMAGE:-}" ] || [ -z "${KITTEN_RUNTIME_IMAGE:-}" ] || return 0
   ! is_our_engine "$1" || return 1
@@ -93,6 +93,21 @@ has_base_images() { # ENGINE_DIRECTORY
 
 # shellcheck disable=SC2016,SC2153
 default_images() { sed -n 's/^FROM ${KITTEN_.*:-\(.*\)} AS .*/\1/p' "$ROOT/docker/Dockerfile"; }
+
+# Provides the images kittenfs-test-runtime and kittenfs-test-build. Making them takes minutes, so they are cached for a
+# week, or until this file changes.
+provide_base_images() { # DIRECTORY for temporary files
+  local cache=${XDG_CACHE_HOME:-$HOME/.cache}/kittenfs saved
+  saved=$cache/images-$(cksum <"$ROOT/docker/engine.sh" | cut -d ' ' -f 1).tar
+  if [ -n "$(find "$saved" -mtime -7 2>/dev/null)" ] && docker load -q -i "$saved" >/dev/null; then
+    say "using the base images in $cache"
+    return
+  fi
+  make_base_images kittenfs-test "$1"
+  rm -f "$cache"/images-*.tar
+  { mkdir -p "$cache" && docker save -o "$saved" kittenfs-test-runtime kittenfs-test-build; } ||
+    say "the base images could not be cached in $cache"
+}
 
 # Makes the images NAME-runtime and NAME-build from Debian's packages. Temporary files go into the directory.
 make_base_images() { # NAME DIRECTORY
@@ -110,7 +125,7 @@ make_base_images() { # NAME DIRECTORY
     without_engine "debootstrap failed"
   }
   rm -rf "$root"/var/cache/apt/* "$root"/var/lib/apt/lists/*
-  tar -C "$root" -c . | docker import - "$1-runtime" >/dev/null
+  tar -C "$root" -c . | docker import -c "ENV JAVA_TOOL_OPTIONS=$SHORT_LIFE" - "$1-runtime" >/dev/null
   rm -rf "$root"
   # The build trusts the same additional certificates as this machine.
   mkdir -p "$context/certificates"

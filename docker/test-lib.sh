@@ -57,7 +57,7 @@ await() {
   shift
   until "$@"; do
     [ "$SECONDS" -lt "$until" ] || fail "$what did not happen in $KITTEN_PATIENCE seconds"
-    sleep 0.1
+    sleep 0.5 # each attempt starts several programs, which would slow the nodes down
   done
 }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests the images, docker-compose.yml, docker-setup.sh and docker-down.sh: builds images, starts clusters, kills
 # containers and checks the data. With a running engine it changes only its own containers; without one, root on Linux
-# starts an engine for the tests.
+# starts an engine for the tests, and caches its base images (700 MB) in ~/.cache/kittenfs.
 # usage: test.sh [NAME...]      exit status 77: no engine runs, and none can be started
 # NAME is a file in docker/tests, such as compose; all of them by default. They are independent of each other.
 set -euo pipefail
@@ -34,7 +34,6 @@ if [ "$(free_kilobytes || true)" -gt 8000000 ] 2>/dev/null && [ "$(available_kil
 fi
 scratch=$(cd "$(mktemp -d)" && pwd -P)
 engine=$scratch/engine
-images=kittenfs-test-$$
 # Each file in docker/tests has a subdirectory.
 results=$scratch/results
 mkdir "$results"
@@ -44,7 +43,7 @@ started=$SECONDS
 clean_up() {
   local status=$?
   trap - EXIT INT TERM
-  docker rmi "kittenfs-master:$KITTEN_TAG" "kittenfs-worker:$KITTEN_TAG" "$images-build" "$images-runtime" \
+  docker rmi "kittenfs-master:$KITTEN_TAG" "kittenfs-worker:$KITTEN_TAG" kittenfs-test-build kittenfs-test-runtime \
     >/dev/null 2>&1 || true
   remove_engine "$engine"
   rm -rf "$scratch"
@@ -63,8 +62,8 @@ else
   export DOCKER_HOST
 fi
 if ! has_base_images "$engine"; then
-  make_base_images "$images" "$scratch"
-  export KITTEN_BUILD_IMAGE=$images-build KITTEN_RUNTIME_IMAGE=$images-runtime
+  provide_base_images "$scratch"
+  export KITTEN_BUILD_IMAGE=kittenfs-test-build KITTEN_RUNTIME_IMAGE=kittenfs-test-runtime
 fi
 ready=$SECONDS
 

@@ -3,6 +3,10 @@
 # even if one fails. The script that sources it sets results to the directory that collects their titles, and part to
 # a prefix for each title.
 
+# In processes that end after seconds, the second compiler of Java takes two fifths of the processor time for no gain.
+SHORT_LIFE=-XX:TieredStopAtLevel=1
+export JAVA_TOOL_OPTIONS=$SHORT_LIFE
+
 # check TITLE COMMAND...: runs the command in a subshell, which ends at the first failure. Its variables and its exit
 # trap do not affect other checks.
 check() {
