@@ -21,7 +21,8 @@ final class AppJar {
   static ProcessBuilder command(Map<String, String> variables, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElseThrow());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", JAR.toString()));
+    command.addAll(NodeSetup.SHORT_LIFE);
+    command.addAll(List.of("-jar", JAR.toString()));
     command.addAll(Arrays.asList(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(variables);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster changes to TLS node by node, in the steps of docs/tls.md, and answers throughout. */
-@Tag("full")
+@Tag("nightly")
 class ChangeToTlsIT {
   private static final int KEYS = 8;
 

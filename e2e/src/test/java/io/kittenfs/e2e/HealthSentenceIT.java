@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The faults that users of a cluster meet. {@code GET /} of the master and {@code kittenfs status}
- * name each of them with its remedy; the console shows the same sentences.
+ * name each of them with its remedy; the console shows the same sentences. {@code
+ * ClusterProblemsTest} has quick tests for the faults that are tested here only at night.
  */
 @Tag("full")
 class HealthSentenceIT {
@@ -140,6 +141,7 @@ class HealthSentenceIT {
   }
 
   @Test
+  @Tag("nightly")
   void aWorkerCannotBeReached() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       String closed = "http://127.0.0.1:" + LeasedPorts.next();
@@ -151,6 +153,7 @@ class HealthSentenceIT {
   }
 
   @Test
+  @Tag("nightly")
   void aCertificateEndsSoonAndNobodyTrustsIt() throws Exception {
     Instant now = Instant.now();
     TlsFiles.Identity issued =
@@ -189,6 +192,7 @@ class HealthSentenceIT {
 
   /** As when a disk is unmounted: open files can still be written, but no new ones created. */
   @Test
+  @Tag("nightly")
   void aDiskFailed() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       DevNode worker = cluster.worker(0);

@@ -20,8 +20,7 @@ import javax.net.ssl.SSLContext;
  */
 public final class NodeSetup {
   /** The second compiler and a parallel collector pay off only after minutes. */
-  private static final List<String> SHORT_LIFE =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+  static final List<String> SHORT_LIFE = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
   private final String role;
   private final Path directory;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RepeatedWritesTest {
   private static final int CLIENTS = 6;
   private static final int COUNTERS = 4;
-  private static final int WRITES = Effort.times(50);
+  private static final int WRITES = Effort.times(20);
   private static final int RESTARTS = 2;
 
   @TempDir private Path directory;

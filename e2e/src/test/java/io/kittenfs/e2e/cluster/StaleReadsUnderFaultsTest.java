@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
+import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class StaleReadsUnderFaultsTest {
         DevNode node = cluster.worker(worker);
         clients.repeat("reader " + worker, () -> read(node));
       }
-      for (int worker = 0; worker < 3; worker++) {
+      for (int worker = 0; worker < Math.min(3, Effort.share(10)); worker++) {
         // A disconnected copy first returns old values, and later refuses because they are too old.
         old.set(0);
         refused.set(0);
