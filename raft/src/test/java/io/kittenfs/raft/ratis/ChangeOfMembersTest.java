@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
@@ -183,6 +184,9 @@ class ChangeOfMembersTest {
     }
     cutOff.changeMembers(peers(0, 1, 2), peers(0, 1));
     await().until(() -> cutOff.state().configuration().index() > before);
+    // Closing a log drops the entries that are not written yet.
+    RaftLog log = ((RatisGroup) cutOff).division().orElseThrow().getRaftLog();
+    await().until(() -> log.getFlushIndex() == log.getNextIndex() - 1);
     members.stopNode(0);
     for (int node : new int[] {1, 2}) {
       members.startNode(node);
