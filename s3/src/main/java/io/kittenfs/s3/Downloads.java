@@ -72,7 +72,14 @@ final class Downloads {
     }
     KvRequest request = read(exchange, key);
     OwnExchange own = new OwnExchange(exchange, request, InputStream::nullInputStream);
-    Optional<NodeStream> sent = client.send(request, () -> keys.values(key).get(own, key));
+    Optional<NodeStream> sent =
+        client.send(
+            request,
+            () -> {
+              // An earlier attempt here may have broken off.
+              own.reset();
+              keys.values(key).get(own, key);
+            });
     if (sent.isEmpty()) {
       own.passOn();
       return;

@@ -6,6 +6,7 @@ import com.google.common.collect.ObjectArrays;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.http.Reply;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,20 @@ class S3AtTheOwnerTest {
           .contains("PreconditionFailed");
       assertThat(put(node, target + "-missing", value(size), "If-Match: other").text())
           .contains("NoSuchKey");
+    }
+  }
+
+  @Test
+  void aDamagedUploadOfUnknownLengthReplacesNothing() {
+    byte[] hello = "5\r\nhello\r\n0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    byte[] damaged = "5\r\nhallo\r\n0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    String[] fields = {SIGNED, "Transfer-Encoding: chunked", "x-amz-checksum-crc32: NhCmhg=="};
+    for (DevNode node : cluster.nodes()) {
+      String target = "/owner/chunked-" + node.port();
+      assertThat(node.client().sendBytes("PUT", target, hello, fields).status()).isEqualTo(200);
+      assertThat(node.client().sendBytes("PUT", target, damaged, fields).text())
+          .contains("BadDigest");
+      assertThat(readAtBoth("GET", target).text()).isEqualTo("hello");
     }
   }
 
