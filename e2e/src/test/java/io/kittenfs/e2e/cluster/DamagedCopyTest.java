@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -84,7 +85,17 @@ class DamagedCopyTest {
   }
 
   private void awaitReplaced(DevCluster cluster, int worker) {
-    await().until(() -> Files.exists(copy(worker).resolve("LIVE")));
+    // A leader that is replaced during a comparison leaves the copy to the next one.
+    AtomicLong comparedIn = new AtomicLong();
+    await()
+        .until(
+            () -> {
+              long term = group(cluster).path("term").asLong();
+              if (comparedIn.getAndSet(term) != term) {
+                scrub(cluster);
+              }
+              return Files.exists(copy(worker).resolve("LIVE"));
+            });
     awaitPart(cluster.worker(worker));
     scrub(cluster);
     await().until(() -> group(cluster).path("divergent_slots").asInt(-1) == 0);
