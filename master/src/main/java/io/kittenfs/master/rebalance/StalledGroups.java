@@ -69,7 +69,7 @@ public final class StalledGroups {
     }
     stalls.remove(group.id());
     LOGGER.warn(
-        "Group {} holds an election, because its members have not changed as planned for {} s."
+        "Group {} holds an election, because a change of its members has stalled for {} s."
             + " Planned: {}. Known: {}. Reported: {}",
         group.id(),
         PATIENCE.toSeconds(),
