@@ -17,24 +17,48 @@
     <worker.jar>${maven.multiModuleProjectDirectory}/worker/target/kittenfs-worker.jar</worker.jar>
     <master.jar>${maven.multiModuleProjectDirectory}/master/target/kittenfs-master.jar</master.jar>
     <exec.skip>false</exec.skip>
+    <awssdk.version>2.59.7</awssdk.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
+      <version>1.5.0</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
+      <version>3.0.9</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
+      <version>${awssdk.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- The other HTTP clients. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
+      <version>${awssdk.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>

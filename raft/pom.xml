@@ -16,6 +16,7 @@
   <properties>
     <!-- Its tests wait for elections, and work little. -->
     <forkCount>4</forkCount>
+    <ratis.version>3.3.0</ratis.version>
   </properties>
 
   <dependencies>
@@ -26,15 +27,18 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
+      <version>${ratis.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
+      <version>${ratis.version}</version>
     </dependency>
     <!-- Ratis looks for its metrics by name and does not start without. -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
+      <version>${ratis.version}</version>
       <scope>runtime</scope>
     </dependency>
     <!-- The simulated members have a real store. -->

@@ -31,6 +31,7 @@
     <dependency>
       <groupId>io.github.hakky54</groupId>
       <artifactId>sslcontext-kickstart-for-pem</artifactId>
+      <version>9.1.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

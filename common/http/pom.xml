@@ -23,6 +23,7 @@
     <dependency>
       <groupId>io.javalin</groupId>
       <artifactId>javalin</artifactId>
+      <version>7.2.3</version>
     </dependency>
     <dependency>
       <groupId>org.eclipse.jetty</groupId>
@@ -66,6 +67,8 @@
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
+      <version>0.30.0</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -17,6 +17,8 @@
 
   <properties>
     <forkCount>1</forkCount>
+    <leveldb-java.version>1.2</leveldb-java.version>
+    <leveldbjni.version>1.8</leveldbjni.version>
   </properties>
 
   <dependencies>
@@ -28,14 +30,17 @@
     <dependency>
       <groupId>io.github.pcmind</groupId>
       <artifactId>leveldb-api</artifactId>
+      <version>${leveldb-java.version}</version>
     </dependency>
     <dependency>
       <groupId>io.github.pcmind</groupId>
       <artifactId>leveldb</artifactId>
+      <version>${leveldb-java.version}</version>
     </dependency>
     <dependency>
       <groupId>org.fusesource.leveldbjni</groupId>
       <artifactId>leveldbjni-all</artifactId>
+      <version>${leveldbjni.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
