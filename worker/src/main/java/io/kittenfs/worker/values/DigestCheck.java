@@ -25,12 +25,14 @@ final class DigestCheck {
   private final DigestClaims claims;
   private final Map<DigestClaims.Claim, MessageDigest> digests = new LinkedHashMap<>();
 
+  private final boolean wantsMd5;
+
   /** Null unless the request wants it. */
-  private final MessageDigest md5;
+  private ParallelDigest md5;
 
   DigestCheck(PutHead head) {
     this.claims = head.digests();
-    this.md5 = head.wantsMd5() ? digest("MD5") : null;
+    this.wantsMd5 = head.wantsMd5();
   }
 
   /** Wraps the body to compute its digests. It must be read to its end. */
@@ -48,7 +50,11 @@ final class DigestCheck {
     for (DigestClaims.Claim claim : claims.ofValue()) {
       watched = new DigestOutputStream(watched, begin(claim));
     }
-    return md5 == null ? watched : new DigestOutputStream(watched, md5);
+    if (!wantsMd5) {
+      return watched;
+    }
+    md5 = new ParallelDigest(watched, digest("MD5"));
+    return md5;
   }
 
   private MessageDigest begin(DigestClaims.Claim claim) {

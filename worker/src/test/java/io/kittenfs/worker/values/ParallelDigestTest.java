@@ -1,0 +1,34 @@
+package io.kittenfs.worker.values;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.security.MessageDigest;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The digest does not depend on the pieces in which a value arrives. */
+class ParallelDigestTest {
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1",
+    "300000, 1",
+    "262144, 65536",
+    "524288, 65536",
+    "3000001, 7919",
+    "3000001, 700000"
+  })
+  void itIsThatOfAllBytes(int size, int piece) throws Exception {
+    byte[] value = new byte[size];
+    new Random(size).nextBytes(value);
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    try (ParallelDigest md5 = new ParallelDigest(written, MessageDigest.getInstance("MD5"))) {
+      for (int done = 0; done < size; done += piece) {
+        md5.write(value, done, Math.min(piece, size - done));
+      }
+      assertThat(md5.digest()).isEqualTo(MessageDigest.getInstance("MD5").digest(value));
+    }
+    assertThat(written.toByteArray()).isEqualTo(value);
+  }
+}
