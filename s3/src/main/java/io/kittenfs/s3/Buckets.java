@@ -70,7 +70,7 @@ final class Buckets {
   /** HEAD of a bucket: any can be used at once, so programs may go on. */
   void find(Exchange exchange, Signer signer, Target bucket) {
     if (!isVisible(signer, bucket.text())) {
-      throw new S3Error(403, "AccessDenied", "The token is for other buckets.");
+      throw S3Error.denied("The token is for other buckets.");
     }
     exchange.status(200);
   }

@@ -45,7 +45,7 @@ final class Checks {
     if (sha256.matches("[0-9a-f]{64}")) {
       checks.expect("sha256", BaseEncoding.base16().lowerCase().decode(sha256));
     } else if (!sha256.equals(UNSIGNED) && !sha256.startsWith(STREAMING)) {
-      throw new S3Error(400, "InvalidArgument", SHA256 + " is no SHA-256 in lower-case hex.");
+      throw S3Error.invalid(SHA256 + " is no SHA-256 in lower-case hex.");
     }
     exchange.header("Content-MD5").ifPresent(checks::expectMd5);
     return checks;

@@ -18,6 +18,9 @@ import java.util.function.UnaryOperator;
 
 /** Lists objects. Safe for use by many threads. */
 final class Listings {
+  /** The name of the owner, who is the same for everything. */
+  static final String OWNER = "kittenfs";
+
   private static final int MOST = 1_000;
   private static final String TOKEN = "continuation-token";
   private static final String START = "start-after";
@@ -30,15 +33,17 @@ final class Listings {
     this.client = client;
   }
 
-  /** Adds the owner, who is the same for everything. */
   static Xml addOwner(Xml answer) {
-    return answer.begin("Owner").add("ID", "kittenfs").add("DisplayName", "kittenfs").end("Owner");
+    return answer.begin("Owner").add("ID", OWNER).add("DisplayName", OWNER).end("Owner");
   }
 
-  /** Lists the objects of a bucket, by either version of the request. */
+  /** Lists the objects of a bucket, by either version of the request, or as their only versions. */
   void objects(Exchange exchange, Target bucket) throws IOException {
     Parameters parameters = Parameters.of(exchange);
-    boolean isSecond = parameters.text("list-type").equals("2");
+    boolean ofVersions = parameters.has("versions");
+    boolean isSecond = !ofVersions && parameters.text("list-type").equals("2");
+    String element = ofVersions ? "Version" : "Contents";
+    String marker = ofVersions ? "KeyMarker" : "Marker";
     int most = parameters.number("max-keys", MOST, 0, Integer.MAX_VALUE);
     int limit = Math.min(most, MOST);
     String prefix = parameters.text("prefix");
@@ -46,7 +51,7 @@ final class Listings {
     Optional<String> after =
         isSecond
             ? parameters.get(TOKEN).map(Listings::decode).or(() -> parameters.get(START))
-            : parameters.get("marker");
+            : parameters.get(ofVersions ? "key-marker" : "marker");
     boolean hasOwner = !isSecond || parameters.text("fetch-owner").equals("true");
     boolean isEncoded = parameters.text("encoding-type").equals("url");
     UnaryOperator<String> encoding = isEncoded ? ESCAPER::escape : text -> text;
@@ -57,7 +62,7 @@ final class Listings {
             after.filter(it -> !it.isEmpty()).map(it -> Key.of(bucket.text() + it)),
             limit + 1);
     List<String> prefixes = new ArrayList<>();
-    Xml answer = Xml.of("ListBucketResult");
+    Xml answer = Xml.of(ofVersions ? "ListVersionsResult" : "ListBucketResult");
     Optional<ListedKey> entry = limit == 0 ? Optional.empty() : listing.next();
     String last = "";
     int count = 0;
@@ -68,7 +73,7 @@ final class Listings {
       } else {
         ListingEntry object = entry.get().entry();
         answer
-            .begin("Contents")
+            .begin(element)
             .add("Key", encoding.apply(last))
             .add("LastModified", object.modifiedAt())
             .add("ETag", ObjectFields.etag(object.md5(), object.etag()))
@@ -77,7 +82,10 @@ final class Listings {
         if (hasOwner) {
           addOwner(answer);
         }
-        answer.end("Contents");
+        if (ofVersions) {
+          answer.add("VersionId", "null").add("IsLatest", true);
+        }
+        answer.end(element);
       }
       entry = listing.next();
     }
@@ -100,12 +108,15 @@ final class Listings {
       parameters.get(TOKEN).ifPresent(it -> answer.add("ContinuationToken", it));
       parameters.get(START).ifPresent(it -> answer.add("StartAfter", encoding.apply(it)));
     } else {
-      answer.add("Marker", encoding.apply(after.orElse("")));
+      answer.add(marker, encoding.apply(after.orElse("")));
     }
     if (entry.isPresent() && isSecond) {
       answer.add("NextContinuationToken", encode(last));
     } else if (entry.isPresent()) {
-      answer.add("NextMarker", encoding.apply(last));
+      answer.add("Next" + marker, encoding.apply(last));
+      if (ofVersions) {
+        answer.add("NextVersionIdMarker", "null");
+      }
     }
     answer.write(exchange, 200);
   }
@@ -118,7 +129,7 @@ final class Listings {
     try {
       return new String(BaseEncoding.base64Url().decode(token), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new S3Error(400, "InvalidArgument", "The " + TOKEN + " is not from a list.");
+      throw S3Error.invalid("The " + TOKEN + " is not from a list.");
     }
   }
 }

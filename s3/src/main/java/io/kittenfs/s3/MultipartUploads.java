@@ -170,7 +170,7 @@ final class MultipartUploads {
       }
       throw new S3Error(416, "InvalidRange", "The source has " + whole + " bytes.");
     }
-    throw new S3Error(400, "InvalidArgument", "The range must have the form bytes=0-99.");
+    throw S3Error.invalid("The range must have the form bytes=0-99.");
   }
 
   /** Joins the parts that the body lists. */

@@ -72,6 +72,11 @@ final class ObjectFields {
     return etag(header.apply(RepresentationFields.MD5), header.apply("ETag"));
   }
 
+  /** Whether the ETag of a value ends in {@code -1}, which clients take for its number of parts. */
+  static boolean isOnePart(UnaryOperator<String> header) {
+    return header.apply(RepresentationFields.MD5) == null;
+  }
+
   /** The ETags of the cluster in a condition of S3; clients may leave out the quotes. */
   static String ofCluster(String etags) {
     return Splitter.on(',')
@@ -103,6 +108,9 @@ final class ObjectFields {
   /** The lines of a field, for the owner of the key, who knows it by this name. */
   private static List<Map.Entry<String, String>> condition(
       Exchange exchange, String field, String name) {
+    if (exchange.header(field).isEmpty()) {
+      return List.of();
+    }
     return exchange.headers(field).stream()
         .map(value -> Map.entry(name, name.endsWith("Since") ? value : ofCluster(value)))
         .toList();
@@ -191,26 +199,40 @@ final class ObjectFields {
   static void answer(Exchange exchange, UnaryOperator<String> header) {
     Parameters parameters = Parameters.of(exchange);
     for (String name : REPLACEABLE) {
-      parameters
-          .get("response-" + name.toLowerCase(Locale.ROOT))
-          .or(() -> Optional.ofNullable(header.apply(name)))
-          .ifPresent(it -> exchange.header(name, it));
+      Optional.ofNullable(header.apply(name)).ifPresent(it -> exchange.header(name, it));
+      if (!parameters.values().isEmpty()) {
+        parameters
+            .get("response-" + name.toLowerCase(Locale.ROOT))
+            .ifPresent(it -> exchange.header(name, it));
+      }
     }
     for (String name : OF_ANSWERS) {
       Optional.ofNullable(header.apply(name)).ifPresent(it -> exchange.header(name, it));
     }
     exchange.header("ETag", etag(header));
+    if (parameters.has("partNumber") && isOnePart(header)) {
+      exchange.header("x-amz-mp-parts-count", "1");
+    }
     if (exchange.header("x-amz-checksum-mode").isPresent()
         && header.apply("Content-Range") == null) {
-      Optional.ofNullable(header.apply("Repr-Digest"))
-          .map(SHA256::matcher)
-          .filter(Matcher::matches)
-          .ifPresent(it -> exchange.header("x-amz-checksum-sha256", it.group(1)));
+      sha256(header).ifPresent(it -> exchange.header("x-amz-checksum-sha256", it));
     }
     String metadata = header.apply(RepresentationFields.METADATA);
     if (metadata != null) {
       Splitter.on('&').split(metadata).forEach(field -> describe(exchange, field));
     }
+  }
+
+  /**
+   * The SHA-256 of a value, in Base64.
+   *
+   * @param header returns a header field of the value, or null
+   */
+  static Optional<String> sha256(UnaryOperator<String> header) {
+    return Optional.ofNullable(header.apply("Repr-Digest"))
+        .map(SHA256::matcher)
+        .filter(Matcher::matches)
+        .map(digest -> digest.group(1));
   }
 
   /** Fields of other clients that are not part of S3 are left out. */

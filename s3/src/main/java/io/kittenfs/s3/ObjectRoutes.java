@@ -70,13 +70,16 @@ final class ObjectRoutes {
     return new KvRequest("PUT", KvRequest.VALUES, key, parameters, headers, Optional.of(body));
   }
 
-  /** PUT with a small body that has arrived, without waiting; see {@link QuickRoute}. */
+  /** Whether a PUT needs only one request to the owner. The refusal of If-Match needs a second. */
+  static boolean isOneStep(Exchange exchange) {
+    return !isCopy(exchange) && exchange.header("If-Match").isEmpty();
+  }
+
+  /**
+   * PUT in one step with a small body that has arrived, without waiting; see {@link QuickRoute}.
+   */
   CompletableFuture<Boolean> putNow(AsyncExchange exchange, Signer signer, Key key)
       throws IOException {
-    // The refusal of If-Match needs a second request.
-    if (isCopy(exchange) || exchange.header("If-Match").isPresent()) {
-      return QuickRoute.NEEDS_THREAD;
-    }
     CheckedBody body = CheckedBody.of(exchange, signer);
     if (body.isOneShot()) {
       return QuickRoute.NEEDS_THREAD;

@@ -5,6 +5,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -13,7 +14,23 @@ import java.util.TreeMap;
  * @param values by name; without {@code =} they are empty
  */
 record Parameters(Map<String, String> values) {
+  private static final String OF_AWS = "x-amz-";
+  private static final Parameters NONE = new Parameters(Map.of());
+
+  /** Those that name an operation twice, or belong to a signature of version 2. */
+  private static final Set<String> WITHOUT_EFFECT =
+      Set.of(
+          "x-id",
+          "content-type",
+          "content-md5",
+          SignatureV2.ACCESS_KEY,
+          SignatureV2.NAME,
+          SignatureV2.EXPIRES);
+
   static Parameters of(Exchange exchange) {
+    if (exchange.query().raw().isEmpty()) {
+      return NONE;
+    }
     Map<String, String> values = new TreeMap<>();
     for (String parameter : Splitter.on('&').omitEmptyStrings().split(exchange.query().raw())) {
       int equals = parameter.indexOf('=');
@@ -22,6 +39,22 @@ record Parameters(Map<String, String> values) {
           equals < 0 ? "" : PercentDecoding.decode(parameter.substring(equals + 1), "query"));
     }
     return new Parameters(values);
+  }
+
+  /** Whether a parameter or a header field is one of {@code x-amz-…}. */
+  static boolean isOfAws(String name) {
+    return name.regionMatches(true, 0, OF_AWS, 0, OF_AWS.length());
+  }
+
+  /**
+   * Whether a parameter leaves the operation as it is: it stands for a header field, for example.
+   */
+  static boolean isPlain(String name) {
+    return isOfAws(name) || name.startsWith("response-") || WITHOUT_EFFECT.contains(name);
+  }
+
+  boolean arePlain() {
+    return values.isEmpty() || values.keySet().stream().allMatch(Parameters::isPlain);
   }
 
   boolean has(String name) {
@@ -54,9 +87,6 @@ record Parameters(Map<String, String> values) {
         return (int) number;
       }
     }
-    throw new S3Error(
-        400,
-        "InvalidArgument",
-        name + " must be a number from " + minimum + " to " + maximum + ".");
+    throw S3Error.invalid(name + " must be a number from " + minimum + " to " + maximum + ".");
   }
 }

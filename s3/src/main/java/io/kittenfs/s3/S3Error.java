@@ -40,6 +40,14 @@ final class S3Error extends RuntimeException {
     this.code = code;
   }
 
+  static S3Error denied(String message) {
+    return new S3Error(403, "AccessDenied", message);
+  }
+
+  static S3Error invalid(String message) {
+    return new S3Error(400, "InvalidArgument", message);
+  }
+
   /** For what other servers have and this one does not. */
   static S3Error notImplemented(String what) {
     return new S3Error(501, "NotImplemented", "KittenFS does not support " + what + ".");

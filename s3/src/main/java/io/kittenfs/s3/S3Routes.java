@@ -16,65 +16,12 @@ import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Answers the requests of S3 clients. Safe for use by many threads. */
 public final class S3Routes {
-  /** Settings of a bucket or an object that clients ask for, and the refusal if there are none. */
-  private static final Map<String, String> MISSING =
-      Map.of(
-          "policy", "NoSuchBucketPolicy",
-          "lifecycle", "NoSuchLifecycleConfiguration",
-          "object-lock", "ObjectLockConfigurationNotFoundError",
-          "tagging", "NoSuchTagSet",
-          "cors", "NoSuchCORSConfiguration",
-          "encryption", "ServerSideEncryptionConfigurationNotFoundError",
-          "publicAccessBlock", "NoSuchPublicAccessBlockConfiguration",
-          "ownershipControls", "OwnershipControlsNotFoundError",
-          "replication", "ReplicationConfigurationNotFoundError",
-          "website", "NoSuchWebsiteConfiguration");
-
-  /** Parameters that ask for something that there is not. */
-  private static final List<String> UNKNOWN =
-      List.of(
-          "accelerate",
-          "acl",
-          "analytics",
-          "attributes",
-          "intelligent-tiering",
-          "inventory",
-          "legal-hold",
-          "logging",
-          "metrics",
-          "notification",
-          "policyStatus",
-          "requestPayment",
-          "restore",
-          "retention",
-          "select",
-          "torrent",
-          "versions",
-          "x-amz-copy-source");
-
-  /** Header fields that a client relies on. */
-  private static final List<String> DEMANDS =
-      List.of(
-          "x-amz-server-side-encryption-customer-algorithm",
-          "x-amz-server-side-encryption-aws-kms-key-id",
-          "x-amz-object-lock-mode",
-          "x-amz-object-lock-legal-hold",
-          "x-amz-write-offset-bytes");
-
-  /** The parameters that a request may have if it changes something. */
-  private static final Set<String> OF_CHANGES =
-      Set.of("delete", "partNumber", "uploadId", "uploads", "versionId", "versioning", "x-id");
-
   private final AccessControl control;
   private final Signatures signatures;
   private final Downloads downloads;
@@ -82,6 +29,8 @@ public final class S3Routes {
   private final Buckets buckets;
   private final Listings listings;
   private final MultipartUploads uploads;
+  private final FormUploads forms;
+  private final Descriptions descriptions;
   private final Bulkhead forwarding;
   private final Bulkhead lists;
 
@@ -94,6 +43,8 @@ public final class S3Routes {
     this.buckets = new Buckets(client, objects);
     this.listings = new Listings(client);
     this.uploads = new MultipartUploads(client, objects, new SecureRandom(), clock);
+    this.forms = new FormUploads(objects, signatures, control, clock);
+    this.descriptions = new Descriptions(objects);
     this.forwarding = others.forwarding();
     this.lists = others.lists();
   }
@@ -115,12 +66,12 @@ public final class S3Routes {
     boolean isPut = exchange.method().equals("PUT");
     Admitted admitted;
     try {
-      boolean isPlain = Parameters.of(exchange).values().keySet().stream().allMatch(this::isPlain);
-      if (!isPlain || (body.length > 0 && !isPut)) {
+      Parameters parameters = Parameters.of(exchange);
+      if (!parameters.arePlain() || (isPut ? !ObjectRoutes.isOneStep(exchange) : body.length > 0)) {
         return QuickRoute.NEEDS_THREAD;
       }
-      admitted = admit(exchange);
-      refuseUnknown(exchange);
+      begin(exchange);
+      admitted = admit(exchange, parameters);
     } catch (S3Error e) {
       return e.answerNow(exchange);
     } catch (KittenException e) {
@@ -150,22 +101,16 @@ public final class S3Routes {
         : CompletableFuture.failedFuture(cause);
   }
 
-  /** Whether a parameter belongs to a signature, or changes only header fields of the answer. */
-  private boolean isPlain(String parameter) {
-    return isOfAws(parameter) || parameter.startsWith("response-") || parameter.equals("x-id");
-  }
-
-  /** Whether a parameter stands for a header field. */
-  private static boolean isOfAws(String parameter) {
-    return parameter.toLowerCase(Locale.ROOT).startsWith("x-amz-");
-  }
-
   /** A request that its sender may send. */
   private record Admitted(Signer signer, Target target) {}
 
-  private Admitted admit(Exchange exchange) {
+  private void begin(Exchange exchange) {
     exchange.header(S3Error.REQUEST_ID, exchange.requestId());
-    Signer signer = signatures.of(exchange);
+    OtherSites.admit(exchange, control);
+  }
+
+  private Admitted admit(Exchange exchange, Parameters parameters) {
+    Signer signer = signatures.of(exchange, parameters);
     Target target = Target.of(exchange);
     signer
         .token()
@@ -176,28 +121,22 @@ public final class S3Routes {
               } else if (target.isObject() || exchange.method().equals("DELETE")) {
                 control.require(token, exchange.method(), target.text());
               } else if (exchange.method().equals("GET")) {
-                String prefix = Parameters.of(exchange).text("prefix");
-                control.require(token, "GET", target.text() + prefix);
+                control.require(token, "GET", target.text() + parameters.text("prefix"));
               }
             });
+    Unsupported.refuse(exchange, parameters, target);
     return new Admitted(signer, target);
   }
 
   private void answer(Exchange exchange) throws IOException {
     try {
-      Admitted admitted = admit(exchange);
-      if (admitted.target().isObject()
-          && exchange.method().equals("GET")
-          && Parameters.of(exchange).has("tagging")) {
-        // Clients ask before they copy.
-        Xml.of("Tagging").begin("TagSet").end("TagSet").write(exchange, 200);
-        return;
-      }
-      refuseUnknown(exchange);
-      if (admitted.target().isObject()) {
-        forwarding.run(() -> answerObject(exchange, admitted.signer(), admitted.target()));
+      begin(exchange);
+      if (exchange.method().equals("OPTIONS")) {
+        OtherSites.answerPreflight(exchange, control);
+      } else if (FormUploads.isForm(exchange)) {
+        forwarding.run(() -> forms.store(exchange));
       } else {
-        answerBucket(exchange, admitted.signer(), admitted.target());
+        answerSigned(exchange);
       }
     } catch (S3Error e) {
       e.answer(exchange);
@@ -206,35 +145,15 @@ public final class S3Routes {
     }
   }
 
-  private static void refuseUnknown(Exchange exchange) {
+  private void answerSigned(Exchange exchange) throws IOException {
     Parameters parameters = Parameters.of(exchange);
-    for (String name : UNKNOWN) {
-      if (parameters.has(name)) {
-        throw S3Error.notImplemented("?" + name);
-      }
-    }
-    for (String name : DEMANDS) {
-      if (exchange.header(name).isPresent() || parameters.has(name)) {
-        throw S3Error.notImplemented(name);
-      }
-    }
-    if (!Set.of("GET", "HEAD").contains(exchange.method())) {
-      for (String name : parameters.values().keySet()) {
-        if (!OF_CHANGES.contains(name) && !isOfAws(name)) {
-          throw S3Error.notImplemented("?" + name);
-        }
-      }
-    }
-    if (parameters.get("versionId").filter(id -> !id.equals("null")).isPresent()) {
-      throw S3Error.notImplemented("versions");
-    }
-    boolean isRead = exchange.method().equals("GET");
-    for (Map.Entry<String, String> setting : MISSING.entrySet()) {
-      if (parameters.has(setting.getKey())) {
-        throw isRead
-            ? new S3Error(404, setting.getValue(), "There is none.")
-            : S3Error.notImplemented("?" + setting.getKey());
-      }
+    Admitted admitted = admit(exchange, parameters);
+    if (Descriptions.areAskedFor(exchange.method(), parameters, admitted.target())) {
+      forwarding.run(() -> descriptions.answer(exchange, admitted.signer(), admitted.target()));
+    } else if (admitted.target().isObject()) {
+      forwarding.run(() -> answerObject(exchange, admitted.signer(), admitted.target()));
+    } else {
+      answerBucket(exchange, admitted.signer(), admitted.target());
     }
   }
 

@@ -1,6 +1,8 @@
 package io.kittenfs.s3;
 
+import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
+import io.kittenfs.http.Exchange;
 import io.kittenfs.model.AccessToken;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -10,36 +12,39 @@ import java.util.Optional;
  * The signer of a request, and the data for checking the signatures in its body. Immutable.
  *
  * @param token empty in a cluster without a secret, where every signature is accepted
- * @param key the signing key of the day; empty without a token
+ * @param key signs with the key of the day
  * @param scope date and scope of the signature, two lines
  * @param signature that of the request, in hex
  */
-record Signer(Optional<AccessToken> token, byte[] key, String scope, String signature) {
+record Signer(Optional<AccessToken> token, HashFunction key, String scope, String signature) {
   private static final String NOTHING = Hashing.sha256().hashBytes(new byte[0]).toString();
 
   /** Any client, in a cluster without a secret. */
-  static final Signer ANYBODY = new Signer(Optional.empty(), new byte[0], "", "");
+  static final Signer ANYBODY = new Signer(Optional.empty(), key("", ""), "", "");
 
   /**
    * The signing key of a day.
    *
    * @param scope date, region and service, and a constant, separated by slashes
    */
-  static byte[] key(String secret, String scope) {
-    byte[] key = ("AWS4" + secret).getBytes(StandardCharsets.UTF_8);
+  static HashFunction key(String secret, String scope) {
+    HashFunction key = Hashing.hmacSha256(("AWS4" + secret).getBytes(StandardCharsets.UTF_8));
     for (String part : scope.split("/", -1)) {
-      key = hmac(key, part).asBytes();
+      key = Hashing.hmacSha256(key.hashString(part, StandardCharsets.UTF_8).asBytes());
     }
     return key;
   }
 
-  private static com.google.common.hash.HashCode hmac(byte[] key, String text) {
-    return Hashing.hmacSha256(key).hashString(text, StandardCharsets.UTF_8);
+  /** The signature of a text. */
+  static String sign(HashFunction key, String text) {
+    return key.hashBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  /** The signature of a text. */
-  static String sign(byte[] key, String text) {
-    return hmac(key, text).toString();
+  /** The value of a header field as a client signs it; empty if there is none. */
+  static String signedValue(Exchange exchange, String name) {
+    String sent = String.join(",", exchange.headers(name));
+    // The server reads each byte as a character, and the client signed UTF-8.
+    return new String(sent.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8).strip();
   }
 
   /** Whether two signatures are the same. Takes the same time however much of them is. */

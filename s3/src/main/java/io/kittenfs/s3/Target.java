@@ -20,8 +20,13 @@ record Target(String bucket, String object) {
 
   /** The target of a request. */
   static Target of(Exchange exchange) {
+    return ofPath(path(exchange).substring(1));
+  }
+
+  /** The path of a request as the client sent it. */
+  static String path(Exchange exchange) {
     String path = exchange.rawPath().substring(Routes.AWS.length());
-    return ofPath(path.isEmpty() ? "" : path.substring(1));
+    return path.isEmpty() ? "/" : path;
   }
 
   /**

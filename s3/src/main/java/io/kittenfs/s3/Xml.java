@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 /** Writes a document of elements and texts. Used by one thread. */
 final class Xml {
   private static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
+  private static final String SCHEMA = "http://www.w3.org/2001/XMLSchema-instance";
 
   /** Keeps line ends, which readers would change. */
   private static final Escaper ESCAPER = XmlEscapers.xmlAttributeEscaper();
@@ -39,6 +40,11 @@ final class Xml {
   Xml begin(String element) {
     text.append('<').append(element).append('>');
     return this;
+  }
+
+  /** Begins an element of a type. */
+  Xml begin(String element, String type) {
+    return begin(element + " xmlns:xsi=\"" + SCHEMA + "\" xsi:type=\"" + type + "\"");
   }
 
   Xml end(String element) {

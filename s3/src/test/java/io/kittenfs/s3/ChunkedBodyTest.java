@@ -3,6 +3,8 @@ package io.kittenfs.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.hash.HashCode;
+import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.http.RequestInMemory;
@@ -78,11 +80,12 @@ class ChunkedBodyTest {
   /** The example in the documentation of AWS. */
   @Test
   void theKeyOfADayIsThatOfAws() {
-    byte[] key =
+    HashFunction key =
         Signer.key(
             "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY", "20150830/us-east-1/iam/aws4_request");
-    assertThat(BaseEncoding.base16().lowerCase().encode(key))
-        .isEqualTo("c4afb1cc5771d871763a393e44b703571b55cc28424d1a5e86da6ed3c154a4b9");
+    HashCode ofAws =
+        HashCode.fromString("c4afb1cc5771d871763a393e44b703571b55cc28424d1a5e86da6ed3c154a4b9");
+    assertThat(key.hashInt(1)).isEqualTo(Hashing.hmacSha256(ofAws.asBytes()).hashInt(1));
   }
 
   @Test

@@ -15,6 +15,9 @@ public final class ThreadBudget {
   /** Threads that receive large bodies from clients, which may be slow. */
   public static final int CLIENT_BODIES = 64;
 
+  /** How many of those threads may wait for the signature in a form. */
+  public static final int UNKNOWN_SENDERS = 16;
+
   /** Threads that receive large bodies forwarded by other nodes. */
   public static final int NODE_BODIES = 64;
 

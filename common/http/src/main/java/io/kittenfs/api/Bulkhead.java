@@ -60,6 +60,11 @@ public final class Bulkhead {
         "Too many requests to workers at once. Retry, or ask the worker itself.");
   }
 
+  /** For forms whose sender is not known yet, because their signature is in the body. */
+  public static Bulkhead forUnknownSenders() {
+    return new Bulkhead(ThreadBudget.UNKNOWN_SENDERS, "Too many forms at once. Retry.");
+  }
+
   /** For list pages that other nodes request. A node that is refused asks again. */
   public static Bulkhead forPages() {
     return new Bulkhead(ThreadBudget.PAGES, "Too many list pages at once. Retry.");

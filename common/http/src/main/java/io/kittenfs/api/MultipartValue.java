@@ -53,12 +53,8 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
    */
   public static Optional<String> read(InputStream body, String contentType, OutputStream out)
       throws IOException {
-    String boundary = boundary(contentType);
     MultipartValue value = new MultipartValue(out);
-    MultiPart.Parser parser = new MultiPart.Parser(boundary, value);
-    parser.setMaxParts(MAX_PARTS);
-    // Unbounded otherwise, and kept in memory.
-    parser.setPartHeadersMaxLength(MAX_HEADER_BYTES);
+    MultiPart.Parser parser = parser(contentType, value);
     byte[] buffer = new byte[BUFFER_BYTES];
     for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
       parser.parse(Content.Chunk.from(ByteBuffer.wrap(buffer, 0, read), false));
@@ -66,6 +62,20 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
     }
     parser.parse(Content.Chunk.EOF);
     return value.result();
+  }
+
+  /**
+   * A parser for a form, with limits.
+   *
+   * @param contentType of the request, with its boundary
+   * @throws KittenException INVALID_REQUEST when there is no boundary
+   */
+  public static MultiPart.Parser parser(String contentType, MultiPart.Parser.Listener parts) {
+    MultiPart.Parser parser = new MultiPart.Parser(boundary(contentType), parts);
+    parser.setMaxParts(MAX_PARTS);
+    // Unbounded otherwise, and kept in memory.
+    parser.setPartHeadersMaxLength(MAX_HEADER_BYTES);
+    return parser;
   }
 
   /**

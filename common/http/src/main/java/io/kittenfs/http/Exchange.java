@@ -38,7 +38,8 @@ public interface Exchange {
 
   /** The value of the first header field of this name. */
   default Optional<String> header(String name) {
-    return headers(name).stream().findFirst();
+    List<String> values = headers(name);
+    return values.isEmpty() ? Optional.empty() : Optional.of(values.get(0));
   }
 
   /** The IP address from which the request came: that of a client, or of a proxy in front. */

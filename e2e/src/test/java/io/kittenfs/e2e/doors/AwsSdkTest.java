@@ -2,13 +2,14 @@ package io.kittenfs.e2e.doors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.primitives.Bytes;
 import io.kittenfs.e2e.cluster.CarelessSender;
 import io.kittenfs.e2e.dev.SharedCluster;
+import io.kittenfs.http.RawClient;
 import java.net.URI;
+import java.net.URL;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -21,29 +22,29 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.GetObjectAclResponse;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** Java programs can use a cluster with the SDK of AWS, which signs and checks each body. */
 class AwsSdkTest {
   @RegisterExtension static final SharedCluster CLUSTER = SharedCluster.guarded();
 
   private static final String BUCKET = "sdk-test";
-  private static JsonNode token;
+  private static S3Keys keys;
 
   @BeforeAll
   static void createToken() {
-    token =
-        CLUSTER
-            .get()
-            .master()
-            .send("POST", "/tokens", "{\"name\": \"sdk\", \"rights\": [\"read\", \"write\"]}")
-            .json();
-    String bearer = "Authorization: Bearer " + token.path("token").asText();
-    await()
-        .until(() -> CLUSTER.get().worker(0).client().send("GET", "/map", bearer).status() == 200);
+    keys = S3Keys.create(CLUSTER.get(), "{\"name\": \"sdk\", \"rights\": [\"read\", \"write\"]}");
+  }
+
+  private static StaticCredentialsProvider credentials() {
+    return StaticCredentialsProvider.create(
+        AwsBasicCredentials.create(keys.accessKey(), keys.secretKey()));
   }
 
   private static S3Client client(String url) {
@@ -51,10 +52,7 @@ class AwsSdkTest {
         .endpointOverride(URI.create(url))
         .forcePathStyle(true)
         .region(Region.US_EAST_1)
-        .credentialsProvider(
-            StaticCredentialsProvider.create(
-                AwsBasicCredentials.create(
-                    token.path("access_key").asText(), token.path("secret_key").asText())))
+        .credentialsProvider(credentials())
         .httpClient(UrlConnectionHttpClient.create())
         .build();
   }
@@ -114,6 +112,63 @@ class AwsSdkTest {
           .satisfies(head -> assertThat(head.eTag()).isEqualTo(done.eTag()));
       assertThat(s3.getObjectAsBytes(it -> it.bucket(BUCKET).key("parts")).asByteArray())
           .isEqualTo(Bytes.concat(value, value));
+    }
+  }
+
+  @Test
+  void anObjectHasAttributesOneVersionAndAPrivateAcl() {
+    try (S3Client s3 = client()) {
+      s3.putObject(it -> it.bucket(BUCKET).key("described"), RequestBody.fromString("meow"));
+      assertThat(
+              s3.getObjectAttributes(
+                      it ->
+                          it.bucket(BUCKET)
+                              .key("described")
+                              .objectAttributesWithStrings("ObjectSize"))
+                  .objectSize())
+          .isEqualTo(4);
+      assertThat(s3.listObjectVersions(it -> it.bucket(BUCKET).prefix("described")).versions())
+          .singleElement()
+          .satisfies(version -> assertThat(version.versionId()).isEqualTo("null"));
+
+      GetObjectAclResponse acl = s3.getObjectAcl(it -> it.bucket(BUCKET).key("described"));
+      s3.putObjectAcl(
+          it ->
+              it.bucket(BUCKET)
+                  .key("described")
+                  .accessControlPolicy(same -> same.owner(acl.owner()).grants(acl.grants())));
+      assertThatExceptionOfType(S3Exception.class)
+          .isThrownBy(
+              () -> s3.putObjectAcl(it -> it.bucket(BUCKET).key("described").acl("public-read")))
+          .withMessageContaining("The only ACL is private");
+      assertThat(s3.getObjectAsBytes(it -> it.bucket(BUCKET).key("described")).asUtf8String())
+          .isEqualTo("meow");
+    }
+  }
+
+  @Test
+  void aUrlCanBeSigned() {
+    try (S3Client s3 = client();
+        S3Presigner signer =
+            S3Presigner.builder()
+                .endpointOverride(URI.create(CLUSTER.get().master().url()))
+                .serviceConfiguration(
+                    S3Configuration.builder().pathStyleAccessEnabled(true).build())
+                .region(Region.US_EAST_1)
+                .credentialsProvider(credentials())
+                .build()) {
+      s3.putObject(it -> it.bucket(BUCKET).key("signed url"), RequestBody.fromString("meow"));
+      URL url =
+          signer
+              .presignGetObject(
+                  it ->
+                      it.signatureDuration(Duration.ofHours(1))
+                          .getObjectRequest(get -> get.bucket(BUCKET).key("signed url")))
+              .url();
+      RawClient browser = CLUSTER.get().master().client();
+      String host = "Host: " + url.getAuthority();
+      assertThat(browser.send("GET", url.getFile(), host).text()).isEqualTo("meow");
+      assertThat(browser.send("DELETE", url.getFile(), host).status()).isEqualTo(403);
     }
   }
 

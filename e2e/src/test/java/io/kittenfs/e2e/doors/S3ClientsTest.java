@@ -1,11 +1,6 @@
 package io.kittenfs.e2e.doors;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.SharedCluster;
-import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -43,15 +38,7 @@ class S3ClientsTest {
    * @param rights the token, as in {@code POST /tokens}
    */
   private void run(String programs, String rights, String commands) throws Exception {
-    Reply made = CLUSTER.get().master().send("POST", "/tokens", rights);
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
-    JsonNode token = made.json();
-    String bearer = "Authorization: Bearer " + token.path("token").asText();
-    await()
-        .until(
-            () ->
-                CLUSTER.get().nodes().stream()
-                    .allMatch(node -> node.client().send("GET", "/map", bearer).status() == 200));
+    S3Keys keys = S3Keys.create(CLUSTER.get(), rights);
     Programs.run(
         programs,
         """
@@ -64,8 +51,8 @@ class S3ClientsTest {
                     directory,
                     CLUSTER.get().worker(0).url(),
                     GuardedRoutes.SECRET,
-                    token.path("access_key").asText(),
-                    token.path("secret_key").asText())
+                    keys.accessKey(),
+                    keys.secretKey())
             + FILES
             + commands);
   }
@@ -81,7 +68,6 @@ class S3ClientsTest {
         diff -r files back
         s3 mv --only-show-errors --recursive s3://aws-test/files s3://aws-test/moved
         test "$(s3 ls --recursive s3://aws-test | wc -l)" = 6
-        aws configure set default.s3.signature_version s3v4
         curl -fsS "$(s3 presign 's3://aws-test/moved/70000 b')" | cmp - 'files/70000 b'
         s3 rm --only-show-errors --recursive s3://aws-test
         AWS_SECRET_ACCESS_KEY=wrong fails s3 ls s3://aws-test 2>refusal
@@ -135,8 +121,9 @@ class S3ClientsTest {
         END
         s3cmd -c config --no-progress sync files s3://s3cmd-test/
         mkdir back
-        s3cmd -c config --no-progress sync s3://s3cmd-test/files/ back/
+        s3cmd -c config --no-progress --signature-v2 sync s3://s3cmd-test/files/ back/
         diff -r files back
+        curl -fsS "$(s3cmd -c config signurl 's3://s3cmd-test/files/1 b' +600)" | cmp - 'files/1 b'
         """);
   }
 

@@ -1,35 +1,63 @@
 package io.kittenfs.http.server;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.http.MimeTypes;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Leads requests that are signed as AWS does to {@link Routes#AWS}: their paths begin with a
- * bucket, which may have the name of another route.
+ * Leads the requests of S3 clients to {@link Routes#AWS}: their paths begin with a bucket, which
+ * may have the name of another route.
  */
 final class AwsRequests extends Handler.Wrapper {
   /** How the credentials of all versions begin. */
   private static final String HEADER = "AWS";
 
-  /** In the query of signed URLs; the last one is of an old version, which is then refused. */
+  /** In the query of signed URLs, of versions 4 and 2. */
   private static final List<String> PARAMETERS = List.of("X-Amz-Signature=", "AWSAccessKeyId=");
 
-  AwsRequests(Handler handler) {
+  private final Predicate<String> hasRoutes;
+
+  /**
+   * @param hasRoutes whether the paths of routes begin with a segment, such as {@code /kv}
+   */
+  AwsRequests(Handler handler, Predicate<String> hasRoutes) {
     super(handler);
+    this.hasRoutes = hasRoutes;
   }
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
-    return super.handle(isSigned(request) ? redirected(request) : request, response, callback);
+    return super.handle(
+        isOfS3(request, hasRoutes) ? redirected(request) : request, response, callback);
   }
 
   /** Whether a request is from an S3 client. */
-  static boolean isSigned(Request request) {
+  static boolean isOfS3(Request request, Predicate<String> hasRoutes) {
+    return isSigned(request) || isForm(request, hasRoutes);
+  }
+
+  /**
+   * A form has its signature in the body, so it is known by its type and by a path without a route.
+   */
+  private static boolean isForm(Request request, Predicate<String> hasRoutes) {
+    if (!request.getMethod().equals("POST")) {
+      return false;
+    }
+    String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
+    String path = request.getHttpURI().getPath();
+    return MimeTypes.getBaseType(type) == MimeTypes.Type.MULTIPART_FORM_DATA
+        && path != null
+        && path.matches("/[^/]+/?")
+        && !hasRoutes.test(KeyHandler.firstSegments(path, 1));
+  }
+
+  private static boolean isSigned(Request request) {
     String credentials = request.getHeaders().get(HttpHeader.AUTHORIZATION);
     String query = request.getHttpURI().getQuery();
     return (credentials != null && credentials.startsWith(HEADER))

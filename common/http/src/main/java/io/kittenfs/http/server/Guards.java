@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.request.TransferCodings;
 
 /** Checks every request before its route runs. Immutable. */
@@ -33,7 +34,10 @@ final class Guards {
     TransferCodings.check(exchange);
     requireUtf8(exchange);
     hosts.check(exchange);
-    BrowserGuard.refuseForeignOrigin(exchange);
+    // The route of S3 decides by itself: it accepts signed requests from any site.
+    if (!exchange.rawPath().startsWith(Routes.AWS + "/")) {
+      BrowserGuard.refuseForeignOrigin(exchange);
+    }
     recipient.check(exchange);
   }
 

@@ -9,7 +9,6 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
-import org.eclipse.jetty.server.RequestLog;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
@@ -42,12 +41,20 @@ final class JettySetup {
               tls.isServed()
                   ? TlsConnections.of(tls, http, http1)
                   : new ConnectionFactory[] {http1};
-          ServerConnector connector = new ServerConnector(server, 1, -1, connections);
+          ServerConnector connector = new ServerConnector(server, 1, selectors(), connections);
           takeOver(connector, port);
           connector.setIdleTimeout(settings.idleTimeout().toMillis());
           GracefulStop.govern(connector);
           return connector;
         });
+  }
+
+  /**
+   * Jetty takes one for two cores, and -1 leaves it at that. On a small machine one would limit all
+   * reads to one core, since it also answers them.
+   */
+  private static int selectors() {
+    return Runtime.getRuntime().availableProcessors() < 4 ? 2 : -1;
   }
 
   private static void takeOver(ServerConnector connector, ListeningPort port) {
@@ -59,11 +66,12 @@ final class JettySetup {
   }
 
   private static Server server(
-      HttpSettings settings, RequestThreads threads, KeyHandler keys, RequestLog requests) {
+      HttpSettings settings, RequestThreads threads, KeyHandler keys, RequestMetrics requests) {
     Server server = new Server(threads);
     server.setRequestLog(requests);
     // Javalin puts its own handler below the last of these.
-    server.setHandler(new GracefulStop(new AwsRequests(keys), settings.stopSilence()));
+    server.setHandler(
+        new GracefulStop(new AwsRequests(keys, requests::hasRoutes), settings.stopSilence()));
     server.setErrorHandler(new ServerErrors());
     server.setStopTimeout(settings.stopTimeout().toMillis());
     OpenFiles.connections()

@@ -11,6 +11,7 @@ import io.kittenfs.http.Problem;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -256,7 +257,7 @@ public final class Routes {
    */
   public Routes aws(QuickRoute quick, Route route) {
     List.of("GET", "HEAD", "PUT").forEach(method -> keys.addQuick(method, AWS, quick));
-    for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE")) {
+    for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS")) {
       add(method, AWS, (exchange, key) -> route.handle(exchange));
       addList(method, AWS, route);
     }

@@ -1,4 +1,4 @@
-package io.kittenfs.http.server;
+package io.kittenfs.http.access;
 
 import com.google.common.base.Ascii;
 import io.kittenfs.error.ErrorCode;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Keeps web pages from using a visitor's browser to change what a node holds. */
-final class BrowserGuard {
+public final class BrowserGuard {
   private static final Set<String> BROWSER_HEADERS = Set.of("origin", "referer", "accept-language");
   private static final Set<String> READING_METHODS = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
@@ -20,7 +20,7 @@ final class BrowserGuard {
    *
    * @throws KittenException FORBIDDEN
    */
-  static void refuseBrowser(Exchange exchange) {
+  public static void refuseBrowser(Exchange exchange) {
     for (String header : exchange.headerNames()) {
       String name = Ascii.toLowerCase(header);
       if (BROWSER_HEADERS.contains(name) || name.startsWith("sec-fetch-")) {
@@ -37,7 +37,7 @@ final class BrowserGuard {
    *
    * @throws KittenException FORBIDDEN
    */
-  static void refuseForeignOrigin(Exchange exchange) {
+  public static void refuseForeignOrigin(Exchange exchange) {
     if (READING_METHODS.contains(exchange.method())) {
       return;
     }

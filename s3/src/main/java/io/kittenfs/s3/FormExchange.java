@@ -1,0 +1,133 @@
+package io.kittenfs.s3;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.CharMatcher;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Query;
+import io.kittenfs.http.ResponseInMemory;
+import io.kittenfs.model.RepresentationFields;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.ReadableByteChannel;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** A form as the PUT that it stands for: its fields are header fields, its file is the body. */
+final class FormExchange extends ResponseInMemory {
+  private static final Pattern OF_OBJECTS =
+      Pattern.compile(
+          String.join("|", RepresentationFields.NAMES)
+              + "|Content-MD5|x-amz-(meta|checksum)-(?!algorithm$)[\\w.-]+",
+          Pattern.CASE_INSENSITIVE);
+
+  private final Exchange post;
+  private final Form form;
+  private final FormPolicy.Lengths lengths;
+  private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  /**
+   * @throws S3Error when a field cannot be a header field
+   */
+  FormExchange(Exchange post, Form form, FormPolicy.Lengths lengths) {
+    super(new ByteArrayOutputStream());
+    this.post = post;
+    this.form = form;
+    this.lengths = lengths;
+    form.fields().forEach(this::add);
+    headers.put("Transfer-Encoding", "chunked");
+  }
+
+  private void add(String name, String value) {
+    if (!OF_OBJECTS.matcher(name).matches()) {
+      return;
+    }
+    if (CharMatcher.javaIsoControl().matchesAnyOf(value)) {
+      throw S3Error.invalid("The field " + name + " has a line end or another control character.");
+    }
+    // The server reads each byte of a header field as a character.
+    headers.put(name, new String(value.getBytes(UTF_8), ISO_8859_1));
+  }
+
+  @Override
+  public InputStream body() {
+    return new InputStream() {
+      private long total;
+
+      @Override
+      public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+      }
+
+      @Override
+      public int read(byte[] bytes, int offset, int most) throws IOException {
+        int read = form.readFile(bytes, offset, most);
+        total += Math.max(0, read);
+        if (total > lengths.most()) {
+          throw new S3Error(
+              400, "EntityTooLarge", "The form allows " + lengths.most() + " bytes at most.");
+        }
+        if (read < 0 && total < lengths.least()) {
+          throw new S3Error(
+              400, "EntityTooSmall", "The form needs " + lengths.least() + " bytes at least.");
+        }
+        return read;
+      }
+    };
+  }
+
+  @Override
+  public String method() {
+    return "PUT";
+  }
+
+  @Override
+  public String rawPath() {
+    return post.rawPath();
+  }
+
+  @Override
+  public Query query() {
+    return new Query(null);
+  }
+
+  @Override
+  public List<String> headers(String name) {
+    return headers.containsKey(name) ? List.of(headers.get(name)) : List.of();
+  }
+
+  @Override
+  public List<String> headerNames() {
+    return List.copyOf(headers.keySet());
+  }
+
+  @Override
+  public String remoteAddress() {
+    return post.remoteAddress();
+  }
+
+  @Override
+  public String requestId() {
+    return post.requestId();
+  }
+
+  @Override
+  public long contentLength() {
+    return -1;
+  }
+
+  @Override
+  public void send(ReadableByteChannel body) {
+    throw new UnsupportedOperationException("the response to a PUT has no body");
+  }
+
+  @Override
+  public void abort(Throwable cause) {
+    post.abort(cause);
+  }
+}

@@ -1,0 +1,91 @@
+package io.kittenfs.s3;
+
+import com.google.common.net.PercentEscaper;
+import io.kittenfs.api.Bulkhead;
+import io.kittenfs.api.MediaTypes;
+import io.kittenfs.api.MultipartValue;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Stores the file of an HTML form that is posted to a bucket. Safe for use by many threads. */
+final class FormUploads {
+  private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/", false);
+
+  private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
+  private final ObjectRoutes objects;
+  private final Signatures signatures;
+  private final AccessControl control;
+  private final InstantSource clock;
+
+  FormUploads(
+      ObjectRoutes objects, Signatures signatures, AccessControl control, InstantSource clock) {
+    this.objects = objects;
+    this.signatures = signatures;
+    this.control = control;
+    this.clock = clock;
+  }
+
+  static boolean isForm(Exchange exchange) {
+    return exchange.method().equals("POST")
+        && MediaTypes.of(exchange.header("Content-Type").orElse("")).equals(MultipartValue.TYPE)
+        && !Target.of(exchange).isObject();
+  }
+
+  void store(Exchange exchange) throws IOException {
+    Form form = new Form(exchange.body(), exchange.header("Content-Type").orElseThrow());
+    unknownSenders.run(form::readFields);
+    Target target =
+        new Target(
+            Target.of(exchange).bucket(),
+            form.required("key").replace("${filename}", form.fileName()));
+    if (target.bucket().isEmpty() || !target.isObject()) {
+      throw S3Error.invalid("Post the form to a bucket, with a key that is not empty.");
+    }
+    Signer signer = signatures.of(exchange, form);
+    signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
+    Unsupported.refuseDemands(name -> form.field(name).isPresent());
+    FormExchange put = new FormExchange(exchange, form, allowedLengths(form, target));
+    objects.put(put, signer, target.key());
+    put.answered().forEach(field -> exchange.header(field.getName(), field.getValue()));
+    answer(exchange, form, target, put.answered().get("ETag"));
+  }
+
+  private FormPolicy.Lengths allowedLengths(Form form, Target target) {
+    Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    fields.putAll(form.fields());
+    fields.put("bucket", target.bucket());
+    fields.put("key", target.object());
+    return form.field(Form.POLICY)
+        .map(policy -> FormPolicy.check(policy, fields, clock.instant()))
+        .orElse(FormPolicy.Lengths.ANY);
+  }
+
+  private static void answer(Exchange exchange, Form form, Target target, String etag)
+      throws IOException {
+    // As at AWS, a redirect that is no URL is ignored.
+    Optional<String> next =
+        form.field("success_action_redirect").filter(url -> url.matches("https?://[!-~]+"));
+    String status = form.field("success_action_status").orElse("");
+    if (next.isPresent()) {
+      String query =
+          "bucket=%s&key=%s&etag=%s"
+              .formatted(target.bucket(), ESCAPER.escape(target.object()), ESCAPER.escape(etag));
+      exchange.header("Location", next.get() + (next.get().contains("?") ? "&" : "?") + query);
+      exchange.status(303);
+    } else if (status.equals("201")) {
+      Xml.of("PostResponse")
+          .add("Location", "/" + ESCAPER.escape(target.text()))
+          .add("Bucket", target.bucket())
+          .add("Key", target.object())
+          .add("ETag", etag)
+          .write(exchange, 201);
+    } else {
+      exchange.status(status.equals("200") ? 200 : 204);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.kittenfs.s3;
+
+import com.google.common.net.HttpHeaders;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.BrowserGuard;
+
+/**
+ * What pages of other sites may do (CORS). With a secret they may use signed URLs and forms: the
+ * signature gives the right, not the visitor's browser. Without one, any signature is accepted, so
+ * they may not change anything or read a response.
+ */
+final class OtherSites {
+  private OtherSites() {}
+
+  /** Lets a page read the response, or refuses its request. */
+  static void admit(Exchange exchange, AccessControl control) {
+    if (control.isOpen()) {
+      BrowserGuard.refuseForeignOrigin(exchange);
+    } else if (exchange.header(HttpHeaders.ORIGIN).isPresent()) {
+      exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
+      exchange.header(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, "*");
+    }
+  }
+
+  /** Answers the OPTIONS with which a browser asks whether it may send a request. */
+  static void answerPreflight(Exchange exchange, AccessControl control) {
+    if (exchange.header(HttpHeaders.ORIGIN).isEmpty()) {
+      throw new S3Error(400, "BadRequest", "OPTIONS needs an Origin.");
+    }
+    if (control.isOpen()) {
+      throw S3Error.denied("Pages of other sites can use only a cluster with a secret.");
+    }
+    exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, "*");
+    exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, "*");
+    exchange.status(200);
+  }
+}

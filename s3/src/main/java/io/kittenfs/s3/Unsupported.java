@@ -1,0 +1,98 @@
+package io.kittenfs.s3;
+
+import io.kittenfs.http.Exchange;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Refuses requests for features of S3 that KittenFS lacks, and that it must not just ignore. */
+final class Unsupported {
+  /** Settings of a bucket or an object that clients ask for, and the refusal if there are none. */
+  private static final Map<String, String> MISSING =
+      Map.of(
+          "policy", "NoSuchBucketPolicy",
+          "lifecycle", "NoSuchLifecycleConfiguration",
+          "object-lock", "ObjectLockConfigurationNotFoundError",
+          "tagging", "NoSuchTagSet",
+          "cors", "NoSuchCORSConfiguration",
+          "encryption", "ServerSideEncryptionConfigurationNotFoundError",
+          "publicAccessBlock", "NoSuchPublicAccessBlockConfiguration",
+          "ownershipControls", "OwnershipControlsNotFoundError",
+          "replication", "ReplicationConfigurationNotFoundError",
+          "website", "NoSuchWebsiteConfiguration");
+
+  /** Parameters that ask for something that there is not. */
+  private static final List<String> UNKNOWN =
+      List.of(
+          "accelerate",
+          "analytics",
+          "intelligent-tiering",
+          "inventory",
+          "legal-hold",
+          "logging",
+          "metrics",
+          "notification",
+          "policyStatus",
+          "requestPayment",
+          "restore",
+          "retention",
+          "select",
+          "torrent",
+          "x-amz-copy-source");
+
+  /** Header fields that a client relies on. */
+  private static final List<String> DEMANDS =
+      List.of(
+          "x-amz-server-side-encryption-customer-algorithm",
+          "x-amz-server-side-encryption-aws-kms-key-id",
+          "x-amz-object-lock-mode",
+          "x-amz-object-lock-legal-hold",
+          "x-amz-write-offset-bytes");
+
+  /** The parameters that a request may have if it changes something. */
+  private static final Set<String> OF_CHANGES =
+      Set.of("acl", "delete", "partNumber", "uploadId", "uploads", "versionId", "versioning");
+
+  private Unsupported() {}
+
+  /**
+   * Checks the parameters and header fields of a request.
+   *
+   * @throws S3Error when one asks for such a feature
+   */
+  static void refuse(Exchange exchange, Parameters parameters, Target target) {
+    refuseDemands(name -> exchange.header(name).isPresent() || parameters.has(name));
+    String method = exchange.method();
+    boolean isChange = !method.equals("GET") && !method.equals("HEAD");
+    boolean isDescription = Descriptions.areAskedFor(method, parameters, target);
+    for (String name : parameters.values().keySet()) {
+      if (UNKNOWN.contains(name)
+          || (isChange && !OF_CHANGES.contains(name) && !Parameters.isPlain(name))
+          || (name.equals("acl") && !isDescription)) {
+        throw S3Error.notImplemented("?" + name);
+      }
+      if (MISSING.containsKey(name) && !isDescription) {
+        throw method.equals("GET")
+            ? new S3Error(404, MISSING.get(name), "There is none.")
+            : S3Error.notImplemented("?" + name);
+      }
+    }
+    if (parameters.get("versionId").filter(id -> !id.equals("null")).isPresent()) {
+      throw S3Error.notImplemented("versions");
+    }
+  }
+
+  /**
+   * Checks the fields of a request or a form.
+   *
+   * @param isSent whether it has a field of this name
+   */
+  static void refuseDemands(Predicate<String> isSent) {
+    for (String name : DEMANDS) {
+      if (isSent.test(name)) {
+        throw S3Error.notImplemented(name);
+      }
+    }
+  }
+}
