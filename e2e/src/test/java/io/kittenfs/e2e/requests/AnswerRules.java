@@ -27,6 +27,10 @@ final class AnswerRules {
     if (reply.status() < 400) {
       return Optional.empty();
     }
+    // A form that is posted to an unknown path is one for a bucket.
+    if (reply.header("x-amz-request-id") != null && reply.status() < 500) {
+      return Optional.empty();
+    }
     if (!"application/problem+json".equals(reply.header("Content-Type"))) {
       return Optional.of(reply.status() + " without a problem document");
     }

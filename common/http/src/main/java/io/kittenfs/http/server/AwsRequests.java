@@ -53,7 +53,7 @@ final class AwsRequests extends Handler.Wrapper {
     String path = request.getHttpURI().getPath();
     return MimeTypes.getBaseType(type) == MimeTypes.Type.MULTIPART_FORM_DATA
         && path != null
-        && path.matches("/[^/]+/?")
+        && path.matches("/[a-z0-9.-]{3,63}/?")
         && !hasRoutes.test(KeyHandler.firstSegments(path, 1));
   }
 

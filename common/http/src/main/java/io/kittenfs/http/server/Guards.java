@@ -26,6 +26,17 @@ final class Guards {
    *     not pass
    */
   void check(Exchange exchange) {
+    check(exchange, false);
+  }
+
+  /**
+   * The same for the route with this path. That of S3 decides by itself about pages of other sites.
+   */
+  void check(Exchange exchange, String route) {
+    check(exchange, route.equals(Routes.AWS));
+  }
+
+  private void check(Exchange exchange, boolean isForAnySite) {
     if (exchange.header("X-HTTP-Method-Override").isPresent()) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST,
@@ -34,8 +45,7 @@ final class Guards {
     TransferCodings.check(exchange);
     requireUtf8(exchange);
     hosts.check(exchange);
-    // The route of S3 decides by itself: it accepts signed requests from any site.
-    if (!exchange.rawPath().startsWith(Routes.AWS + "/")) {
+    if (!isForAnySite) {
       BrowserGuard.refuseForeignOrigin(exchange);
     }
     recipient.check(exchange);

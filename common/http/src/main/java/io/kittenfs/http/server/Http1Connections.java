@@ -80,7 +80,7 @@ final class Http1Connections extends HttpConnectionFactory {
       }
     }
 
-    /** Reads the next request once it arrives, on the thread that reads for all connections. */
+    /** Reads the next request once it arrives, on a thread that reads for many connections. */
     void awaitNext() {
       fillInterested(next);
     }

@@ -28,10 +28,10 @@ import org.eclipse.jetty.util.Callback;
 
 /**
  * Answers the routes whose path ends in a key, in front of Javalin: they get most requests, and
- * Javalin's chain costs more than the rest of such a request. The server calls this on the thread
- * that reads for all connections. A {@link QuickRoute} answers there; everything else gets a thread
- * that may wait, and requests for other routes go on to Javalin. Add routes before the server
- * starts; from then on safe for many threads.
+ * Javalin's chain costs more than the rest of such a request. The server calls this on a thread
+ * that reads for many connections. A {@link QuickRoute} answers there; everything else gets a
+ * thread that may wait, and requests for other routes go on to Javalin. Add routes before the
+ * server starts; from then on safe for many threads.
  */
 final class KeyHandler extends Handler.Wrapper {
   private static final int SMALL_BODIES_BYTES = 16 << 20;
@@ -149,7 +149,7 @@ final class KeyHandler extends Handler.Wrapper {
       return false;
     }
     try {
-      guards.check(exchange);
+      guards.check(exchange, prefix);
       CompletableFuture<Boolean> answer =
           route.answer(exchange, KeyPath.of(exchange, prefix), new byte[0]);
       return answer.isDone() && answer.join() && exchange.isValue();
@@ -192,7 +192,7 @@ final class KeyHandler extends Handler.Wrapper {
         answerOnThread(exchange, prefix);
         return;
       }
-      guards.check(exchange);
+      guards.check(exchange, prefix);
       Future<?> unused =
           quick
               .answer(exchange, KeyPath.of(exchange, prefix), body)
@@ -252,7 +252,7 @@ final class KeyHandler extends Handler.Wrapper {
 
   private void answerWaiting(JettyExchange exchange, String prefix) {
     try {
-      guards.check(exchange);
+      guards.check(exchange, prefix);
       Map<String, KeyRoute> methods = routes.get(prefix);
       KeyRoute route = methods.get(exchange.method());
       if (route == null) {
