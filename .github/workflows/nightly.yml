@@ -93,6 +93,22 @@ jobs:
           mvn -B verify -pl e2e -am -DskipTests=false -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false \
             -Dit.test=UpgradeUnderLoadIT -Dgroups= -DexcludedGroups= -Dkittenfs.earlier="$PWD/../earlier"
 
+  # All files in docker/tests; .ci/run leaves out scale and package.
+  containers:
+    name: Containers
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: docker/test.sh
+
   # An hour of faults of all kinds, on clusters with different seeds.
   torture:
     name: Torture

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that reach each other only by name, as containers do, need no flag except --advertise. */
-@Tag("full")
+@Tag("nightly")
 class AdvertisedNameIT {
   @TempDir private Path directory;
   private Path names;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of a cluster in use can be restored to one with another size or number of copies. */
-@Tag("full")
+@Tag("nightly")
 class BackupUnderLoadIT {
   private static final int KEPT = 300;
   private static final int CHANGING = 20;

@@ -111,6 +111,7 @@ class ClusterOverTlsIT {
   }
 
   @Test
+  @Tag("nightly")
   void aStrangerIsRefusedWhereTheMembersOfGroupsSpeak() throws IOException {
     assertThat(firstByte(authority.member().sslContext())).isNotNegative();
     assertThatThrownBy(() -> firstByte(trusting)).isInstanceOf(IOException.class);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A worker on a copy of another worker's directory does not become a second worker with its
  * identity.
  */
-@Tag("full")
+@Tag("nightly")
 class CopiedDirectoryIT {
   @TempDir private Path directory;
 

@@ -52,6 +52,7 @@ class SmallHeapIT {
 
   /** The values together are larger than the heaps. */
   @Test
+  @Tag("nightly")
   void manyS3ClientsCanUploadAtOnce() throws Exception {
     int size = 10 << 20;
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -87,6 +88,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("nightly")
   void usualClientsKeepTheirConnections() throws Exception {
     List<Socket> clients = new ArrayList<>();
     try (Node worker = NodeSetup.worker(directory, "worker").options("-Xmx128m").start()) {

@@ -22,7 +22,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,7 +63,6 @@ class InstallUnderReadersTest {
   }
 
   @ParameterizedTest
-  @Tag("seeds")
   @EnumSource(names = {"NATIVE", "JAVA"})
   void everyKeyIsThereAllTheTime(EngineChoice choice) throws Exception {
     ExecutorService executor = Executors.newCachedThreadPool();

@@ -167,7 +167,7 @@ class DamagedCopyTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("nightly")
   void aFileOfTheDatabase() throws IOException {
     try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
       DevNode node = cluster.worker(1);
@@ -204,7 +204,7 @@ class DamagedCopyTest {
    * and then joins as any other worker does.
    */
   @Test
-  @Tag("full")
+  @Tag("nightly")
   void aFileOfTheLog() throws IOException {
     try (DevCluster cluster = DevCluster.startReplacing(directory, 3)) {
       DevNode node = cluster.worker(1);

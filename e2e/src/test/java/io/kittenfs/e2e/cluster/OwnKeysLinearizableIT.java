@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node-local keys are linearizable, even if the worker is killed repeatedly. */
-@Tag("full")
+@Tag("nightly")
 class OwnKeysLinearizableIT {
   private static final int CLIENTS = 8;
   private static final int LIVES = Effort.share(10);

@@ -118,7 +118,7 @@ class ReplacedMembersTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("nightly")
   void oneThatWasReplacedTakesThePlaceOfAnother() {
     try (DevCluster cluster = DevCluster.startReplacing(directory, 3)) {
       fill(cluster.worker(1));

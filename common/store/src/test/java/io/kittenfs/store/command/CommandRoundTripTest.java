@@ -7,11 +7,9 @@ import io.kittenfs.log.Command;
 import io.kittenfs.store.RandomCommands;
 import io.kittenfs.store.SameCommands;
 import java.nio.ByteBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any command can be decoded from its bytes, which do not exceed its weight. */
-@Tag("seeds")
 class CommandRoundTripTest {
   private final StoreCodec codec = new StoreCodec();
 
