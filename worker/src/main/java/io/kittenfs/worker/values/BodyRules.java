@@ -23,10 +23,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /**
  * Reads the value from the body of a PUT, by the rules in the API documentation. Streams with
- * constant memory. Immutable.
+ * constant memory. Safe for use by many threads.
  */
 public final class BodyRules {
   private static final byte[] VALUE_FIELD = "value=".getBytes(StandardCharsets.US_ASCII);
@@ -48,6 +49,9 @@ public final class BodyRules {
 
   private final long maximumBytes;
   private final Imports imports;
+
+  /** For the MD5s of large values. */
+  private final Semaphore cores = new Semaphore(Runtime.getRuntime().availableProcessors() - 1);
 
   private BodyRules(long maximumBytes, Imports imports) {
     this.maximumBytes = maximumBytes;
@@ -95,20 +99,21 @@ public final class BodyRules {
       throws IOException {
     RepresentationFields fields = head.fields();
     String contentType = fields.contentType().orElse("");
-    DigestCheck digests = new DigestCheck(head);
-    GuessedType guess = new GuessedType(writer);
-    OutputStream out = digests.value(new LimitedOutput(guess, maximumBytes));
-    BodySource checked = () -> digests.body(body.open());
-    Optional<String> type =
-        switch (MediaTypes.of(contentType)) {
-          case MediaTypes.FORM -> readForm(exchange, checked, out, guess);
-          case MultipartValue.TYPE -> MultipartValue.read(checked.open(), contentType, out);
-          default -> {
-            readAll(exchange, checked, out);
-            yield fields.contentType();
-          }
-        };
-    return digests.verify(fields.withType(type.orElseGet(() -> guess.of(key.text()))));
+    try (DigestCheck digests = new DigestCheck(head, cores)) {
+      GuessedType guess = new GuessedType(writer);
+      OutputStream out = digests.value(new LimitedOutput(guess, maximumBytes));
+      BodySource checked = () -> digests.body(body.open());
+      Optional<String> type =
+          switch (MediaTypes.of(contentType)) {
+            case MediaTypes.FORM -> readForm(exchange, checked, out, guess);
+            case MultipartValue.TYPE -> MultipartValue.read(checked.open(), contentType, out);
+            default -> {
+              readAll(exchange, checked, out);
+              yield fields.contentType();
+            }
+          };
+      return digests.verify(fields.withType(type.orElseGet(() -> guess.of(key.text()))));
+    }
   }
 
   /**
@@ -119,18 +124,20 @@ public final class BodyRules {
    */
   public RepresentationFields readRaw(
       Exchange exchange, PutHead head, BodySource body, ValueWriter writer) throws IOException {
-    DigestCheck digests = new DigestCheck(head);
-    OutputStream out = digests.value(new LimitedOutput(writer, maximumBytes));
-    readAll(exchange, () -> digests.body(body.open()), out);
-    return digests.verify(typed(head));
+    try (DigestCheck digests = new DigestCheck(head, cores)) {
+      OutputStream out = digests.value(new LimitedOutput(writer, maximumBytes));
+      readAll(exchange, () -> digests.body(body.open()), out);
+      return digests.verify(typed(head));
+    }
   }
 
   /** Writes parts into one value, as {@link #readRaw} does with a body. */
   RepresentationFields join(PutHead head, JoinedParts parts, ValueWriter writer)
       throws IOException {
-    DigestCheck digests = new DigestCheck(head);
-    parts.writeTo(digests.value(new LimitedOutput(writer, maximumBytes)));
-    return digests.verify(typed(head));
+    try (DigestCheck digests = new DigestCheck(head, cores)) {
+      parts.writeTo(digests.value(new LimitedOutput(writer, maximumBytes)));
+      return digests.verify(typed(head));
+    }
   }
 
   private static RepresentationFields typed(PutHead head) {

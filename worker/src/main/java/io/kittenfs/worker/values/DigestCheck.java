@@ -16,21 +16,24 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 
 /**
  * Checks one body, and the value in it, against the digests in the request's header fields. Used by
  * one thread.
  */
-final class DigestCheck {
+final class DigestCheck implements AutoCloseable {
   private final DigestClaims claims;
   private final Map<DigestClaims.Claim, MessageDigest> digests = new LinkedHashMap<>();
 
   private final boolean wantsMd5;
+  private final Semaphore cores;
 
   /** Null unless the request wants it. */
   private ParallelDigest md5;
 
-  DigestCheck(PutHead head) {
+  DigestCheck(PutHead head, Semaphore cores) {
+    this.cores = cores;
     this.claims = head.digests();
     this.wantsMd5 = head.wantsMd5();
   }
@@ -53,7 +56,7 @@ final class DigestCheck {
     if (!wantsMd5) {
       return watched;
     }
-    md5 = new ParallelDigest(watched, digest("MD5"));
+    md5 = new ParallelDigest(watched, digest("MD5"), cores);
     return md5;
   }
 
@@ -94,5 +97,12 @@ final class DigestCheck {
           }
         });
     return md5 == null ? fields : fields.withMd5(HashCode.fromBytes(md5.digest()));
+  }
+
+  @Override
+  public void close() {
+    if (md5 != null) {
+      md5.release();
+    }
   }
 }

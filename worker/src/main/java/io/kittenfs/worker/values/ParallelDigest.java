@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Semaphore;
 
 /**
  * Computes the digest of what is written, for a large value on another core: an MD5 takes as long
@@ -15,9 +16,10 @@ final class ParallelDigest extends FilterOutputStream {
   private static final int BLOCK_BYTES = 256 << 10;
 
   private final MessageDigest digest;
+  private final Semaphore cores;
   private long digestedAtOnce;
 
-  /** The block that is being filled, and the one that the task reads. Null for a small value. */
+  /** The block that is being filled, and the one that the task reads. Null without a core. */
   private byte[] filling;
 
   private byte[] digesting;
@@ -26,8 +28,12 @@ final class ParallelDigest extends FilterOutputStream {
   /** Null before the first one. */
   private ForkJoinTask<?> task;
 
-  ParallelDigest(OutputStream out, MessageDigest digest) {
+  /**
+   * @param cores limits how many values have buffers at a time; see {@link #release}
+   */
+  ParallelDigest(OutputStream out, MessageDigest digest, Semaphore cores) {
     super(out);
+    this.cores = cores;
     this.digest = digest;
   }
 
@@ -38,7 +44,11 @@ final class ParallelDigest extends FilterOutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
-    if (digestedAtOnce < BLOCK_BYTES) {
+    if (filling == null && digestedAtOnce >= BLOCK_BYTES && cores.tryAcquire()) {
+      filling = new byte[BLOCK_BYTES];
+      digesting = new byte[BLOCK_BYTES];
+    }
+    if (filling == null) {
       digest.update(bytes, offset, length);
       digestedAtOnce += length;
     } else {
@@ -48,10 +58,6 @@ final class ParallelDigest extends FilterOutputStream {
   }
 
   private void collect(byte[] bytes, int offset, int length) {
-    if (filling == null) {
-      filling = new byte[BLOCK_BYTES];
-      digesting = new byte[BLOCK_BYTES];
-    }
     for (int done = 0; done < length; ) {
       int count = Math.min(length - done, BLOCK_BYTES - filled);
       System.arraycopy(bytes, offset + done, filling, filled, count);
@@ -82,5 +88,12 @@ final class ParallelDigest extends FilterOutputStream {
       digest.update(filling, 0, filled);
     }
     return digest.digest();
+  }
+
+  /** Leaves the core to another value. Call it once at the end, also after a failure. */
+  void release() {
+    if (filling != null) {
+      cores.release();
+    }
   }
 }
