@@ -80,7 +80,7 @@ public final class KvRoutes {
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
         .getValue("/kv", this::getNow, this::get)
-        .readValue("/kv", this::getHere)
+        .readValue("/kv", this::getPlain)
         .putKey("/kv", this::putNow, this::put, "ttl", KeyLocks.ID)
         .deleteKey("/kv", this::delete, KvRequest.FOREVER);
     perKey
@@ -118,11 +118,12 @@ public final class KvRoutes {
         : proxy.forwardNow(exchange, key, none);
   }
 
-  private CompletableFuture<Boolean> getHere(AsyncExchange exchange, Key key, byte[] none)
+  private CompletableFuture<Boolean> getPlain(AsyncExchange exchange, Key key, byte[] none)
       throws IOException {
-    return isHere(key) && !KeyPages.areAskedFor(exchange, key)
-        ? values(key).getNow(exchange, key)
-        : QuickRoute.NEEDS_THREAD;
+    if (KeyPages.areAskedFor(exchange, key)) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    return isHere(key) ? values(key).getNow(exchange, key) : proxy.readSmall(exchange, key);
   }
 
   private CompletableFuture<Boolean> putNow(AsyncExchange exchange, Key key, byte[] body)

@@ -3,6 +3,7 @@ package io.kittenfs.api;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.ReplayableBody;
+import io.kittenfs.client.SmallValue;
 import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -15,6 +16,7 @@ import io.kittenfs.model.RequestId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,6 +27,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.util.BufferUtil;
 
 /**
  * Forwards requests to the owner of their key, and its responses to the client, with constant
@@ -107,14 +111,25 @@ final class RequestProxy {
         request(exchange, key, Optional.empty()),
         body,
         (status, fields, answer) -> {
-          exchange.status(status);
-          for (HttpField field : fields) {
-            if (OF_ANSWERS.contains(field.getName())) {
-              exchange.header(field.getName(), field.getValue());
-            }
-          }
+          describe(exchange, status, fields);
           return exchange.send(answer);
         });
+  }
+
+  /** Answers a GET without conditions if the owner has a small value; see {@link QuickRoute}. */
+  CompletableFuture<Boolean> readSmall(Exchange exchange, Key key) {
+    return client
+        .readSmall(key)
+        .thenApply(value -> value.isPresent() && answer(exchange, value.get()));
+  }
+
+  private static void describe(Exchange exchange, int status, HttpFields fields) {
+    exchange.status(status);
+    for (HttpField field : fields) {
+      if (OF_ANSWERS.contains(field.getName())) {
+        exchange.header(field.getName(), field.getValue());
+      }
+    }
   }
 
   private static Set<String> with(Collection<String> names, String... more) {
@@ -157,6 +172,16 @@ final class RequestProxy {
       }
     }
     return headers;
+  }
+
+  private static boolean answer(Exchange exchange, SmallValue value) {
+    describe(exchange, 200, value.fields());
+    try {
+      BufferUtil.writeTo(value.body(), exchange.output());
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Forwards the response of a key's owner to the client. */

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -47,6 +48,7 @@ final class NodeConnections implements Closeable {
   private final UnaryOperator<InetSocketAddress> network;
   private final Supplier<HttpClient> http = Suppliers.memoize(() -> start(new NoTls()));
   private final Supplier<HttpClient> https;
+  private final Map<NodeUrl, SmallReads> smallReads = new ConcurrentHashMap<>();
   private final Queue<HttpClient> started = new ConcurrentLinkedQueue<>();
 
   /**
@@ -135,6 +137,15 @@ final class NodeConnections implements Closeable {
     String scheme = node.scheme().toString();
     // Named afterwards, because a URL of Java cannot have a host with an underscore.
     return client(scheme).newRequest("node", node.port()).scheme(scheme).host(node.host());
+  }
+
+  /** The shortcut to a node without TLS. */
+  SmallReads smallReads(NodeUrl node) {
+    return smallReads.computeIfAbsent(
+        node,
+        url ->
+            new SmallReads(
+                url, http.get().getContainedBeans(ClientConnector.class).iterator().next()));
   }
 
   private HttpClient client(String scheme) {

@@ -2,6 +2,7 @@ package io.kittenfs.client;
 
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
@@ -24,6 +25,7 @@ import org.eclipse.jetty.client.ContentResponse;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 
 /**
@@ -65,18 +67,31 @@ public final class NodeHttp implements Closeable {
     this.connections = new NodeConnections(network, tls);
   }
 
-  /** A request that names its recipient and its sender. All requests are created here. */
+  /** A request that names its recipient and its sender. */
   public Request request(NodeAddress node, String method, Target target) {
     return connections
         .newRequest(node.url())
         .method(method)
         .path(target.toString())
-        .headers(
-            fields -> {
-              cluster.get().ifPresent(id -> fields.put(NodeIdentity.CLUSTER, id.toString()));
-              node.worker().ifPresent(id -> fields.put(NodeIdentity.WORKER, id.toString()));
-              credentials.ifPresent(value -> fields.put(HttpHeader.AUTHORIZATION, value));
-            });
+        .headers(fields -> identify(node, fields));
+  }
+
+  private HttpFields.Mutable identify(NodeAddress node, HttpFields.Mutable fields) {
+    cluster.get().ifPresent(id -> fields.put(NodeIdentity.CLUSTER, id.toString()));
+    node.worker().ifPresent(id -> fields.put(NodeIdentity.WORKER, id.toString()));
+    credentials.ifPresent(value -> fields.put(HttpHeader.AUTHORIZATION, value));
+    return fields;
+  }
+
+  /**
+   * Sends a GET by a shortcut that serves only small values, and only nodes without TLS.
+   *
+   * @return never fails; empty if the caller must ask in the usual way
+   */
+  public CompletableFuture<Optional<SmallValue>> readSmall(NodeAddress node, Target target) {
+    return node.url().scheme() == NodeUrl.Scheme.HTTP
+        ? connections.smallReads(node.url()).read(target, identify(node, HttpFields.build()))
+        : CompletableFuture.completedFuture(Optional.empty());
   }
 
   /** A command without a body. */

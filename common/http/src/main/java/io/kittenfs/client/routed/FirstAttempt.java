@@ -2,10 +2,14 @@ package io.kittenfs.client.routed;
 
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.SmallValue;
+import io.kittenfs.client.Target;
 import io.kittenfs.client.Timeouts;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.SlotTable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -37,11 +41,6 @@ final class FirstAttempt {
    * limit.
    */
   private static final Duration BODY = Duration.ofMinutes(1);
-
-  /**
-   * Up to this size, a response arrives from the worker whole before the client has to take any.
-   */
-  private static final int SMALL_BYTES = 8 << 10;
 
   /** Statuses after which a {@link RoutedCall} tries more, or reports more. */
   private static final Set<Integer> NOTHING_HAPPENED =
@@ -79,6 +78,19 @@ final class FirstAttempt {
       sent.body(new BytesRequestContent((String) null, body));
     }
     return new Call(request, sent, route.get(), answer).send();
+  }
+
+  /** As {@link ClusterClient#readSmall}. */
+  CompletableFuture<Optional<SmallValue>> readSmall(Key key) {
+    return known
+        .maps()
+        .route(key.hash().slot(SlotTable.SLOTS))
+        .filter(route -> !isToBeAvoided(route))
+        .map(
+            route ->
+                http.readSmall(
+                    route.address(), Target.of(KvRequest.VALUES).with("key", key.text())))
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
   }
 
   private Optional<SlotRoute> route(KvRequest request) {
@@ -144,7 +156,7 @@ final class FirstAttempt {
         Content.Source.consumeAll(body, Callback.NOOP);
         failed(NodeHttp.Sent.ALL);
       } else {
-        if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SMALL_BYTES) {
+        if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SmallValue.LONGEST) {
           NodeHttp.allowSilence(sent, BODY);
         }
         isTaken = true;

@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import java.nio.ByteBuffer;
+import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
@@ -30,6 +31,14 @@ final class Http1Connections extends HttpConnectionFactory {
         new ReadByOne(getHttpConfiguration(), connector, endPoint), connector, endPoint);
   }
 
+  /** Whether a connection is read, or waits for another node. */
+  private enum Reading {
+    ON,
+    SUSPENDED,
+    /** Suspended, and more has arrived from the client. */
+    DUE
+  }
+
   /**
    * Prevents a race in Jetty, which answers an invalid request on a second thread. A third may wait
    * for the next request before the first has returned its read buffer, and then use or return a
@@ -39,6 +48,7 @@ final class Http1Connections extends HttpConnectionFactory {
   final class ReadByOne extends HttpConnection {
     private final Object reading = new Object();
     private boolean isHandedOver;
+    private Reading state = Reading.ON;
 
     private final Callback next =
         new Callback() {
@@ -85,6 +95,39 @@ final class Http1Connections extends HttpConnectionFactory {
       fillInterested(next);
     }
 
+    /**
+     * Reads nothing until {@link #resume}. The selector keeps watching: to tell it later, another
+     * thread would have to wake it.
+     */
+    void suspend() {
+      state = Reading.SUSPENDED;
+      awaitNext();
+    }
+
+    /** Continues after the response to the last request was sent. */
+    void resume() {
+      synchronized (reading) {
+        boolean isDue = state == Reading.DUE;
+        state = Reading.ON;
+        if (isDue) {
+          onFillable();
+        }
+      }
+    }
+
+    /** Continues with the last request, which Jetty has to answer. */
+    void resume(ByteBuffer request) {
+      synchronized (reading) {
+        boolean isWatched = state == Reading.SUSPENDED;
+        handOver(request);
+        resume();
+        if (isWatched) {
+          // Does nothing if the selector is about to call, or the connection was closed.
+          ((AbstractEndPoint) getEndPoint()).getFillInterest().fillable();
+        }
+      }
+    }
+
     /** Answers some of its requests. */
     RepeatedReads reads() {
       return reads;
@@ -94,7 +137,9 @@ final class Http1Connections extends HttpConnectionFactory {
     public void onFillable() {
       // Nothing in there blocks: work that may wait has separate threads.
       synchronized (reading) {
-        if (isOff || !reads.answer()) {
+        if (state != Reading.ON) {
+          state = Reading.DUE;
+        } else if (isOff || !reads.answer()) {
           super.onFillable();
           isHandedOver = false;
         }

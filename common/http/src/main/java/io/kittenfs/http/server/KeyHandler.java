@@ -140,21 +140,21 @@ final class KeyHandler extends Handler.Wrapper {
   }
 
   /**
-   * Answers a read with a value that is on this node. Returns whether the response is in the
-   * exchange; if not, nothing happened.
+   * Answers a read with a small value. Completes with whether the response is in the exchange; if
+   * not, nothing happened. Never fails: the usual way tells the client why.
    */
-  boolean read(ReadExchange exchange, String prefix) {
+  CompletableFuture<Boolean> read(ReadExchange exchange, String prefix) {
     QuickRoute route = reads.get(prefix);
     if (route == null) {
-      return false;
+      return QuickRoute.NEEDS_THREAD;
     }
     try {
       guards.check(exchange, prefix);
-      CompletableFuture<Boolean> answer =
-          route.answer(exchange, KeyPath.of(exchange, prefix), new byte[0]);
-      return answer.isDone() && answer.join() && exchange.isValue();
-    } catch (IOException | RuntimeException | Error theUsualWayTellsTheClient) {
-      return false;
+      return route
+          .answer(exchange, KeyPath.of(exchange, prefix), new byte[0])
+          .handle((isAnswered, failure) -> failure == null && isAnswered && exchange.isValue());
+    } catch (IOException | RuntimeException | Error e) {
+      return QuickRoute.NEEDS_THREAD;
     }
   }
 

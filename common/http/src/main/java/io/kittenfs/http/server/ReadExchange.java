@@ -19,7 +19,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpGenerator;
 import org.eclipse.jetty.io.Content;
 
-/** A GET without a body, and the response to it, in memory. Used by one thread. */
+/** A GET without a body, and the response to it, in memory. Used by one thread at a time. */
 final class ReadExchange extends ResponseInMemory implements AsyncExchange {
   private static final byte[] OK = "HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -131,7 +131,7 @@ final class ReadExchange extends ResponseInMemory implements AsyncExchange {
 
   @Override
   public CompletableFuture<Boolean> send(Content.Source rest) {
-    throw new UnsupportedOperationException("only values of this node are read here");
+    throw new UnsupportedOperationException("only whole values are read here");
   }
 
   @Override

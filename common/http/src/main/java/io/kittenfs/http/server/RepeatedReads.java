@@ -7,6 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.ByteBufferPool;
@@ -20,7 +23,8 @@ import org.eclipse.jetty.util.Callback;
  * more than the rest. Takes only a GET of a plain key whose header fields are, byte for byte, those
  * of an earlier request on this connection that Jetty parsed and that was answered. So nothing here
  * interprets HTTP. The request passes the same guards and the same route. Everything else is left
- * to Jetty. Used by the thread that reads from the connection.
+ * to Jetty. Used by the thread that reads from the connection, and by the one that reads the
+ * response of another node.
  */
 final class RepeatedReads {
   private static final byte[] VERSION = bytes(" HTTP/1.1\r\n");
@@ -45,6 +49,12 @@ final class RepeatedReads {
             NodeIdentity.WORKER));
   }
 
+  /**
+   * After another node was asked in vain, Jetty gets so many requests: the owner is asked twice for
+   * a value that is missing or large.
+   */
+  private static final int PAUSE = 100;
+
   /** A route whose values are read, and how the first line of such a request begins. */
   private record Route(String path, byte[] start) {}
 
@@ -58,6 +68,9 @@ final class RepeatedReads {
   /** Fields that may be repeated; null when there are none. */
   private volatile Known known;
 
+  /** How many more requests are left to Jetty. */
+  private final AtomicInteger pause = new AtomicInteger();
+
   /** Fields as they were sent, and as Jetty parsed them. */
   private record Known(byte[] sent, HttpFields fields) {}
 
@@ -70,19 +83,28 @@ final class RepeatedReads {
   /** Remembers the fields of the request that Jetty parsed and that was answered with a value. */
   void mayRepeat(HttpFields fields) {
     byte[] sent = last;
-    if (sent != null && fields.stream().map(HttpField::getName).allMatch(HARMLESS::contains)) {
+    if (sent != null && fields.stream().allMatch(RepeatedReads::isHarmless)) {
       known = new Known(sent, fields.asImmutable());
     }
   }
 
+  private static boolean isHarmless(HttpField field) {
+    return HARMLESS.contains(field.getName())
+        || (field.is("Connection") && field.getValue().equalsIgnoreCase("keep-alive"));
+  }
+
   /**
    * Reads a request, if one begins, and answers it or hands it to Jetty. Returns whether it was
-   * answered.
+   * taken.
    */
   boolean answer() {
     last = null;
     boolean begins = connection.isRequestBufferEmpty() && connection.getParser().isStart();
     if (!begins || connection.getConnector().isShutdown()) {
+      return false;
+    }
+    if (pause.get() > 0) {
+      pause.decrementAndGet();
       return false;
     }
     long begun = System.nanoTime();
@@ -125,15 +147,35 @@ final class RepeatedReads {
     EndPoint client = connection.getEndPoint();
     ReadExchange exchange =
         new ReadExchange(target, same.fields(), client.getRemoteSocketAddress());
-    if (!keys.read(exchange, route.path())) {
+    CompletableFuture<Boolean> answer = keys.read(exchange, route.path());
+    if (!answer.isDone()) {
+      connection.suspend();
+      Future<?> unused =
+          answer
+              .thenAccept(
+                  isAnswered -> {
+                    if (isAnswered) {
+                      send(exchange, route, begun, connection::resume);
+                    } else {
+                      pause.set(PAUSE);
+                      connection.resume(ByteBuffer.wrap(sent));
+                    }
+                  })
+              .exceptionally(this::close);
+    } else if (answer.join()) {
+      send(exchange, route, begun, connection::awaitNext);
+    } else {
       // Jetty's way may find that the fields are no longer accepted.
       known = null;
       last = same.sent();
       return false;
     }
-    send(exchange);
-    metrics.answered(route.path(), begun, exchange.length());
     return true;
+  }
+
+  private Void close(Throwable failure) {
+    connection.getEndPoint().close(failure);
+    return null;
   }
 
   /**
@@ -184,7 +226,8 @@ final class RepeatedReads {
     return false;
   }
 
-  private void send(ReadExchange exchange) {
+  private void send(ReadExchange exchange, Route route, long begun, Runnable next) {
+    metrics.answered(route.path(), begun, exchange.length());
     RetainableByteBuffer response =
         connection.getConnector().getByteBufferPool().acquire(exchange.longest(), true);
     ByteBuffer out = response.getByteBuffer();
@@ -196,7 +239,7 @@ final class RepeatedReads {
         Callback.from(
             () -> {
               response.release();
-              connection.awaitNext();
+              next.run();
             },
             failure -> {
               response.release();

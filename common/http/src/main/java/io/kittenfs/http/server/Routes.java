@@ -176,8 +176,8 @@ public final class Routes {
   }
 
   /**
-   * Adds a shorter way to GET values that are on this node, in addition to {@link #getValue}. The
-   * future that the route returns is done.
+   * Adds a shorter way to GET small values, in addition to {@link #getValue}, for requests without
+   * conditions or further parameters.
    */
   public Routes readValue(String path, QuickRoute route) {
     keys.addRead(path, checked(route));

@@ -6,17 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.OneConnection;
 import io.kittenfs.http.QuickRoute;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -24,6 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * connection. Here, the response names the way.
  */
 class RepeatedReadsTest {
+  /** Reads that wait, as if for another node. */
+  private static final BlockingQueue<CompletableFuture<Boolean>> ASKED =
+      new LinkedBlockingQueue<>();
+
   private static HttpService service;
   private OneConnection connection;
 
@@ -39,12 +47,21 @@ class RepeatedReadsTest {
                         "/kv",
                         (exchange, key, none) -> answer(exchange, "usual"),
                         (exchange, key) -> write(exchange, "usual"))
-                    .readValue(
-                        "/kv",
-                        (exchange, key, none) ->
-                            key.text().startsWith("elsewhere")
-                                ? QuickRoute.NEEDS_THREAD
-                                : answer(exchange, "short")));
+                    .readValue("/kv", RepeatedReadsTest::read));
+  }
+
+  private static CompletableFuture<Boolean> read(Exchange exchange, Key key, byte[] none)
+      throws IOException {
+    if (key.text().equals("elsewhere")) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    if (!key.text().equals("later")) {
+      return answer(exchange, "short");
+    }
+    write(exchange, "later");
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    ASKED.add(answer);
+    return answer;
   }
 
   @AfterAll
@@ -95,6 +112,42 @@ class RepeatedReadsTest {
     assertThat(way(get("/kv/a"))).isEqualTo("short");
   }
 
+  @Test
+  void aConnectionThatIsKeptAliveDoes() throws IOException {
+    assertThat(way(get("/kv/a", "Connection: Keep-Alive"))).isEqualTo("usual");
+    assertThat(way(get("/kv/a", "Connection: Keep-Alive"))).isEqualTo("short");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, later", "false, usual"})
+  void aRequestWaitsBehindOneForAnotherNode(boolean isAnswered, String first) throws Exception {
+    assertThat(way(get("/kv/a"))).isEqualTo("usual");
+    connection.send(get("/kv/later"));
+    CompletableFuture<Boolean> answer = ASKED.take();
+    connection.send(get("/kv/a"));
+    connection.end();
+    answer.complete(isAnswered);
+
+    assertThat(connection.receive()).endsWith(first);
+    assertThat(connection.receive()).containsPattern("(short|usual)$");
+  }
+
+  @Test
+  void afterAnotherNodeWasAskedInVainJettyAnswersForAWhile() throws Exception {
+    assertThat(way(get("/kv/a"))).isEqualTo("usual");
+    int usual = 0;
+    // The short way may not wait yet when the answer arrives, and then makes no pause.
+    while (usual == 0) {
+      connection.send(get("/kv/later"));
+      ASKED.take().complete(false);
+      assertThat(connection.receive()).endsWith("usual");
+      while (usual < 1000 && way(get("/kv/a")).equals("usual")) {
+        usual++;
+      }
+    }
+    assertThat(usual).isEqualTo(100);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -119,7 +172,7 @@ class RepeatedReadsTest {
         "X-Request-Id: same",
         "Content-Length: 0",
         "If-None-Match: \"1\"",
-        "Connection: keep-alive",
+        "Connection: TE",
         "Kitten-Unknown: 1"
       })
   void aFieldThatMayMeanMoreKeepsItFromThat(String field) throws IOException {
