@@ -32,6 +32,7 @@ final class Form {
 
   private final InputStream body;
   private final MultiPart.Parser parser;
+  private final byte[] buffer = new byte[BUFFER_BYTES];
   private final Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final ByteArrayOutputStream field = new ByteArrayOutputStream();
 
@@ -74,7 +75,6 @@ final class Form {
 
   /** Returns how many bytes it has read. */
   private int parseMore() throws IOException {
-    byte[] buffer = new byte[BUFFER_BYTES];
     int read = body.read(buffer);
     parser.parse(
         read < 0 ? Content.Chunk.EOF : Content.Chunk.from(ByteBuffer.wrap(buffer, 0, read), false));

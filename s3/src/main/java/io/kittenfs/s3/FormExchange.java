@@ -22,8 +22,11 @@ final class FormExchange extends ResponseInMemory {
   private static final Pattern OF_OBJECTS =
       Pattern.compile(
           String.join("|", RepresentationFields.NAMES)
-              + "|Content-MD5|x-amz-(meta|checksum)-(?!algorithm$)[\\w.-]+",
-          Pattern.CASE_INSENSITIVE);
+              + "|Content-MD5|x-amz-meta-.+|x-amz-checksum-(?!algorithm$).+",
+          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+
+  /** RFC 9110, section 5.6.2. */
+  private static final Pattern TOKEN = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
 
   private final Exchange post;
   private final Form form;
@@ -45,6 +48,10 @@ final class FormExchange extends ResponseInMemory {
   private void add(String name, String value) {
     if (!OF_OBJECTS.matcher(name).matches()) {
       return;
+    }
+    if (!TOKEN.matcher(name).matches()) {
+      throw S3Error.invalid(
+          "The name of the field " + name + " must be one that a header field can have.");
     }
     if (CharMatcher.javaIsoControl().matchesAnyOf(value)) {
       throw S3Error.invalid("The field " + name + " has a line end or another control character.");

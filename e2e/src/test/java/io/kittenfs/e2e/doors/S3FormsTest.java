@@ -112,6 +112,24 @@ class S3FormsTest {
   }
 
   @Test
+  void metadataMayHaveAnyNameOfAHeaderField() {
+    Map<String, String> fields =
+        allowing("names", "{'x-amz-meta-algorithm': 'a'}, {'x-amz-meta-c~t': 'b'}");
+    fields.putAll(Map.of("x-amz-meta-algorithm", "a", "x-amz-meta-c~t", "b"));
+
+    assertThat(post(fields, "meow").status()).isEqualTo(204);
+    assertThat(stored("forms/names").header("Kitten-Metadata")).contains("algorithm=a", "c~t=b");
+  }
+
+  @Test
+  void metadataWithAnotherNameIsRefused() {
+    Map<String, String> fields = allowing("space", "{'x-amz-meta-my cat': 'Tom'}");
+    fields.put("x-amz-meta-my cat", "Tom");
+
+    assertRefused(post(fields, "meow"), 400, "x-amz-meta-my cat", "forms/space");
+  }
+
+  @Test
   void thePolicyMayHaveASignatureOfVersion4() {
     String policy =
         policy(
