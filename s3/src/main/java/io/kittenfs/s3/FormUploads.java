@@ -1,11 +1,11 @@
 package io.kittenfs.s3;
 
-import com.google.common.net.PercentEscaper;
 import io.kittenfs.api.Bulkhead;
 import io.kittenfs.api.MediaTypes;
 import io.kittenfs.api.MultipartValue;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.model.PercentEncoding;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
@@ -14,7 +14,6 @@ import java.util.TreeMap;
 
 /** Stores the file of an HTML form that is posted to a bucket. Safe for use by many threads. */
 final class FormUploads {
-  private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/", false);
 
   private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
   private final ObjectRoutes objects;
@@ -74,12 +73,15 @@ final class FormUploads {
     if (next.isPresent()) {
       String query =
           "bucket=%s&key=%s&etag=%s"
-              .formatted(target.bucket(), ESCAPER.escape(target.object()), ESCAPER.escape(etag));
+              .formatted(
+                  target.bucket(),
+                  PercentEncoding.encodePath(target.object()),
+                  PercentEncoding.encodePath(etag));
       exchange.header("Location", next.get() + (next.get().contains("?") ? "&" : "?") + query);
       exchange.status(303);
     } else if (status.equals("201")) {
       Xml.of("PostResponse")
-          .add("Location", "/" + ESCAPER.escape(target.text()))
+          .add("Location", "/" + PercentEncoding.encodePath(target.text()))
           .add("Bucket", target.bucket())
           .add("Key", target.object())
           .add("ETag", etag)

@@ -1,12 +1,12 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
-import com.google.common.net.PercentEscaper;
 import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.client.routed.ClusterListing;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
@@ -24,8 +24,6 @@ final class Listings {
   private static final int MOST = 1_000;
   private static final String TOKEN = "continuation-token";
   private static final String START = "start-after";
-
-  private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/", false);
 
   private final ClusterClient client;
 
@@ -54,7 +52,7 @@ final class Listings {
             : parameters.get(ofVersions ? "key-marker" : "marker");
     boolean hasOwner = !isSecond || parameters.text("fetch-owner").equals("true");
     boolean isEncoded = parameters.text("encoding-type").equals("url");
-    UnaryOperator<String> encoding = isEncoded ? ESCAPER::escape : text -> text;
+    UnaryOperator<String> encoding = isEncoded ? PercentEncoding::encodePath : text -> text;
 
     ClusterListing listing =
         client.list(

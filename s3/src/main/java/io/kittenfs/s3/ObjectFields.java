@@ -1,6 +1,7 @@
 package io.kittenfs.s3;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
 import com.google.common.net.PercentEscaper;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.error.KittenException;
@@ -108,12 +109,9 @@ final class ObjectFields {
   /** The lines of a field, for the owner of the key, who knows it by this name. */
   private static List<Map.Entry<String, String>> condition(
       Exchange exchange, String field, String name) {
-    if (exchange.header(field).isEmpty()) {
-      return List.of();
-    }
-    return exchange.headers(field).stream()
-        .map(value -> Map.entry(name, name.endsWith("Since") ? value : ofCluster(value)))
-        .toList();
+    return Lists.transform(
+        exchange.headers(field),
+        value -> Map.entry(name, name.endsWith("Since") ? value : ofCluster(value)));
   }
 
   /** The fields of a request that are stored with the value. */

@@ -9,10 +9,10 @@ import com.google.common.base.Splitter;
 import com.google.common.cache.Cache;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
-import com.google.common.net.PercentEscaper;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.PercentEncoding;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,8 +47,6 @@ record SignatureV4(
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";
   private static final String SERVICE = "/s3/aws4_request";
   private static final Duration LONGEST = Duration.ofDays(7);
-  private static final PercentEscaper NAMES = new PercentEscaper("-._~", false);
-  private static final PercentEscaper PATHS = new PercentEscaper("-._~/", false);
   private static final CharMatcher SPACE = CharMatcher.is(' ');
 
   /**
@@ -218,10 +216,15 @@ record SignatureV4(
   private static String canonical(
       Exchange exchange, Parameters query, List<String> names, Parts parts) {
     Map<String, String> sorted = new TreeMap<>();
-    query.values().forEach((name, value) -> sorted.put(NAMES.escape(name), NAMES.escape(value)));
+    query
+        .values()
+        .forEach(
+            (name, value) ->
+                sorted.put(PercentEncoding.encode(name), PercentEncoding.encode(value)));
     sorted.remove(NAME);
     StringBuilder text = new StringBuilder(512).append(exchange.method()).append('\n');
-    text.append(PATHS.escape(PercentDecoding.decode(Target.path(exchange), "path"))).append('\n');
+    text.append(PercentEncoding.encodePath(PercentDecoding.decode(Target.path(exchange), "path")))
+        .append('\n');
     Joiner.on('&').withKeyValueSeparator('=').appendTo(text, sorted).append('\n');
     for (String name : names) {
       text.append(name).append(':');

@@ -1,12 +1,12 @@
 package io.kittenfs.api;
 
-import com.google.common.net.PercentEscaper;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.ResponseInMemory;
+import io.kittenfs.model.PercentEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +23,6 @@ import java.util.Optional;
  */
 final class BatchExchange extends ResponseInMemory {
   private static final String AUTHORIZATION = "Authorization";
-  private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/", false);
 
   private final BatchLine line;
   private final Sender sender;
@@ -59,7 +58,8 @@ final class BatchExchange extends ResponseInMemory {
     super(new Output());
     this.line = line;
     this.sender = sender;
-    this.query = new Query(line.ttl().map(ttl -> "ttl=" + ESCAPER.escape(ttl)).orElse(null));
+    this.query =
+        new Query(line.ttl().map(ttl -> "ttl=" + PercentEncoding.encodePath(ttl)).orElse(null));
   }
 
   @Override
@@ -69,7 +69,7 @@ final class BatchExchange extends ResponseInMemory {
 
   @Override
   public String rawPath() {
-    return "/kv/" + ESCAPER.escape(line.key().text());
+    return "/kv/" + PercentEncoding.encodePath(line.key().text());
   }
 
   @Override

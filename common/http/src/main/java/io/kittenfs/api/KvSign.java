@@ -1,6 +1,5 @@
 package io.kittenfs.api;
 
-import com.google.common.net.PercentEscaper;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -11,6 +10,7 @@ import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.DurationText;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PercentEncoding;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,9 +30,6 @@ final class KvSign {
   private static final String EXPLANATION =
       "Send a JSON object such as {\"key\": \"photos/cat.jpg\", \"method\": \"GET\", \"ttl\":"
           + " \"1h\"}. The method is GET, PUT or DELETE.";
-
-  private static final PercentEscaper PATH = new PercentEscaper("-._~/", false);
-  private static final PercentEscaper PARAMETER = new PercentEscaper("-._~", false);
 
   private final AccessControl control;
 
@@ -64,7 +61,7 @@ final class KvSign {
 
   private static String url(String key, UrlSignature signature) {
     return KeyPath.isSafeFor(key)
-        ? "/kv/" + PATH.escape(key) + "?" + signature.query()
-        : "/kv?key=" + PARAMETER.escape(key) + "&" + signature.query();
+        ? "/kv/" + PercentEncoding.encodePath(key) + "?" + signature.query()
+        : "/kv?key=" + PercentEncoding.encode(key) + "&" + signature.query();
   }
 }

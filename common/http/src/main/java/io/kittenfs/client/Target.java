@@ -1,10 +1,9 @@
 package io.kittenfs.client;
 
-import com.google.common.net.PercentEscaper;
+import io.kittenfs.model.PercentEncoding;
 
 /** Path and query of a request, percent-encoded. Used by one thread. */
 public final class Target {
-  private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/", false);
 
   private final StringBuilder text;
   private boolean hasQuery;
@@ -25,7 +24,7 @@ public final class Target {
   /** Adds a parameter. */
   public Target with(String name, Object value) {
     text.append(hasQuery ? '&' : '?').append(name).append('=');
-    text.append(ESCAPER.escape(value.toString()));
+    text.append(PercentEncoding.encodePath(value.toString()));
     hasQuery = true;
     return this;
   }

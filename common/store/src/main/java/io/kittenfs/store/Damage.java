@@ -1,11 +1,11 @@
 package io.kittenfs.store;
 
-import com.google.common.net.PercentEscaper;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +33,8 @@ final class Damage {
   private static final long UNKNOWN = -1;
 
   /** Turns a key into a single word that can be used in a URL. */
-  private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/", false);
-
   private final boolean hasOthers;
+
   private volatile String found;
 
   /** The versions of the damaged records, by the hashes of their keys. */
@@ -74,14 +73,14 @@ final class Damage {
     if (isNew(key, record.metadata().version())) {
       LOGGER.error(
           "The value of the key {} is damaged on the disk. {}",
-          ESCAPER.escape(key.text()),
+          PercentEncoding.encodePath(key.text()),
           hasOthers ? MENDED : "Store it again, or delete the key");
     }
   }
 
   /** The key of a record, encoded for log lines. */
   static String visible(StoredRecord record) {
-    return ESCAPER.escape(record.metadata().key().text());
+    return PercentEncoding.encodePath(record.metadata().key().text());
   }
 
   /** Records that the record of a key cannot be read. */
@@ -89,7 +88,7 @@ final class Damage {
     if (isNew(key, UNKNOWN)) {
       LOGGER.error(
           "The record of the key {} cannot be read: the disk is damaged. {}",
-          ESCAPER.escape(key.text()),
+          PercentEncoding.encodePath(key.text()),
           hasOthers ? MENDED : "Writing or deleting the key fails, too");
     }
   }
