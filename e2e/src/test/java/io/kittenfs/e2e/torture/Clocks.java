@@ -46,7 +46,9 @@ final class Clocks {
     return node.environment("LD_PRELOAD", library.toString())
         .environment("FAKETIME_TIMESTAMP_FILE", file(node.name()).toString())
         .environment("FAKETIME_CACHE_DURATION", "1")
-        .environment("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+        .environment("FAKETIME_DONT_FAKE_MONOTONIC", "1")
+        // Otherwise every timed wait in Java returns at once, and all its threads spin.
+        .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
   /** Changes the offset of a node's clock, which takes effect within a second. */

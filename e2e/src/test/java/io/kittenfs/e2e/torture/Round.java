@@ -59,7 +59,8 @@ final class Round {
   RoundResult play(Path directory, Duration faults) {
     Random random = new Random(seed);
     // Always drawn, so that a seed has the same meaning on systems that cannot set clocks.
-    boolean clocksDiffer = random.nextInt(4) == 0 && means.clocks().isPresent();
+    // Neighbouring seeds draw the same first number, so the seed is added.
+    boolean clocksDiffer = (random.nextInt(4) + seed / 2) % 4 == 0 && means.clocks().isPresent();
     try (Machines machines = new Machines(directory, means, clocksDiffer);
         Cluster cluster = start(directory, machines);
         Traffic traffic = new Traffic(begin(), !clocksDiffer)) {
