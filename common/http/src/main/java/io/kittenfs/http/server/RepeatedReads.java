@@ -103,10 +103,6 @@ final class RepeatedReads {
     if (!begins || connection.getConnector().isShutdown()) {
       return false;
     }
-    if (pause.get() > 0) {
-      pause.decrementAndGet();
-      return false;
-    }
     long begun = System.nanoTime();
     ByteBufferPool buffers = connection.getConnector().getByteBufferPool();
     RetainableByteBuffer request = buffers.acquire(LONGEST_REQUEST, true);
@@ -130,6 +126,10 @@ final class RepeatedReads {
   }
 
   private boolean answer(byte[] sent, long begun) {
+    if (pause.get() > 0) {
+      pause.decrementAndGet();
+      return false;
+    }
     Route route = sent.length > 5 && sent[5] == 'l' ? OF_NODES : OF_CLIENTS;
     int fields = fields(sent, route.start());
     if (fields == 0) {
