@@ -1,6 +1,5 @@
 package io.kittenfs.store;
 
-import com.google.common.primitives.Bytes;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.store.blob.BlobContent;
@@ -20,12 +19,9 @@ import java.util.function.BooleanSupplier;
  * are committed meanwhile. Not thread-safe.
  */
 final class BlobScan {
-  private static final int ROWS_AT_ONCE = 512;
-
   private final Database database;
   private final BlobFiles files;
-  private byte[] from;
-  private boolean ended;
+  private RowWalk walk;
 
   BlobScan(Database database, BlobFiles files) {
     this.database = database;
@@ -40,13 +36,12 @@ final class BlobScan {
 
   /** Starts again from the beginning. */
   void restart() {
-    from = RowKeys.liveBlobs();
-    ended = false;
+    walk = new RowWalk(database, RowKeys.liveBlobs());
   }
 
   /** Whether the whole store has been searched. */
   boolean hasEnded() {
-    return ended;
+    return walk.hasEnded();
   }
 
   /**
@@ -57,33 +52,21 @@ final class BlobScan {
    *     same place
    */
   List<BlobContent> next(int limit, BooleanSupplier stop) {
+    // A copy, so that nothing is skipped after a failure.
+    RowWalk further = walk.copy();
     Set<BlobId> missing = new HashSet<>();
-    boolean last = false;
-    byte[] position = from;
-    while (!last && missing.size() < limit) {
-      if (stop.getAsBoolean()) {
-        return List.of();
-      }
-      // A new cursor from time to time: a long-lived one would keep compaction from removing files.
-      try (Cursor cursor = database.cursor()) {
-        cursor.seek(position);
-        int rows = 0;
-        while (!last && rows < ROWS_AT_ONCE && missing.size() < limit) {
-          last = !cursor.nextWithin(RowKeys.liveBlobs());
-          if (!last) {
-            rows++;
-            position = Bytes.concat(cursor.key(), new byte[1]);
+    while (!further.hasEnded() && missing.size() < limit && !stop.getAsBoolean()) {
+      further.step(
+          cursor -> {
             addIfMissing(cursor.key(), missing);
-          }
-        }
-      }
+            return missing.size() < limit;
+          });
     }
     List<BlobContent> found = missing.isEmpty() ? List.of() : contents(missing, stop);
     if (stop.getAsBoolean()) {
       return List.of();
     }
-    from = position;
-    ended = last;
+    walk = further;
     return found;
   }
 

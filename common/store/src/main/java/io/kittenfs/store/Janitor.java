@@ -1,6 +1,5 @@
 package io.kittenfs.store;
 
-import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Janitor implements Leadership, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Janitor.class);
-  private static final int BATCH = 512;
   private static final long NEVER = -1;
 
   /** How often the layers are searched for old records. */
@@ -71,15 +69,6 @@ final class Janitor implements Leadership, AutoCloseable {
   private boolean closed;
 
   private record Dropped(int slot, int generation) {}
-
-  /**
-   * Some of the blobs to delete.
-   *
-   * @param ids those that can be deleted now
-   * @param pinned the number of those that open exports still need
-   * @param next where the rest begins
-   */
-  private record DeadBlobs(List<BlobId> ids, int pinned, byte[] next) {}
 
   Janitor(
       Database database,
@@ -260,21 +249,12 @@ final class Janitor implements Leadership, AutoCloseable {
   }
 
   private void sweep(Dropped dropped) {
-    byte[] prefix = RowKeys.records(dropped.slot(), dropped.generation());
-    byte[] from = prefix;
-    List<KeyHash> batch;
-    do {
-      batch = new ArrayList<>();
-      // A new cursor for each batch: a long-lived one would keep compaction from removing files.
-      try (Cursor cursor = database.cursor()) {
-        cursor.seek(from);
-        while (batch.size() < BATCH && cursor.nextWithin(prefix)) {
-          batch.add(RowKeys.hashOf(cursor.key()));
-          from = cursor.key();
-        }
-      }
+    RowWalk walk = new RowWalk(database, RowKeys.records(dropped.slot(), dropped.generation()));
+    while (!walk.hasEnded() && !isClosed()) {
+      List<KeyHash> batch = new ArrayList<>();
+      walk.step(cursor -> batch.add(RowKeys.hashOf(cursor.key())));
       submit(new SweepCommand.Records(dropped.slot(), dropped.generation(), batch));
-    } while (batch.size() == BATCH && !isClosed());
+    }
     if (!isClosed()) {
       submit(new SweepCommand.Generation(dropped.slot(), dropped.generation()));
     }
@@ -282,37 +262,20 @@ final class Janitor implements Leadership, AutoCloseable {
 
   private void deleteBlobs() {
     long pinned = 0;
-    byte[] from = RowKeys.deadBlobs();
-    DeadBlobs some;
-    do {
-      some = deadBlobs(from);
-      if (!some.ids().isEmpty()) {
-        submit(new SweepCommand.Blobs(some.ids()));
+    for (RowWalk walk = new RowWalk(database, RowKeys.deadBlobs());
+        !walk.hasEnded() && !isClosed(); ) {
+      List<BlobId> dead = new ArrayList<>();
+      List<BlobId> needed = new ArrayList<>();
+      walk.step(
+          cursor ->
+              (pins.allows(Longs.fromByteArray(cursor.value())) ? dead : needed)
+                  .add(BlobId.of(RowKeys.withoutFamily(cursor.key()))));
+      if (!dead.isEmpty()) {
+        submit(new SweepCommand.Blobs(dead));
       }
-      pinned += some.pinned();
-      from = some.next();
-    } while (some.ids().size() == BATCH && !isClosed());
-    pinnedBlobs = pinned;
-  }
-
-  private DeadBlobs deadBlobs(byte[] from) {
-    List<BlobId> dead = new ArrayList<>();
-    int pinned = 0;
-    byte[] family = RowKeys.deadBlobs();
-    byte[] next = from;
-    try (Cursor cursor = database.cursor()) {
-      cursor.seek(from);
-      while (dead.size() < BATCH && cursor.nextWithin(family)) {
-        if (pins.allows(Longs.fromByteArray(cursor.value()))) {
-          dead.add(BlobId.of(RowKeys.withoutFamily(cursor.key())));
-        } else {
-          pinned++;
-        }
-        // The first possible key after this one.
-        next = Bytes.concat(cursor.key(), new byte[1]);
-      }
+      pinned += needed.size();
     }
-    return new DeadBlobs(dead, pinned, next);
+    pinnedBlobs = pinned;
   }
 
   private <R> R submit(Command<R> command) {

@@ -34,7 +34,6 @@ import java.util.function.UnaryOperator;
  * one step. Not thread-safe.
  */
 final class SlotSweep {
-  private static final int BATCH = 512;
   private static final int KEY_BYTES_MAX = 64;
 
   private final Database database;
@@ -173,13 +172,13 @@ final class SlotSweep {
       byte[] from,
       UnaryOperator<byte[]> partOf,
       Predicate<byte[]> isDue) {
-    // A new cursor for each batch: a long-lived one would keep compaction from removing files.
+    // Not a RowWalk, because it skips parts.
     try (Cursor cursor = database.cursor()) {
       cursor.seek(from);
       while (cursor.nextWithin(family)) {
         byte[] key = cursor.key();
         byte[] part = partOf.apply(key);
-        if (batch.size() == BATCH
+        if (batch.size() == RowWalk.STEP
             || (!batch.isEmpty() && !Arrays.equals(part, partOf.apply(batch.get(0))))) {
           return key;
         }

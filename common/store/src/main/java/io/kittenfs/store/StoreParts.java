@@ -47,7 +47,6 @@ final class StoreParts implements Closeable {
   final Damage damage;
   final RecentCheckpoints checkpoints = new RecentCheckpoints();
   final RandomGenerator random;
-  private final CheckAfterPowerLoss check;
   private final Verification verification;
 
   /** The files of a store. */
@@ -95,7 +94,6 @@ final class StoreParts implements Closeable {
     ExportPins pins = new ExportPins();
     LiveMoves moves = new LiveMoves();
     this.janitor = new Janitor(database, options, log, pins, moves, clock, space);
-    this.check = new CheckAfterPowerLoss(database);
     this.view = new StoreView(database::get);
     this.staleness = new Staleness(log, peers, view, clock);
     this.views = new PinnedViews(database, files, keeper, pins);
@@ -149,7 +147,6 @@ final class StoreParts implements Closeable {
     }
     parts.reaper.start();
     parts.keeper.start();
-    parts.check.start();
     parts.verification.start();
     return parts;
   }
@@ -197,7 +194,6 @@ final class StoreParts implements Closeable {
         log;
         reaper;
         keeper;
-        check;
         verification) {
       janitor.close();
     }

@@ -2,7 +2,6 @@ package io.kittenfs.store;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import com.google.common.primitives.Bytes;
 import com.google.common.util.concurrent.RateLimiter;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -38,20 +37,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Verifies all data of a store on its disk, slowly and repeatedly: the checksums of the database
  * for each row, the counters of each generation against its records, and the SHA-256 of each value.
- * Reports damaged rows to {@link Damage}, and damaged files to the {@link BlobOpener}. Thread-safe.
+ * After a loss of power it begins with a {@link CountersCheck} at full speed. Reports damaged rows
+ * to {@link Damage}, and damaged files to the {@link BlobOpener}. Thread-safe.
  */
 final class Verification implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Verification.class);
   private static final Duration FIRST = Duration.ofHours(1);
   private static final Duration PACE = Duration.ofHours(24);
 
-  /**
-   * An open cursor keeps old files of the database on the disk, so each one reads only this many
-   * rows.
-   */
-  private static final int ROWS_AT_ONCE = 512;
-
-  /** For the same reason, larger generations are not compared with their counters. */
+  /** Larger generations are not compared with their counters: see {@link RowWalk}. */
   private static final long AT_ONE_MOMENT_MAX = 1L << 30;
 
   private static final int BUFFER_BYTES = 64 << 10;
@@ -74,6 +68,9 @@ final class Verification implements AutoCloseable {
   private final BackgroundTask task;
   private volatile Instant due;
 
+  /** Used only by the task. */
+  private boolean isAfterPowerLoss;
+
   /**
    * @param options the maximum read rate, and the time after which a failed run is repeated
    */
@@ -95,11 +92,12 @@ final class Verification implements AutoCloseable {
     this.isOn = bytesPerSecond > 0;
     this.limiter = RateLimiter.create(isOn ? (double) bytesPerSecond : 1);
     this.due = clock.instant().plus(FIRST);
+    this.isAfterPowerLoss = database.isAfterPowerLoss();
     this.task = new BackgroundTask("verification", options.pause(), this::run);
   }
 
   void start() {
-    if (isOn) {
+    if (isOn || database.isAfterPowerLoss()) {
       task.start();
     }
   }
@@ -111,12 +109,24 @@ final class Verification implements AutoCloseable {
   }
 
   private boolean run() {
+    if (isAfterPowerLoss) {
+      isAfterPowerLoss = false;
+      checkCounters();
+    }
     Instant now = clock.instant();
-    if (!now.isBefore(due)) {
+    if (isOn && !now.isBefore(due)) {
       due = now.plus(PACE);
       verify();
     }
     return true;
+  }
+
+  private void checkCounters() {
+    try {
+      new CountersCheck(database, task::isClosed).runAndLog();
+    } catch (RuntimeException e) {
+      LOGGER.error("The counters could not be checked after the loss of power", e);
+    }
   }
 
   private void verify() {
@@ -306,20 +316,13 @@ final class Verification implements AutoCloseable {
    * @param pause runs after every few rows, without an open cursor
    */
   private void inPieces(byte[] family, Consumer<Cursor> row, Runnable pause) {
-    byte[] position = family;
-    boolean last = false;
-    while (!last && !task.isClosed()) {
-      try (Cursor cursor = database.cursor()) {
-        cursor.seek(position);
-        for (int rows = 0; !last && rows < ROWS_AT_ONCE && !task.isClosed(); rows++) {
-          last = !cursor.nextWithin(family);
-          if (!last) {
-            position = Bytes.concat(cursor.key(), new byte[1]);
+    for (RowWalk walk = new RowWalk(database, family); !walk.hasEnded() && !task.isClosed(); ) {
+      walk.step(
+          cursor -> {
             read(cursor);
             row.accept(cursor);
-          }
-        }
-      }
+            return !task.isClosed();
+          });
       pause.run();
     }
   }
@@ -352,8 +355,6 @@ final class Verification implements AutoCloseable {
   /** Waits for the current step. Idempotent. */
   @Override
   public void close() {
-    if (isOn) {
-      task.close();
-    }
+    task.close();
   }
 }
