@@ -103,7 +103,7 @@ final class CopyOrders {
   private void end(GroupReplica replica) {
     Group former = replica.group();
     Group present = identity.view().group(former.id()).orElseThrow();
-    if (!replica.hasLeft() || !isOfNoUse(present)) {
+    if (replica.state() != CopyState.LEFT || !isOfNoUse(present)) {
       return;
     }
     try {
@@ -130,7 +130,7 @@ final class CopyOrders {
 
   private void recover(GroupReplica replica, Group group) {
     replica.leave();
-    if (!replica.hasLeft()) {
+    if (replica.state() != CopyState.LEFT) {
       return;
     }
     try {
@@ -248,7 +248,7 @@ final class CopyOrders {
         return;
       }
       replica.leave();
-      if (replica.hasLeft()) {
+      if (replica.state() == CopyState.LEFT) {
         copies.giveUp(group);
         replicas.remove(group.id());
         LOGGER.info("This worker has left group {}", group.id());

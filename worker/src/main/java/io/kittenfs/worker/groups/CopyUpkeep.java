@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +60,7 @@ final class CopyUpkeep {
       return;
     }
     replica.open();
-    if (replica.isToBeRenewed()) {
+    if (replica.state() == CopyState.QUARANTINED) {
       Group group = replica.group();
       replica.renewSoon(isCancelled -> copies.renew(group, isCancelled));
     }
@@ -84,28 +85,42 @@ final class CopyUpkeep {
       tellMaster.run();
     }
     if (space.isEnough()) {
-      replicas.stream().filter(GroupReplica::canBeOpened).forEach(this::open);
-      replicas.forEach(this::openAgain);
-    } else if (replicas.stream().anyMatch(GroupReplica::canBeClosed)) {
+      replicas.forEach(this::keepOpen);
+    } else if (closable().findAny().isPresent()) {
       handOver.run();
       // Each on its own thread: a copy with a slow reader must not keep the others open.
-      replicas.stream().filter(GroupReplica::canBeClosed).forEach(GroupReplica::closeSoon);
+      closable().forEach(GroupReplica::closeSoon);
     }
   }
 
-  /** Opens a failed copy again after a pause, because the problem may have been repaired. */
-  private void openAgain(GroupReplica replica) {
-    int group = replica.group().id();
-    if (!replica.hasFailed()) {
-      reopenings.takesPart(group);
-    } else if (wanted.getAsBoolean() && reopenings.isOver(group)) {
-      if (replica.isOpen()) {
-        // The next check opens it; this thread does not wait for requests that use it.
-        replica.closeStopped();
-      } else {
-        open(replica);
-      }
+  private Stream<GroupReplica> closable() {
+    return replicas.stream().filter(replica -> replica.state().canBeClosed());
+  }
+
+  /** Opens a copy; a failed one after a pause, because the problem may have been repaired. */
+  private void keepOpen(GroupReplica replica) {
+    if (replica.state() == CopyState.CLOSED) {
+      open(replica);
     }
+    int group = replica.group().id();
+    switch (replica.state()) {
+      case FAILED, QUARANTINED -> {
+        if (isDue(group)) {
+          open(replica);
+        }
+      }
+      case STOPPED -> {
+        if (isDue(group)) {
+          // The next check opens it; this thread does not wait for requests that use it.
+          replica.closeStopped();
+        }
+      }
+      case CLOSED, OPEN, CLOSING, RENEWING, LEAVING, LEFT -> reopenings.takesPart(group);
+    }
+  }
+
+  private boolean isDue(int group) {
+    return wanted.getAsBoolean() && reopenings.isOver(group);
   }
 
   /**

@@ -110,9 +110,28 @@ public final class GroupReplica implements StoreAccess {
     isLeaving = false;
   }
 
-  /** Whether it was closed for good, and no request uses it any more. */
-  boolean hasLeft() {
-    return isLeaving && !isClosing && !renewal.isRunning() && !store.isOpen();
+  CopyState state() {
+    if (isLeaving) {
+      return isClosing || renewal.isRunning() || store.isOpen()
+          ? CopyState.LEAVING
+          : CopyState.LEFT;
+    }
+    if (isClosing) {
+      return CopyState.CLOSING;
+    }
+    if (renewal.isRunning()) {
+      return CopyState.RENEWING;
+    }
+    if (store.isOpen()) {
+      return status().filter(GroupReplica::isStopped).isPresent()
+          ? CopyState.STOPPED
+          : CopyState.OPEN;
+    }
+    WhyClosed cause = why;
+    if (cause.isQuarantined()) {
+      return CopyState.QUARANTINED;
+    }
+    return cause.hasFailed() ? CopyState.FAILED : CopyState.CLOSED;
   }
 
   /** The routes that answer requests for the group's keys, or name the leader. */
@@ -157,29 +176,6 @@ public final class GroupReplica implements StoreAccess {
       }
       why = found;
     }
-  }
-
-  /** Whether it is closed, and no known problem keeps it from being opened. */
-  boolean canBeOpened() {
-    return isClosed() && !why.hasFailed();
-  }
-
-  /** Whether it is closed, and nothing is being done about that. */
-  private boolean isClosed() {
-    return !isLeaving && !isClosing && !renewal.isRunning() && !store.isOpen();
-  }
-
-  /**
-   * Whether closing it has an effect: it is open, or its last opening failed, which closing
-   * forgets.
-   */
-  boolean canBeClosed() {
-    return !isClosing && (store.isOpen() || why.hasFailed());
-  }
-
-  /** Whether it could not be opened, or is open and its log stopped. */
-  boolean hasFailed() {
-    return store.isOpen() ? !isLeaving && !isClosing && isStopped() : isClosed() && why.hasFailed();
   }
 
   /**
@@ -238,18 +234,9 @@ public final class GroupReplica implements StoreAccess {
     return store.ask(question);
   }
 
-  /** Whether its database must be replaced before it can be opened, and that has not begun. */
-  boolean isToBeRenewed() {
-    return isClosed() && why.isQuarantined();
-  }
-
   /** Begins to replace its database, so that it can be opened. Used by one thread. */
   void renewSoon(CopyRenewal.Task task) {
     renewal.start(group.id(), task, () -> why = WhyClosed.because(why.problem()));
-  }
-
-  private boolean isStopped() {
-    return status().filter(GroupReplica::isStopped).isPresent();
   }
 
   private static boolean isStopped(LogStatus status) {

@@ -41,7 +41,7 @@ class CopyThatCannotBeOpenedTest {
   }
 
   private void assertFailed(int said) {
-    assertThat(copy.hasFailed()).isTrue();
+    assertThat(copy.state()).isEqualTo(CopyState.FAILED);
     assertThat(copy.report(ClusterView.EMPTY, null, Set.of()).problem()).isEqualTo(SENTENCE);
     assertThat(copy.describe().role()).isEqualTo(GroupStatus.FAILED);
     assertThat(log.count(CANNOT)).isEqualTo(said);
@@ -63,7 +63,7 @@ class CopyThatCannotBeOpenedTest {
   void whoOpensItAgainIsToldAgain() throws IOException {
     copy.open();
     Uninterruptibles.joinUninterruptibly(copy.closeSoon());
-    assertThat(copy.hasFailed()).isFalse();
+    assertThat(copy.state()).isEqualTo(CopyState.CLOSED);
     assertThat(copy.describe().role()).isEqualTo(GroupStatus.CLOSED);
     copy.open();
     assertFailed(2);

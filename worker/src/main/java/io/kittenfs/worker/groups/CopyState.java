@@ -1,0 +1,34 @@
+package io.kittenfs.worker.groups;
+
+/**
+ * The states of a {@link GroupReplica}, each with what follows it. {@link CopyUpkeep} takes the
+ * steps.
+ */
+enum CopyState {
+  /** Is opened while copies are wanted and the disk has space. */
+  CLOSED,
+  /** Takes part in its group. */
+  OPEN,
+  /** Open, but its log has stopped. Is closed after a pause. */
+  STOPPED,
+  /** Waits for the requests that use it; then {@link #CLOSED}. */
+  CLOSING,
+  /** Could not be opened. Is tried again after a pause. */
+  FAILED,
+  /** Could not be opened, because its database must be replaced; then {@link #RENEWING}. */
+  QUARANTINED,
+  /** Takes the database of the leader; then {@link #CLOSED}, or {@link #QUARANTINED} again. */
+  RENEWING,
+  /** Is given up, and waits for the requests that use it; then {@link #LEFT}. */
+  LEAVING,
+  /** Closed for good. {@link CopyOrders} removes its files, or lets it stay after all. */
+  LEFT;
+
+  /** Whether closing has an effect. It also forgets why the last opening failed. */
+  boolean canBeClosed() {
+    return switch (this) {
+      case OPEN, STOPPED, FAILED, QUARANTINED, RENEWING -> true;
+      case CLOSED, CLOSING, LEAVING, LEFT -> false;
+    };
+  }
+}
