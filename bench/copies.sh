@@ -3,8 +3,8 @@
 # acknowledge a write when a majority has it on disk, and their reads are linearizable.
 # usage: bench/copies.sh     (with the jars built; nothing else should run on the machine)
 # ROUNDS (5), SECONDS_EACH (5) and REST (1) are as in run.sh; CONNECTIONS ("1 32 128") are the cases. Before measuring,
-# each kind of work runs for WARM (40) seconds with the most connections, after which no figure rises any further.
-# WORKER_FLAGS are passed to every worker. Needs wrk and etcd.
+# each kind of work of KittenFS runs for WARM (40) seconds with the most connections, after which no figure rises any further.
+# WORKER_FLAGS are passed to every worker; for KEYS and KEPT, see lib.sh. Needs wrk and etcd.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 root=$(cd "$bench/.." && pwd -P)
@@ -13,7 +13,6 @@ seconds=${SECONDS_EACH:-5}
 rest=${REST:-1}
 connections=${CONNECTIONS:-1 32 128}
 warm=${WARM:-40}
-keys=2000
 # shellcheck source=bench/lib.sh
 . "$bench/lib.sh"
 need_jars "$worker_jar" "$master_jar"
@@ -65,25 +64,22 @@ start_kitten() {
   read -r first _ <<<"$workers"
   until leaders | sort -u | tr '\n' ' ' | grep -q '^0 1 2 $'; do sleep 0.2; done
   leaders >"$scratch/leaders"
-  share_keys
+  hold_keys "$first"
+  share_keys get
+  share_keys put
 }
 
-# Stores values, and writes a file for each worker with the paths of the keys that its group owns.
-share_keys() {
-  local number hash file slot
+# Writes a file for each worker with the paths of the keys that its group owns.
+share_keys() { # get|put
+  local key hash file
   declare -a leader
   mapfile -t leader <"$scratch/leaders"
-  mkdir "$scratch/names" # a file for each, since openssl is then started once
-  for number in $(seq 0 $((keys - 1))); do printf 'few/%s' "$number" >"$scratch/names/$number"; done
-  find "$scratch/names" -type f -exec openssl dgst -sha512-256 -r {} + >"$scratch/hashes"
+  mkdir -p "$scratch/$1/many" # a file for each, since openssl is then started once
+  for key in $(some_keys "$1"); do printf %s "$key" >"$scratch/$1/$key"; done
+  find "$scratch/$1" -type f -exec openssl dgst -sha512-256 -r {} + >"$scratch/hashes"
   while read -r hash file; do
-    slot=$((16#${hash:0:3} >> 2))
-    echo "/kv/few/${file##*/}" >>"$scratch/keys${leader[$slot]}"
+    echo "/kv/many/${file##*/}" >>"$scratch/$1${leader[$((16#${hash:0:3} >> 2))]}"
   done <"$scratch/hashes"
-  for number in 0 1 2; do
-    sed "s|.*|url = \"http://127.0.0.1:$first&\"|" "$scratch/keys$number" |
-      curl -fs -X PUT --data-binary "$(printf '%100s' '')" -K - >/dev/null
-  done
 }
 
 leaders() { # the leading worker of each slot, one per line
@@ -93,6 +89,7 @@ leaders() { # the leading worker of each slot, one per line
 run() { # CASE CONNECTIONS URL SCRIPT ARGUMENTS...
   local line threads=3
   [ "$2" -ge 3 ] || threads=1
+  case $round-$1 in 0-etcd-*) local seconds=1 ;; esac
   sleep "$rest"
   line=$(measured "$1" -t"$threads" -c"$2" -d"${seconds}s" -s "$4" "$3" -- "${@:5}")
   [ "$round" -eq 0 ] || echo "$line" >>"$scratch/result.$1"
@@ -100,17 +97,16 @@ run() { # CASE CONNECTIONS URL SCRIPT ARGUMENTS...
 
 each_work() { # CONNECTIONS
   run "etcd-put-$1" "$1" "http://127.0.0.1:$etcd" etcd.lua put
-  run "one-put-$1" "$1" "http://127.0.0.1:$first" kv-put.lua "${own[0]}"
-  NODES=$workers run "three-put-$1" "$1" "http://127.0.0.1:$first" kv-put.lua "${own[@]}"
+  run "one-put-$1" "$1" "http://127.0.0.1:$first" kv-put.lua "$scratch/put0"
+  NODES=$workers run "three-put-$1" "$1" "http://127.0.0.1:$first" kv-put.lua "$scratch"/put{0,1,2}
   run "etcd-get-$1" "$1" "http://127.0.0.1:$etcd" etcd.lua range
-  run "one-get-$1" "$1" "http://127.0.0.1:$first" kv-get.lua "${own[0]}"
-  NODES=$workers run "three-get-$1" "$1" "http://127.0.0.1:$first" kv-get.lua "${own[@]}"
+  run "one-get-$1" "$1" "http://127.0.0.1:$first" kv-get.lua "$scratch/get0"
+  NODES=$workers run "three-get-$1" "$1" "http://127.0.0.1:$first" kv-get.lua "$scratch"/get{0,1,2}
 }
 
 say "starting etcd and KittenFS"
 start_etcd
 start_kitten
-own=("$scratch/keys0" "$scratch/keys1" "$scratch/keys2")
 
 say "warming up"
 round=0

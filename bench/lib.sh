@@ -57,7 +57,7 @@ free_port() {
 # Starts a jar and waits until it is healthy; sets pid. Polls often, for precise start times.
 start_node() { # JAR PORT NAME ARGUMENTS...
   # shellcheck disable=SC2086
-  "$java" ${JAVA_OPTS-"@$root/scripts/java.options"} -jar "$1" --port "$2" --data "$scratch/$3" "${@:4}" >>"$scratch/$3.log" 2>&1 &
+  "$java" ${JAVA_OPTS-"@$root/scripts/java.options"} -jar "$1" --port "$2" --data "${KEPT:-$scratch}/$3" "${@:4}" >>"$scratch/$3.log" 2>&1 &
   pid=$!
   pids="$pids $pid"
   until curl -fs -o /dev/null "http://127.0.0.1:$2/health"; do
@@ -88,20 +88,37 @@ owners() { # PORT: the owner of each slot, one per line
   curl -fs "http://127.0.0.1:$1/map" | sed 's/.*"slots":\[\([^]]*\)\].*/\1/' | tr ',' '\n'
 }
 
-await_spread() { # PORT WORKERS: until each of so many has the ideal number of slots or one off
+await_spread() { # PORT WORKERS [PAUSE]: until each of so many has the ideal number of slots or one off
   until owners "$1" | awk -v n="$2" '
       /^[0-9]+$/ { count[$1]++ }
       END {
         for (i in count) { owners++; all += count[i]; if (count[i] < int(1024 / n) || count[i] > 1024 / n + 1) bad = 1 }
         exit !(owners == n && all == 1024 && !bad)
       }'; do
-    sleep 0.1
+    sleep "${3:-0.1}"
   done
 }
 
 fill() { # PORTS PREFIX COUNT BYTES
   # shellcheck disable=SC2086
   "$java" "$bench/Fill.java" "$2" "$3" "$4" $1
+}
+
+# Makes the cluster hold KEYS (2000) values of 100 bytes below /kv/many/. If KEPT names a directory, the nodes keep their
+# data there, so that the next run finds them.
+hold_keys() { # PORT
+  local count=${KEYS:-2000}
+  curl -fs -o /dev/null "http://127.0.0.1:$1/kv/many/$((count - 1))" ||
+    wrk -t1 -c256 -d24h --timeout 5m -s "$bench/fill.lua" "http://127.0.0.1:$1" -- "$count" >&2
+}
+
+# Prints up to 20,000 of those keys, evenly spread. Of many keys, readers and writers get different ones: what was just
+# written is read from memory.
+some_keys() { # get|put
+  local count=${KEYS:-2000} step first=0
+  step=$(((count + 19999) / 20000))
+  [ "$1" = get ] || first=$((step / 2))
+  seq -f many/%.0f "$first" "$step" $((count - 1))
 }
 
 # Hundredths of a second of processor time, for itself and in the system, since a process began.
@@ -151,7 +168,7 @@ ratio() { # CASE CASE
     awk '{ v[NR] = $1 } END { printf "%.2f (%.2f–%.2f)", NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2, v[1], v[NR] }'
 }
 
-# Prints three lines with the commit, the machine and the software.
+# Prints the commit, the machine and the software.
 circumstances() {
   local commit
   commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null || echo unknown)
@@ -160,6 +177,7 @@ circumstances() {
   echo "- machine: $(nproc) cores of $(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | sed -n 1p)," \
     "$(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB of memory," \
     "$(uname -s) $(uname -r | cut -d. -f1,2), $(df -T "$scratch" | awk 'NR == 2 { print $2 }')"
+  [ -z "${KEYS:-}" ] || echo "- KittenFS holds $KEYS keys"
   local options=${JAVA_OPTS-those of the scripts}
   echo "- $("$java" -version 2>&1 | sed -n 's/.*version "\([^"]*\)".*/Java \1/p')," \
     "options: ${options//"@$root/scripts/java.options"/those of the scripts,}; wrk and the nodes share the machine, over loopback"

@@ -3,8 +3,9 @@
 # tables: nginx, which serves, stores and proxies, webdis with redis, and etcd with one member. All acknowledge a write
 # when it is on disk, except nginx, which does not wait for the disk.
 # usage: bench/peers.sh     (with the jars built; nothing else should run on the machine)
-# ROUNDS (5), SECONDS_EACH (5) and REST (1) are as in run.sh; CONNECTIONS is 32. Before measuring, each kind of work runs
-# for WARM (40) seconds, after which no figure rises any further.
+# ROUNDS (5), SECONDS_EACH (5) and REST (1) are as in run.sh; CONNECTIONS is 32. Before measuring, each kind of work in Java
+# runs for WARM (40) seconds, after which no figure rises any further. The others hold 2,000 keys; for KEYS and KEPT, see
+# lib.sh.
 # Needs wrk, nginx, webdis, redis-server and etcd.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -86,6 +87,7 @@ fill() { # PORT PATHS
 
 run() { # CASE PORT SCRIPT PATHS [ARGUMENT]
   local line
+  case $round-$1 in 0-nginx-* | 0-webdis-* | 0-etcd-* | 0-proxy-*) local seconds=1 ;; esac
   sleep "$rest"
   line=$(measured "$1" -t2 -c"$connections" -d"${seconds}s" -s "$3" "http://127.0.0.1:$2" -- "$4")
   [ "$round" -eq 0 ] || echo "$line" >>"$scratch/result.$1"
@@ -95,16 +97,16 @@ small_values() {
   run nginx-get "$nginx" kv-get.lua "$scratch/files"
   run webdis-get "$webdis" kv-get.lua "$scratch/redis-get"
   run etcd-get "$etcd" etcd.lua range
-  run bare-get "$bare" kv-get.lua "$scratch/kv"
+  run bare-get "$bare" kv-get.lua "$scratch/bare-get"
   run own-get "$worker" kv-get.lua "$scratch/get"
   run kv-get "$worker" kv-get.lua "$scratch/kv"
   run proxy-get "$nginx" kv-get.lua "$scratch/kv"
   run master-get "$master" kv-get.lua "$scratch/kv"
   run webdis-put "$webdis" kv-put.lua "$scratch/redis-put"
   run etcd-put "$etcd" etcd.lua put
-  run own-put "$worker" kv-put.lua "$scratch/put"
-  run proxy-put "$nginx" kv-put.lua "$scratch/kv"
-  run master-put "$master" kv-put.lua "$scratch/kv"
+  run own-put "$worker" kv-put.lua "$scratch/kv-put"
+  run proxy-put "$nginx" kv-put.lua "$scratch/kv-put"
+  run master-put "$master" kv-put.lua "$scratch/kv-put"
 }
 
 large_values() {
@@ -138,18 +140,20 @@ paths /GET/few%%2F%g.txt >"$scratch/redis-get"
 paths /SET/few%%2F%g >"$scratch/redis-put"
 paths /get/few/%g >"$scratch/get"
 paths /put/few/%g >"$scratch/put"
-paths /kv/few/%g >"$scratch/kv"
+paths /kv/few/%g >"$scratch/bare-get"
+some_keys get | sed 's|^|/kv/|' >"$scratch/kv"
+some_keys put | sed 's|^|/kv/|' >"$scratch/kv-put"
 fill "$nginx" files
 fill "$webdis" redis-put
 fill "$worker" put
-fill "$worker" kv
+hold_keys "$worker"
 head -c 100000000 /dev/urandom >"$scratch/100MB"
 
 say "the first seconds"
 round=1
 run cold-get "$worker" kv-get.lua "$scratch/kv"
 run cold-master-get "$master" kv-get.lua "$scratch/kv"
-run cold-put "$worker" kv-put.lua "$scratch/kv"
+run cold-put "$worker" kv-put.lua "$scratch/kv-put"
 
 say "warming up"
 round=0
@@ -192,7 +196,7 @@ large() { # TITLE CASE PEER CASE_OF_PEER...
     "nginx serving the file" nginx-get "webdis \`.txt\`" webdis-get "etcd" etcd-get
   row "GET \`/kv\` at the owner" kv-get "nginx serving the file" nginx-get
   row "GET \`/kv\` through the master" master-get "nginx \`proxy_pass\` to the same worker" proxy-get
-  row "durable PUT" own-put "webdis" webdis-put "etcd" etcd-put
+  row "durable PUT \`/kv\` at the owner" own-put "webdis" webdis-put "etcd" etcd-put
   row "durable PUT \`/kv\` through the master" master-put "nginx \`proxy_pass\` to the same worker" proxy-put
   cold "GET \`/kv\` at the owner, the first $seconds s after a start" cold-get
   cold "the same through the master" cold-master-get

@@ -3,7 +3,8 @@
 # of all values move to it. Prints a table.
 # usage: bench/rebalance.sh     (with the jars built; nothing else should run on the machine)
 # Each of ROUNDS (3) rounds measures two clusters and takes about five minutes. There are BLOBS (1000) values of 200 kB
-# and KEYS (50000) of 100 bytes. WORKER_FLAGS are passed to every worker.
+# and KEYS (50000) of 100 bytes. WORKER_FLAGS are passed to every worker. JOINER_CORES gives the second worker cores of
+# its own, as in: JOINER_CORES=1 taskset -c 0 bench/rebalance.sh
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 root=$(cd "$bench/.." && pwd -P)
@@ -42,11 +43,17 @@ start_filled() { # NAME: a master, and a worker with all values; sets master
 }
 
 join() { # NAME CASE: starts a second worker, and measures in the background until it has its share; sets moving
+  local start cores
+  if [ -n "${JOINER_CORES:-}" ]; then
+    # What this shell starts meanwhile inherits them.
+    cores=$(taskset -pc $$ | sed 's/.*: //')
+    taskset -pc "$JOINER_CORES" $$ >/dev/null
+  fi
   start_worker_of "$master" "second$1"
-  local start
   start=$(now)
-  { await_spread "$master" 2; since "$start" >>"$scratch/result.$2"; } &
+  { await_spread "$master" 2 0.5; since "$start" >>"$scratch/result.$2"; } &
   moving=$!
+  [ -z "${JOINER_CORES:-}" ] || taskset -pc "$cores" $$ >/dev/null
 }
 
 for round in $(seq "$rounds"); do
@@ -57,7 +64,7 @@ for round in $(seq "$rounds"); do
   end_nodes
 
   start_filled "$round"
-  for _ in $(seq 10); do readers warm; done
+  for _ in $(seq 20); do readers warm; done
   rm -f "$scratch"/readers.*
   for _ in 1 2 3 4 5; do readers before; done
   join "$round" moved
@@ -83,7 +90,7 @@ times_before() { # CASE
   echo
   circumstances
   echo "- $rounds clusters: a worker with $keys values of 100 bytes and $blobs of 200 kB, to which a second one comes." \
-    "8 connections read $few other values through the master all the while; both workers share one disk and the cores with them"
+    "8 connections read $few other values through the master all the while; both workers share one disk${JOINER_CORES:+; the second has cores of its own}"
   echo
   echo "Half of everything has moved after $(summary quiet 1 1 %.1f) s without readers, $(rate quiet), and after" \
     "$(summary moved 1 1 %.1f) s with the readers, $(rate moved)."
