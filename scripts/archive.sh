@@ -2,6 +2,7 @@
 # Writes a class archive (AppCDS), with which KittenFS starts faster: runs a node or kittenfs serve for a moment, with
 # the Java that will use the archive. A failure leaves no partial archive.
 # usage: archive.sh ARCHIVE JAVA [OPTION_OF_JAVA...] -jar JAR [ARGUMENT...]
+# An ARCHIVE named *.aot becomes an AOT cache of Java 25, which also has profiles for the compiler.
 # Works without curl, which the images lack. Uses a temporary directory and a free port.
 set -euo pipefail
 case ${1:---help} in -*) sed -n 's/^# \(usage: .*\)/\1/p' "$0" && exit ;; esac
@@ -15,13 +16,17 @@ unset "${!KITTEN_@}"
 export KITTEN_MIN_FREE=0 KITTEN_HOST=127.0.0.1 KITTEN_PORT=0 KITTEN_DATA=$scratch/data
 log=$scratch/log
 node=""
+case $archive in
+  *.aot) write=-XX:AOTCacheOutput read=-XX:AOTCache ;;
+  *) write=-XX:ArchiveClassesAtExit read=-XX:SharedArchiveFile ;;
+esac
 
 clean_up() {
   local status=$?
   trap - EXIT
   [ -z "$node" ] || kill -9 "$node" 2>/dev/null || true
   [ "$status" -eq 0 ] || [ ! -f "$log" ] || tail -n 5 "$log" >&2
-  rm -rf "$scratch" "$archive.new.$$"
+  rm -rf "$scratch" "$archive.new.$$" "$archive.new.$$.config"
   exit "$status"
 }
 trap clean_up EXIT
@@ -44,7 +49,7 @@ ask() {
 # Java would log the few old classes that cannot be archived. Temporary files go to the scratch directory. In the
 # rehearsal a worker joins a replicated group, so that these classes are archived, too.
 (cd "$scratch" && exec "$java" -Dkittenfs.rehearsal=true -Djava.io.tmpdir="$scratch" \
-  -XX:ArchiveClassesAtExit="$archive.new.$$" -Xlog:cds=off -Xlog:cds+dynamic=off \
+  "$write=$archive.new.$$" -Xlog:cds=off -Xlog:cds+dynamic=off \
   "$@" >"$log" 2>&1 </dev/null) &
 node=$!
 until [ -n "$(port)" ]; do
@@ -68,5 +73,5 @@ wait "$node" || status=$?
 node=""
 [ "$status" -eq 143 ] # ended by SIGTERM
 # Java does not check archives: an incomplete one, as after a full disk, would crash every node that uses it.
-"$java" -XX:SharedArchiveFile="$archive.new.$$" "$@" --version >"$log" 2>&1
+"$java" "$read=$archive.new.$$" "$@" --version >"$log" 2>&1
 mv -f "$archive.new.$$" "$archive"

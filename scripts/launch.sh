@@ -13,8 +13,14 @@ case " $* " in
 esac
 set -- -Dkittenfs.command="$name" -jar "$jar" "$@"
 # Java ignores an archive that does not match; these options suppress its warning.
-[ ! -s "$archive" ] ||
-  set -- -XX:SharedArchiveFile="$archive" -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off "$@"
+if [ -s "$archive" ]; then
+  case "${archive##*.} ${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+    # Java refuses to start with both.
+    "aot "*-Xshare* | "aot "*-XX:Shared* | "aot "*ClassesAtExit*) ;;
+    "aot "*) set -- -XX:AOTCache="$archive" -Xlog:aot=off -Xlog:cds=off "$@" ;;
+    *) set -- -XX:SharedArchiveFile="$archive" -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off "$@" ;;
+  esac
+fi
 # shellcheck disable=SC2086
 [ -z "$options" ] || exec "$java" $JAVA_OPTS "$@"
 # Not as @FILE: Java 8 cannot read that, and would not report that it is too old.

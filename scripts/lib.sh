@@ -155,9 +155,13 @@ jar_of() { # worker | master | app
   esac
 }
 
-# Prints the path of the class archive for a Java: beside the jar, so that `mvn clean` removes it, too.
+# Prints the path of the class archive for a Java: beside the jar, so that `mvn clean` removes it, too. From Java 25 on
+# it is an AOT cache.
 archive_of() { # JAVA
-  printf '%s/app/target/kittenfs-%s.jsa' "$ROOT" "$(readlink -f "$1" | cksum | cut -d ' ' -f 1)"
+  local java kind=jsa
+  java=$(readlink -f "$1")
+  ! grep -Eqs '^JAVA_VERSION="(2[5-9]|[3-9][0-9])' "${java%/bin/*}/release" || kind=aot
+  printf '%s/app/target/kittenfs-%s.%s' "$ROOT" "$(echo "$java" | cksum | cut -d ' ' -f 1)" "$kind"
 }
 
 is_stale() { # JAR: missing, or older than a source
@@ -196,7 +200,7 @@ write_archive() { # JAVA JAR
   if [ ! -w "${archive%/*}" ] || { [ -f "$archive" ] && [ "$archive" -nt "$2" ]; }; then return 0; fi
   say "preparing fast starts (once after each build) ..." >&2
   # Removes the archives of earlier builds.
-  find "${archive%/*}" -name 'kittenfs-*.jsa' ! -newer "$2" -exec rm -f {} +
+  find "${archive%/*}" \( -name 'kittenfs-*.jsa' -o -name 'kittenfs-*.aot' \) ! -newer "$2" -exec rm -f {} +
   "$ROOT/scripts/archive.sh" "$archive" "$1" "@$ROOT/scripts/java.options" -jar "$2" serve \
     >"${archive%/*}/archive.log" 2>&1 || : >"$archive"
 }

@@ -354,7 +354,7 @@ starts_a_worker() {
   contains "$(command_line_of "$pid")" "-Dkitten.test=yes"
   contains "$(command_line_of "$pid")" "--import-dir=$KITTEN_HOME/import"
   contains "$(command_line_of "$(cat "$KITTEN_HOME/run/master-$base.pid")")" "UseSerialGC"
-  contains "$(command_line_of "$pid")" "SharedArchiveFile=$(archive_of "$(find_java)") "
+  contains "$(command_line_of "$pid")" "=$(archive_of "$(find_java)") "
   contains "$(MASTER=$base "$scripts/main.sh" worker $((base + 4)))" "is running already"
 }
 
@@ -392,14 +392,19 @@ warns_of_nothing() {
 }
 
 archive_is_whole_or_missing() {
-  local java
+  local java archive
   java=$(find_java)
   refuses "ended before it answered" "$ROOT/scripts/archive.sh" "$scratch/none.jsa" "$java" -jar "$(jar_of app)" \
     worker --no-such-flag
   [ -z "$(find "$scratch" -name 'none.jsa*')" ] || fail "an archive was left behind"
   # The one that the first start made.
-  contains "$("$java" -Xshare:on -XX:SharedArchiveFile="$(archive_of "$java")" "@$ROOT/scripts/java.options" \
-    -jar "$(jar_of app)" --version)" kittenfs
+  archive=$(archive_of "$java")
+  case $archive in
+    *.aot) set -- -XX:AOTMode=on -XX:AOTCache="$archive" ;;
+    *) set -- -Xshare:on -XX:SharedArchiveFile="$archive" ;;
+  esac
+  contains "$("$java" "$@" "@$ROOT/scripts/java.options" -jar "$(jar_of app)" --version)" kittenfs
+  contains "$(JAVA_OPTS=-Xshare:off "$ROOT/kittenfs" --version)" kittenfs
 }
 
 # ---------------------------------------------------------------- side by side

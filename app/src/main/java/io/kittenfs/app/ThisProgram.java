@@ -20,7 +20,7 @@ final class ThisProgram {
   private static final String PLAIN_WORD = "[-\\w:.+" + (IS_ON_WINDOWS ? "\\\\" : "/") + "]+";
 
   private static final String ARCHIVE_OF_CLASSES =
-      "-XX:SharedArchiveFile=.*|-Xshare:auto|-Xlog:cds.*";
+      "-XX:(SharedArchiveFile|AOTCache)=.*|-Xshare:auto|-Xlog:(cds|aot).*";
 
   private static final Set<String> OF_EVERY_JAVA = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
 
