@@ -128,10 +128,15 @@ final class Round {
     }
   }
 
-  private static void recover(Cluster cluster, Machines machines, Traffic traffic)
+  private void recover(Cluster cluster, Machines machines, Traffic traffic)
       throws InterruptedException, IOException {
     try {
       traffic.until("all keys can be reached", REACHED, () -> isReady(cluster, machines));
+    } catch (ConditionTimeoutException e) {
+      // An error, but the round goes on: whether anything was lost matters more.
+      problems.add(describe(explained(cluster, e)));
+    }
+    try {
       traffic.until("the cluster has recovered", RECOVERY, () -> isWell(cluster, machines));
     } catch (ConditionTimeoutException e) {
       throw explained(cluster, e);
