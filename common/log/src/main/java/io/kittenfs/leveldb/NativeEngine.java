@@ -1,6 +1,7 @@
 package io.kittenfs.leveldb;
 
 import io.kittenfs.files.BootId;
+import io.kittenfs.files.OpenFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,10 +21,18 @@ final class NativeEngine implements Engine {
    */
   private static final int WRITE_BUFFER_BYTES = 32 << 20;
 
+  /** LevelDB maps this many tables of a process into memory; they need no file descriptor. */
+  private static final int MAPPED_TABLES = 1_000;
+
+  /** Tables have 2 MB, and each open one that is not mapped takes 60 kB for its index. */
+  private static final int MOST_OPEN_TABLES = 4_000;
+
+  private final int openTables;
   private final DBFactory factory;
   private final Optional<String> bootId;
 
-  private NativeEngine(DBFactory factory, Optional<String> bootId) {
+  private NativeEngine(DBFactory factory, Optional<String> bootId, int openTables) {
+    this.openTables = openTables;
     this.factory = factory;
     this.bootId = bootId;
   }
@@ -53,10 +62,18 @@ final class NativeEngine implements Engine {
       if (System.getProperty(LIBRARY_PATH) == null) {
         System.setProperty(LIBRARY_PATH, scratch.toString());
       }
-      return new NativeEngine(JniDBFactory.factory, bootId);
+      return new NativeEngine(JniDBFactory.factory, bootId, openTables(OpenFiles.read()));
     } catch (LinkageError e) {
       throw new IOException("The native LevelDB library does not load here: " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * How many tables a database keeps open. A read from any other opens it and checks its whole
+   * index: with a third of the tables closed, reads are three times slower.
+   */
+  static int openTables(OpenFiles files) {
+    return Math.min(MOST_OPEN_TABLES, MAPPED_TABLES + files.perDatabase());
   }
 
   private static void removeLeftovers(Path scratch) throws IOException {
@@ -82,7 +99,10 @@ final class NativeEngine implements Engine {
     return LevelDbDirectory.open(
         directory,
         bootId,
-        () -> factory.open(directory.toFile(), DatabaseOptions.create(WRITE_BUFFER_BYTES)));
+        () ->
+            factory.open(
+                directory.toFile(),
+                DatabaseOptions.create(WRITE_BUFFER_BYTES).maxOpenFiles(openTables)));
   }
 
   /**

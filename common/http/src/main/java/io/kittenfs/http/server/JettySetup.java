@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.javalin.config.JavalinConfig;
+import io.kittenfs.files.OpenFiles;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +75,8 @@ final class JettySetup {
         new GracefulStop(new AwsRequests(keys, requests::hasRoutes), settings.stopSilence()));
     server.setErrorHandler(new ServerErrors());
     server.setStopTimeout(settings.stopTimeout().toMillis());
-    OpenFiles.connections()
+    OpenFiles.read()
+        .connections()
         .ifPresent(most -> server.addBean(new NetworkConnectionLimit(most, server)));
     return server;
   }

@@ -1,0 +1,43 @@
+package io.kittenfs.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Shares out the files and connections that a process may have open. A quarter is reserved for the
+ * stores: one that cannot open its log refuses all writes.
+ *
+ * @param limit empty where it is unknown, or there is none
+ */
+public record OpenFiles(OptionalInt limit) {
+  private static final Path LIMITS = Path.of("/proc/self/limits");
+  private static final Pattern SOFT = Pattern.compile("Max open files +([0-9]{1,9}) ");
+
+  /** The limit of this process; known on Linux only. */
+  public static OpenFiles read() {
+    try {
+      Matcher soft = SOFT.matcher(Files.readString(LIMITS));
+      return new OpenFiles(
+          soft.find() ? OptionalInt.of(Integer.parseInt(soft.group(1))) : OptionalInt.empty());
+    } catch (IOException noLinux) {
+      return new OpenFiles(OptionalInt.empty());
+    }
+  }
+
+  /** The most connections that the server accepts; empty without a limit. */
+  public OptionalInt connections() {
+    return limit.isPresent() ? OptionalInt.of(limit.getAsInt() / 4 * 3) : OptionalInt.empty();
+  }
+
+  /**
+   * The share of one database; 0 without a limit. A worker has up to four with keys of the cluster:
+   * one with a single copy, and three replicated ones.
+   */
+  public int perDatabase() {
+    return limit.orElse(0) / 4 / 4;
+  }
+}

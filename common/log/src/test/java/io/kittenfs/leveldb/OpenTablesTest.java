@@ -1,0 +1,23 @@
+package io.kittenfs.leveldb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.files.OpenFiles;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A database keeps more tables open where the process may have more files. */
+class OpenTablesTest {
+  @ParameterizedTest
+  @CsvSource({"1024, 1064", "20000, 2250", "65536, 4000", "1048576, 4000"})
+  void theNumberFollowsTheLimitOfFiles(int limit, int tables) {
+    assertThat(NativeEngine.openTables(new OpenFiles(OptionalInt.of(limit)))).isEqualTo(tables);
+  }
+
+  @Test
+  void withAnUnknownLimitOnlyMappedTablesStayOpen() {
+    assertThat(NativeEngine.openTables(new OpenFiles(OptionalInt.empty()))).isEqualTo(1000);
+  }
+}
