@@ -124,9 +124,9 @@ row() { # TITLE WORK CONNECTIONS
 {
   echo
   circumstances
-  echo "- $rounds rounds of $seconds s a case, in turn, after $warm s of each work; requests a second, values of 100 bytes,"
+  echo "- $rounds rounds of $seconds s a case, in turn, after $warm s of each work of KittenFS; requests a second, values of 100 bytes,"
   echo "  median (least–most); etcd $(etcd --version | sed -n 's/etcd Version: //p') by its HTTP gateway, its leader asked"
-  echo "- one group: all requests to the leader of one group. Three groups: each leader is asked for its own keys"
+  echo "- one group: all requests go to one group, as with --max-groups 1. Three groups: each leader is asked for its own keys"
   echo
   echo "| work | connections | etcd | one group | ratio to etcd | three groups | ratio to etcd |"
   echo "|---|---|---|---|---|---|---|"

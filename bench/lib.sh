@@ -107,18 +107,20 @@ fill() { # PORTS PREFIX COUNT BYTES
 # Makes the cluster hold KEYS (2000) values of 100 bytes below /kv/many/. If KEPT names a directory, the nodes keep their
 # data there, so that the next run finds them.
 hold_keys() { # PORT
-  local count=${KEYS:-2000}
-  curl -fs -o /dev/null "http://127.0.0.1:$1/kv/many/$((count - 1))" ||
-    wrk -t1 -c256 -d24h --timeout 5m -s "$bench/fill.lua" "http://127.0.0.1:$1" -- "$count" >&2
+  held=${KEYS:-2000}
+  local last=http://127.0.0.1:$1/kv/many/$((held - 1)) status
+  # A node that cannot answer yet must not make a full cluster look empty.
+  until status=$(curl -s -o /dev/null -w '%{http_code}' "$last") && [ "$status" -lt 500 ]; do sleep 0.2; done
+  [ "$status" = 200 ] || wrk -t1 -c256 -d24h --timeout 5m -s "$bench/fill.lua" "http://127.0.0.1:$1" -- "$held" >&2
 }
 
 # Prints up to 20,000 of those keys, evenly spread. Of many keys, readers and writers get different ones: what was just
 # written is read from memory.
 some_keys() { # get|put
-  local count=${KEYS:-2000} step first=0
-  step=$(((count + 19999) / 20000))
+  local step first=0
+  step=$(((held + 19999) / 20000))
   [ "$1" = get ] || first=$((step / 2))
-  seq -f many/%.0f "$first" "$step" $((count - 1))
+  seq -f many/%.0f "$first" "$step" $((held - 1))
 }
 
 # Hundredths of a second of processor time, for itself and in the system, since a process began.
@@ -177,7 +179,7 @@ circumstances() {
   echo "- machine: $(nproc) cores of $(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | sed -n 1p)," \
     "$(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB of memory," \
     "$(uname -s) $(uname -r | cut -d. -f1,2), $(df -T "$scratch" | awk 'NR == 2 { print $2 }')"
-  [ -z "${KEYS:-}" ] || echo "- KittenFS holds $KEYS keys"
+  [ -z "${held:-}" ] || echo "- KittenFS holds $held keys"
   local options=${JAVA_OPTS-those of the scripts}
   echo "- $("$java" -version 2>&1 | sed -n 's/.*version "\([^"]*\)".*/Java \1/p')," \
     "options: ${options//"@$root/scripts/java.options"/those of the scripts,}; wrk and the nodes share the machine, over loopback"

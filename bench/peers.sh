@@ -141,12 +141,12 @@ paths /SET/few%%2F%g >"$scratch/redis-put"
 paths /get/few/%g >"$scratch/get"
 paths /put/few/%g >"$scratch/put"
 paths /kv/few/%g >"$scratch/bare-get"
+hold_keys "$worker"
 some_keys get | sed 's|^|/kv/|' >"$scratch/kv"
 some_keys put | sed 's|^|/kv/|' >"$scratch/kv-put"
 fill "$nginx" files
 fill "$webdis" redis-put
 fill "$worker" put
-hold_keys "$worker"
 head -c 100000000 /dev/urandom >"$scratch/100MB"
 
 say "the first seconds"
@@ -186,7 +186,7 @@ large() { # TITLE CASE PEER CASE_OF_PEER...
 {
   echo
   circumstances
-  echo "- $rounds rounds of $seconds s a case, in turn, after $warm s of each work and one round more; $connections connections; median (least–most)"
+  echo "- $rounds rounds of $seconds s a case, in turn, after $warm s of each work in Java and one round more; $connections connections; median (least–most)"
   echo "- nginx $(nginx -v 2>&1 | sed 's|.*/||'), webdis before redis $(redis-server --version | sed 's/.*v=\([^ ]*\).*/\1/') with appendfsync always," \
     "etcd $(etcd --version | sed -n 's/etcd Version: //p') with one member by its HTTP gateway"
   echo
