@@ -81,6 +81,15 @@ public final class Main implements Callable<Integer> {
   private Duration replaceAfter;
 
   @Option(
+      names = "--max-groups",
+      paramLabel = "N",
+      defaultValue = "" + MasterServer.Settings.MAX_GROUPS,
+      description =
+          "With three copies, create at most this many groups, instead of one for each worker."
+              + " Existing groups stay. [KITTEN_MAX_GROUPS]")
+  private int maxGroups;
+
+  @Option(
       names = "--keep-deleted",
       paramLabel = "TIME",
       defaultValue = "24h",
@@ -140,7 +149,15 @@ public final class Main implements Callable<Integer> {
         autoRebalance,
         options.parse("--replace-after", replaceAfter.toSeconds() + "s", text -> longEnough()),
         replicas == null ? OptionalInt.empty() : OptionalInt.of(copies(replicas)),
+        options.parse("--max-groups", String.valueOf(maxGroups), text -> atLeastOneGroup()),
         keepDeleted);
+  }
+
+  private int atLeastOneGroup() {
+    if (maxGroups < 1) {
+      throw new KittenException(ErrorCode.INVALID_REQUEST, "A cluster needs at least one group.");
+    }
+    return maxGroups;
   }
 
   private int copies(int asked) {

@@ -18,6 +18,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.WorkerProbe;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.tls.NodeTls;
 import java.io.Closeable;
@@ -75,6 +76,7 @@ public final class MasterServer implements Closeable {
    * @param replaceAfter how long a member of a replicated group may be silent before it is replaced
    * @param replicas how many copies of each value a new cluster keeps; empty for the default, which
    *     is one
+   * @param maxGroups the most replicated groups that the master creates
    * @param keepDeleted how long deleted and replaced values can be brought back
    */
   public record Settings(
@@ -88,9 +90,13 @@ public final class MasterServer implements Closeable {
       boolean autoRebalance,
       Duration replaceAfter,
       OptionalInt replicas,
+      int maxGroups,
       Duration keepDeleted) {
     /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
     public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
+
+    /** The default of {@code maxGroups}: further groups would get no slot. */
+    public static final int MAX_GROUPS = SlotTable.SLOTS;
 
     /** The default of {@code keepDeleted}. */
     public static final Duration KEEP_DELETED = Duration.ofDays(1);
@@ -108,6 +114,7 @@ public final class MasterServer implements Closeable {
           autoRebalance,
           replaceAfter,
           replicas,
+          maxGroups,
           keepDeleted);
     }
 
@@ -131,6 +138,7 @@ public final class MasterServer implements Closeable {
           autoRebalance,
           REPLACE_AFTER,
           OptionalInt.empty(),
+          MAX_GROUPS,
           KEEP_DELETED);
     }
   }
@@ -203,6 +211,7 @@ public final class MasterServer implements Closeable {
                     settings.autoRebalance(),
                     settings.replaceAfter(),
                     settings.replicas(),
+                    settings.maxGroups(),
                     settings.keepDeleted(),
                     history,
                     worker -> requestHeartbeat(client, worker),

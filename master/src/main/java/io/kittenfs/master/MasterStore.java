@@ -15,6 +15,7 @@ import io.kittenfs.master.membership.Registrar;
 import io.kittenfs.master.membership.StatsPersister;
 import io.kittenfs.master.rebalance.MemberPlan;
 import io.kittenfs.master.rebalance.Orders;
+import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.rebalance.Rebalancer;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
@@ -113,8 +114,7 @@ final class MasterStore implements Closeable {
             members,
             new Rebalancer.Settings(
                 parts.clock(),
-                parts.autoRebalance(),
-                parts.times(),
+                new RebalanceRules(parts.autoRebalance(), parts.maxGroups(), parts.times()),
                 parts.requestHeartbeat(),
                 parts.newUuid()));
     askedCopies = parts.replicas();
@@ -138,6 +138,7 @@ final class MasterStore implements Closeable {
    * @param autoRebalance whether slots move automatically when the workers change
    * @param replaceAfter how long a member of a replicated group may be silent before it is replaced
    * @param replicas how many copies of each value a new cluster keeps; empty for the default
+   * @param maxGroups the most replicated groups to create
    * @param keepDeleted how long deleted and replaced values are kept
    * @param history stores the events of the cluster
    * @param requestHeartbeat asks a worker for a heartbeat now, without waiting
@@ -155,6 +156,7 @@ final class MasterStore implements Closeable {
       boolean autoRebalance,
       Duration replaceAfter,
       OptionalInt replicas,
+      int maxGroups,
       Duration keepDeleted,
       EventHistory history,
       Consumer<NodeAddress> requestHeartbeat,

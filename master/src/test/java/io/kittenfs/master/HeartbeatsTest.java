@@ -59,6 +59,7 @@ class HeartbeatsTest {
                 true,
                 MasterServer.Settings.REPLACE_AFTER,
                 OptionalInt.empty(),
+                MasterServer.Settings.MAX_GROUPS,
                 MasterServer.Settings.KEEP_DELETED,
                 new EventHistory(clock),
                 worker -> {},

@@ -130,6 +130,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
               autoRebalance,
               replaceAfter,
               replicas,
+              MasterServer.Settings.MAX_GROUPS,
               MasterServer.Settings.KEEP_DELETED),
           clock);
     } catch (IOException e) {

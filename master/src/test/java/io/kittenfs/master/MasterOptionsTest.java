@@ -58,6 +58,7 @@ class MasterOptionsTest {
             "--auto-rebalance=false",
             "--new-cluster",
             "--replace-after=45s",
+            "--max-groups=2",
             "--replicas=3");
 
     assertThat(settings)
@@ -73,6 +74,7 @@ class MasterOptionsTest {
                 false,
                 Duration.ofSeconds(45),
                 OptionalInt.of(3),
+                2,
                 MasterServer.Settings.KEEP_DELETED));
   }
 
@@ -115,6 +117,9 @@ class MasterOptionsTest {
         "--replace-after=10",
         "--replace-after=soon",
         "--replace-after=-10s",
+        "--max-groups=0",
+        "--max-groups=-1",
+        "--max-groups=few",
         "--replicas=x",
         "--replicas=0",
         "--replicas=-1",

@@ -36,6 +36,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_LOG_KEPT",
           "KITTEN_MASTER",
           "KITTEN_MASTER_PORT",
+          "KITTEN_MAX_GROUPS",
           "KITTEN_MAX_VALUE",
           "KITTEN_MOVE_PAUSE",
           "KITTEN_MOVE_RATE",

@@ -103,7 +103,8 @@ public final class Cluster implements AutoCloseable {
     Cluster cluster = new Cluster(directory, masterFlags, workerFlags, place);
     try {
       cluster.startTogether(size);
-      cluster.awaitSpread(size);
+      int limit = masterFlags.indexOf("--max-groups");
+      cluster.awaitSpread(limit < 0 ? size : Integer.parseInt(masterFlags.get(limit + 1)));
       // Workers take their assigned slots with a later heartbeat.
       await("all slots are taken")
           .until(() -> cluster.master.send("POST", "/rebalance?dry_run=true").statusCode() == 200);
@@ -271,7 +272,7 @@ public final class Cluster implements AutoCloseable {
     return false;
   }
 
-  private JsonNode json(String target) throws InterruptedException, IOException {
+  JsonNode json(String target) throws InterruptedException, IOException {
     return JSON.readTree(master.send("GET", target).body());
   }
 

@@ -290,6 +290,7 @@ public final class DevCluster implements AutoCloseable {
             true,
             replaceAfter,
             replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
+            MasterServer.Settings.MAX_GROUPS,
             MasterServer.Settings.KEEP_DELETED);
     return new DevNode(
         port,

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -84,12 +85,13 @@ final class Round {
 
   private Cluster start(Path directory, Machines machines) throws Exception {
     progress.accept("starting a cluster");
-    return Cluster.start(
-        directory,
-        WORKERS,
-        List.of("--replicas", Integer.toString(copies), "--replace-after", "10s"),
-        List.of(),
-        machines::place);
+    List<String> flags =
+        new ArrayList<>(List.of("--replicas", Integer.toString(copies), "--replace-after", "10s"));
+    // Not drawn from the round's Random, whose sequence decides the faults of a seed.
+    if (copies > 1 && new SplittableRandom(seed).nextBoolean()) {
+      flags.addAll(List.of("--max-groups", "1"));
+    }
+    return Cluster.start(directory, WORKERS, flags, List.of(), machines::place);
   }
 
   /** Starts a new history, because the cluster is ready now. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** The next step for the slots of a cluster. The functions that decide it are pure. */
 sealed interface NextStep {
@@ -58,25 +59,24 @@ sealed interface NextStep {
    * Returns the step that is due.
    *
    * @param settledFor how long ago the last new worker joined; empty during the grace period
-   * @param automatic whether slots move automatically when the workers change
-   * @param times how long to wait for workers that may still join
    */
-  static NextStep of(
-      ClusterFacts facts, Optional<Duration> settledFor, boolean automatic, MasterTimes times) {
+  static NextStep of(ClusterFacts facts, Optional<Duration> settledFor, RebalanceRules rules) {
+    boolean automatic = rules.automatic();
+    MasterTimes times = rules.times();
     RegistrySnapshot now = facts.snapshot();
     if (now.mayBootstrapMap()) {
       return facts.isReplicated()
           ? bootstrapGroups(facts)
           : now.view().copies() == 1
               ? bootstrap(facts, settledFor, times)
-              : found(facts, settledFor, times);
+              : found(facts, settledFor, rules);
     }
     if (Obstacles.toAnyMove(facts).isPresent()) {
       return new Wait();
     }
     Rebalance rebalance = now.rebalance();
     if (automatic || rebalance.isRunning()) {
-      List<Integer> leaders = leadersOfMoreGroups(facts);
+      List<Integer> leaders = leadersOfMoreGroups(facts, rules.maxGroups());
       if (!leaders.isEmpty() && isSettled(settledFor, times.noNewMember())) {
         return new Found(leaders, facts.voters());
       }
@@ -104,7 +104,8 @@ sealed interface NextStep {
    * takes too long.
    */
   private static NextStep found(
-      ClusterFacts facts, Optional<Duration> settledFor, MasterTimes times) {
+      ClusterFacts facts, Optional<Duration> settledFor, RebalanceRules rules) {
+    MasterTimes times = rules.times();
     List<Integer> workers = facts.voters();
     boolean all = workers.size() == facts.members().size();
     if (workers.size() >= facts.snapshot().view().copies()) {
@@ -112,7 +113,7 @@ sealed interface NextStep {
       return isSettled(
               settledFor,
               announced ? NO_MORE_COPIES : all ? times.noNewMember() : EVERY_STORE_OPENS)
-          ? new Found(workers, workers)
+          ? new Found(firstLeaders(workers, rules.maxGroups()), workers)
           : new Wait();
     }
     // Workers that are up but cannot vote yet get more time: they may be busy.
@@ -123,11 +124,22 @@ sealed interface NextStep {
   }
 
   /**
-   * The preferred leaders of replicated groups that must still be created: all workers when the
+   * The preferred leaders of the first replicated groups. They are evenly spaced, because the other
+   * members of a group are the workers that follow its leader.
+   */
+  private static List<Integer> firstLeaders(List<Integer> workers, int maxGroups) {
+    int groups = Math.min(workers.size(), maxGroups);
+    return IntStream.range(0, groups)
+        .mapToObj(n -> workers.get(n * workers.size() / groups))
+        .toList();
+  }
+
+  /**
+   * The preferred leaders of replicated groups that must still be created: all at once when the
    * cluster gets several copies for the first time. Later one at a time, while there are more
    * workers than groups and the last new group has a leader.
    */
-  private static List<Integer> leadersOfMoreGroups(ClusterFacts facts) {
+  private static List<Integer> leadersOfMoreGroups(ClusterFacts facts, int maxGroups) {
     List<Integer> workers = facts.voters();
     List<Group> groups = facts.replicatedGroups();
     List<Integer> up = workers.stream().filter(facts::isUp).toList();
@@ -136,9 +148,9 @@ sealed interface NextStep {
       return List.of();
     }
     if (groups.isEmpty()) {
-      return workers;
+      return firstLeaders(workers, maxGroups);
     }
-    return groups.size() < up.size() && areNewGroupsThere(facts)
+    return groups.size() < Math.min(up.size(), maxGroups) && areNewGroupsThere(facts)
         ? up.stream()
             .min(
                 Comparator.comparing(

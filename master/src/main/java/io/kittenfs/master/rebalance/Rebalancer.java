@@ -4,7 +4,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.Discarded;
-import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.MemberDirectory;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.membership.Registrar;
@@ -66,15 +65,12 @@ public final class Rebalancer {
   /**
    * What a rebalancer needs besides the parts of an open registry.
    *
-   * @param automatic whether slots move automatically when the workers change
-   * @param times how long to wait for workers that may still join
    * @param requestHeartbeat asks a worker for a heartbeat now, without waiting
    * @param newUuid creates the ids of replicated groups
    */
   public record Settings(
       InstantSource clock,
-      boolean automatic,
-      MasterTimes times,
+      RebalanceRules rules,
       Consumer<NodeAddress> requestHeartbeat,
       Supplier<UUID> newUuid) {}
 
@@ -99,7 +95,7 @@ public final class Rebalancer {
     this.settings = settings;
   }
 
-  /** Takes the steps that are due. Called several settings.times() a second. */
+  /** Takes the steps that are due. Called several times a second. */
   public synchronized void step() {
     ClusterFacts facts = directory.facts();
     Rebalance rebalance = facts.snapshot().rebalance();
@@ -109,8 +105,7 @@ public final class Rebalancer {
         settings.clock().instant(),
         rebalance.done(facts.table()),
         facts.progress());
-    NextStep next =
-        NextStep.of(facts, registrar.settledFor(), settings.automatic(), settings.times());
+    NextStep next = NextStep.of(facts, registrar.settledFor(), settings.rules());
     if (next instanceof NextStep.Bootstrap bootstrap) {
       boolean given = registry.change(new BootstrapMap(bootstrap.groups()));
       if (given && facts.isReplicated()) {

@@ -15,6 +15,7 @@ import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.registry.Remove;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.SlotReport;
@@ -70,7 +71,10 @@ class DissolvedGroupsTest {
   }
 
   private NextStep next() {
-    return NextStep.of(cluster.facts(), Optional.of(Duration.ofHours(1)), false, MasterTimes.USUAL);
+    return NextStep.of(
+        cluster.facts(),
+        Optional.of(Duration.ofHours(1)),
+        new RebalanceRules(false, SlotTable.SLOTS, MasterTimes.USUAL));
   }
 
   private void plan(Move... moves) {

@@ -28,11 +28,16 @@ class NextStepTest {
 
   private NextStep next(boolean automatic) {
     return NextStep.of(
-        cluster.facts(), Optional.of(Duration.ofHours(1)), automatic, MasterTimes.USUAL);
+        cluster.facts(),
+        Optional.of(Duration.ofHours(1)),
+        new RebalanceRules(automatic, SlotTable.SLOTS, MasterTimes.USUAL));
   }
 
   private NextStep after(Duration settledFor) {
-    return NextStep.of(cluster.facts(), Optional.of(settledFor), true, MasterTimes.USUAL);
+    return NextStep.of(
+        cluster.facts(),
+        Optional.of(settledFor),
+        new RebalanceRules(true, SlotTable.SLOTS, MasterTimes.USUAL));
   }
 
   private static NextStep bootstrap(Integer... groups) {
@@ -59,7 +64,11 @@ class NextStepTest {
   void slotsGetTheirFirstGroupsASecondAfterTheLastWorkerCame() {
     assertThat(after(Duration.ofMillis(999))).isEqualTo(WAIT);
     assertThat(after(Duration.ofSeconds(1))).isEqualTo(bootstrap(0, 1));
-    assertThat(NextStep.of(cluster.facts(), Optional.empty(), true, MasterTimes.USUAL))
+    assertThat(
+            NextStep.of(
+                cluster.facts(),
+                Optional.empty(),
+                new RebalanceRules(true, SlotTable.SLOTS, MasterTimes.USUAL)))
         .isEqualTo(WAIT);
   }
 
