@@ -46,7 +46,8 @@ final class NodeConnections implements Closeable {
   private static final long CONNECT_MILLIS = 1_000;
 
   private final UnaryOperator<InetSocketAddress> network;
-  private final Supplier<HttpClient> http = Suppliers.memoize(() -> start(new NoTls()));
+  private final Supplier<ClientConnector> plain = Suppliers.memoize(() -> connector(new NoTls()));
+  private final Supplier<HttpClient> http = Suppliers.memoize(() -> start(plain.get()));
   private final Supplier<HttpClient> https;
   private final Map<NodeUrl, SmallReads> smallReads = new ConcurrentHashMap<>();
   private final Queue<HttpClient> started = new ConcurrentLinkedQueue<>();
@@ -57,7 +58,7 @@ final class NodeConnections implements Closeable {
    */
   NodeConnections(UnaryOperator<InetSocketAddress> network, NodeTls tls) {
     this.network = network;
-    this.https = Suppliers.memoize(() -> start(trusting(tls)));
+    this.https = Suppliers.memoize(() -> start(connector(trusting(tls))));
   }
 
   private static SslContextFactory.Client trusting(NodeTls tls) {
@@ -73,7 +74,7 @@ final class NodeConnections implements Closeable {
     protected void doStart() {}
   }
 
-  private HttpClient start(SslContextFactory.Client tls) {
+  private ClientConnector connector(SslContextFactory.Client tls) {
     QueuedThreadPool threads =
         new QueuedThreadPool(THREADS, 1) {
           @Override
@@ -91,6 +92,10 @@ final class NodeConnections implements Closeable {
     connector.setSslContextFactory(tls);
     connector.setSelectors(1);
     connector.setExecutor(threads);
+    return connector;
+  }
+
+  private HttpClient start(ClientConnector connector) {
     HttpClientTransportOverHTTP transport = new HttpClientTransportOverHTTP(connector);
     // The thread that reads a response also passes it on; work that may wait gets another thread.
     transport.setInvocationType(Invocable.InvocationType.NON_BLOCKING);
@@ -99,7 +104,7 @@ final class NodeConnections implements Closeable {
     transport.setHeaderCacheSize(0);
     transport.setConnectionPoolFactory(node -> new LiveConnections(node, CONNECTIONS_TO_ONE_NODE));
     HttpClient client = new HttpClient(transport);
-    client.setExecutor(threads);
+    client.setExecutor(connector.getExecutor());
     client.setFollowRedirects(false);
     client.setUserAgentField(null);
     client.setDefaultRequestContentType(null);
@@ -141,11 +146,9 @@ final class NodeConnections implements Closeable {
 
   /** The shortcut to a node without TLS. */
   SmallReads smallReads(NodeUrl node) {
-    return smallReads.computeIfAbsent(
-        node,
-        url ->
-            new SmallReads(
-                url, http.get().getContainedBeans(ClientConnector.class).iterator().next()));
+    // The client starts the connector.
+    HttpClient unused = http.get();
+    return smallReads.computeIfAbsent(node, url -> new SmallReads(url, plain.get()));
   }
 
   private HttpClient client(String scheme) {

@@ -68,7 +68,7 @@ final class Verification implements AutoCloseable {
   private final BackgroundTask task;
   private volatile Instant due;
 
-  /** Used only by the task. */
+  /** Once the task has started, used only by it. */
   private boolean isAfterPowerLoss;
 
   /**
@@ -97,7 +97,7 @@ final class Verification implements AutoCloseable {
   }
 
   void start() {
-    if (isOn || database.isAfterPowerLoss()) {
+    if (isOn || isAfterPowerLoss) {
       task.start();
     }
   }

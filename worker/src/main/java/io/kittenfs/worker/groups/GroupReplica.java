@@ -123,9 +123,7 @@ public final class GroupReplica implements StoreAccess {
       return CopyState.RENEWING;
     }
     if (store.isOpen()) {
-      return status().filter(GroupReplica::isStopped).isPresent()
-          ? CopyState.STOPPED
-          : CopyState.OPEN;
+      return store.hasFailed() ? CopyState.STOPPED : CopyState.OPEN;
     }
     WhyClosed cause = why;
     if (cause.isQuarantined()) {
@@ -239,10 +237,6 @@ public final class GroupReplica implements StoreAccess {
     renewal.start(group.id(), task, () -> why = WhyClosed.because(why.problem()));
   }
 
-  private static boolean isStopped(LogStatus status) {
-    return status.role() == LogStatus.Role.STOPPED;
-  }
-
   /** Whether its store is open. */
   public boolean isOpen() {
     return store.isOpen();
@@ -316,7 +310,7 @@ public final class GroupReplica implements StoreAccess {
       Store opened, ClusterView view, Configuration agreed, Set<Integer> sendingTo) {
     LogStatus status = opened.logStatus();
     boolean leads = status.role().leads();
-    boolean isStopped = isStopped(status);
+    boolean isStopped = status.role() == LogStatus.Role.STOPPED;
     Optional<String> lack = lackOfSpace.get();
     if (leads) {
       claims.tell(status.term());

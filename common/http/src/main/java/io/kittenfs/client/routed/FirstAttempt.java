@@ -156,6 +156,7 @@ final class FirstAttempt {
         Content.Source.consumeAll(body, Callback.NOOP);
         failed(NodeHttp.Sent.ALL);
       } else {
+        // A smaller response arrives whole before the client has to take any of it.
         if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SmallValue.LONGEST) {
           NodeHttp.allowSilence(sent, BODY);
         }
