@@ -88,15 +88,17 @@ owners() { # PORT: the owner of each slot, one per line
   curl -fs "http://127.0.0.1:$1/map" | sed 's/.*"slots":\[\([^]]*\)\].*/\1/' | tr ',' '\n'
 }
 
-await_spread() { # PORT WORKERS [PAUSE]: until each of so many has the ideal number of slots or one off
-  until owners "$1" | awk -v n="$2" '
-      /^[0-9]+$/ { count[$1]++ }
-      END {
-        for (i in count) { owners++; all += count[i]; if (count[i] < int(1024 / n) || count[i] > 1024 / n + 1) bad = 1 }
-        exit !(owners == n && all == 1024 && !bad)
-      }'; do
-    sleep "${3:-0.1}"
-  done
+is_spread() { # PORT WORKERS: whether each of so many has the ideal number of slots or one off
+  owners "$1" | awk -v n="$2" '
+    /^[0-9]+$/ { count[$1]++ }
+    END {
+      for (i in count) { owners++; all += count[i]; if (count[i] < int(1024 / n) || count[i] > 1024 / n + 1) bad = 1 }
+      exit !(owners == n && all == 1024 && !bad)
+    }'
+}
+
+await_spread() { # PORT WORKERS [PAUSE]
+  until is_spread "$1" "$2"; do sleep "${3:-0.1}"; done
 }
 
 fill() { # PORTS PREFIX COUNT BYTES

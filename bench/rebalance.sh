@@ -2,7 +2,7 @@
 # Measures how a rebalance slows readers down, and how fast it is with and without them: a second worker joins, and half
 # of all values move to it. Prints a table.
 # usage: bench/rebalance.sh     (with the jars built; nothing else should run on the machine)
-# Each of ROUNDS (3) rounds measures two clusters and takes about five minutes. There are BLOBS (1000) values of 200 kB
+# Each of ROUNDS (3) rounds measures two clusters and takes five to ten minutes. There are BLOBS (1000) values of 200 kB
 # and KEYS (50000) of 100 bytes. WORKER_FLAGS are passed to every worker. JOINER_CORES gives the second worker cores of
 # its own, as in: JOINER_CORES=1 taskset -c 0 bench/rebalance.sh
 set -euo pipefail
@@ -42,34 +42,34 @@ start_filled() { # NAME: a master, and a worker with all values; sets master
   fill "$port" /kv/large/ "$blobs" 200000
 }
 
-join() { # NAME CASE: starts a second worker, and measures in the background until it has its share; sets moving
-  local start cores
+join() { # NAME: starts a second worker; sets joined to the time
+  local cores
   if [ -n "${JOINER_CORES:-}" ]; then
     # What this shell starts meanwhile inherits them.
     cores=$(taskset -pc $$ | sed 's/.*: //')
     taskset -pc "$JOINER_CORES" $$ >/dev/null
   fi
   start_worker_of "$master" "second$1"
-  start=$(now)
-  { await_spread "$master" 2 0.5; since "$start" >>"$scratch/result.$2"; } &
-  moving=$!
+  joined=$(now)
   [ -z "${JOINER_CORES:-}" ] || taskset -pc "$cores" $$ >/dev/null
 }
 
 for round in $(seq "$rounds"); do
   say "round $round of $rounds"
   start_filled "quiet$round"
-  join "quiet$round" quiet
-  wait "$moving"
+  join "quiet$round"
+  await_spread "$master" 2 0.5
+  since "$joined" >>"$scratch/result.quiet"
   end_nodes
 
   start_filled "$round"
   for _ in $(seq 20); do readers warm; done
   rm -f "$scratch"/readers.*
-  for _ in 1 2 3 4 5; do readers before; done
-  join "$round" moved
-  while kill -0 "$moving" 2>/dev/null; do readers during; done
-  wait "$moving"
+  for _ in $(seq 10); do readers before; done
+  join "$round"
+  # Asked between two measurements, because the processes that ask would delay the readers.
+  until is_spread "$master" 2; do readers during; done
+  since "$joined" >>"$scratch/result.moved"
   for _ in 1 2 3 4 5; do readers after; done
   for case in before during after; do middle "$case" >>"$scratch/result.$case"; done
   end_nodes
