@@ -164,7 +164,7 @@ class RebalanceTest {
     cluster.awaitOrders();
 
     assertThat(cluster.workers.get(0).orders).hasSize(512);
-    assertThat(cluster.workers.get(0).orders.get(0).url()).isEqualTo(cluster.workers.get(1).url());
+    assertThat(cluster.workers.get(0).orders.get(0).url()).isEqualTo(cluster.workers.get(3).url());
     assertThat(cluster.workers.get(1).orders).isEmpty();
   }
 

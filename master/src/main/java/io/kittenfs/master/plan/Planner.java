@@ -1,5 +1,6 @@
 package io.kittenfs.master.plan;
 
+import com.google.common.collect.Lists;
 import io.kittenfs.model.SlotTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,6 +27,9 @@ public final class Planner {
    * Returns the fewest moves after which every active group owns an equal share (some own one slot
    * more), and other groups own nothing. Slots without a group are not moved. The moves alternate
    * between sources and destinations, so that all have work at the same time.
+   *
+   * <p>Each source moves its slots in rising order. LevelDB finds the end of a slot by skipping to
+   * the next row that is not deleted, so in falling order it would pass all slots that have left.
    *
    * @param active the groups that may own slots; no moves when there are none
    */
@@ -56,7 +60,7 @@ public final class Planner {
         sources.add(from);
       }
     }
-    return List.copyOf(moves);
+    return List.copyOf(Lists.reverse(moves));
   }
 
   /** How many slots each active group should own. Those that own most now get the extra slots. */

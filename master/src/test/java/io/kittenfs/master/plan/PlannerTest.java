@@ -132,6 +132,17 @@ class PlannerTest {
   }
 
   @Test
+  void eachSourceMovesItsSlotsInRisingOrder() {
+    Seeds.each(300, choices -> checkRising(situation(choices)));
+  }
+
+  private static void checkRising(Situation situation) {
+    Planner.plan(situation.table(), situation.active()).stream()
+        .collect(Collectors.groupingBy(Move::from))
+        .forEach((source, moves) -> assertThat(moves.stream().map(Move::slot)).isSorted());
+  }
+
+  @Test
   void isTheSameEachTime() {
     Seeds.each(300, choices -> checkSame(situation(choices)));
   }
@@ -199,8 +210,8 @@ class PlannerTest {
 
     List<Move> plan = Planner.plan(table.build(), new TreeSet<>(List.of(0, 1, 2, 3)));
 
-    assertThat(plan.subList(0, 4).stream().map(Move::from)).containsExactly(0, 1, 0, 1);
-    assertThat(plan.subList(0, 4).stream().map(Move::to)).containsExactly(2, 3, 2, 3);
+    assertThat(plan.subList(0, 4).stream().map(Move::from)).containsExactly(1, 0, 1, 0);
+    assertThat(plan.subList(0, 4).stream().map(Move::to)).containsExactly(3, 2, 3, 2);
   }
 
   @Test
