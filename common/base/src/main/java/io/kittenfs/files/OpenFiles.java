@@ -33,11 +33,8 @@ public record OpenFiles(OptionalInt limit) {
     return limit.isPresent() ? OptionalInt.of(limit.getAsInt() / 4 * 3) : OptionalInt.empty();
   }
 
-  /**
-   * The share of one database; 0 without a limit. A worker has up to four with keys of the cluster:
-   * one with a single copy, and three replicated ones.
-   */
+  /** The share of one database, for a worker in three groups; 0 without a limit. */
   public int perDatabase() {
-    return limit.orElse(0) / 4 / 4;
+    return limit.orElse(0) / 4 / 3;
   }
 }

@@ -70,10 +70,10 @@ final class NativeEngine implements Engine {
 
   /**
    * How many tables a database keeps open. A read from any other opens it and checks its whole
-   * index: with a third of the tables closed, reads are three times slower.
+   * index: with a third of the tables closed, reads are several times slower.
    */
   static int openTables(OpenFiles files) {
-    return Math.min(MOST_OPEN_TABLES, MAPPED_TABLES + files.perDatabase());
+    return Math.min(MOST_OPEN_TABLES, Math.max(MAPPED_TABLES, files.perDatabase()));
   }
 
   private static void removeLeftovers(Path scratch) throws IOException {

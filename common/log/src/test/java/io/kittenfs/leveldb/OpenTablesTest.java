@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A database keeps more tables open where the process may have more files. */
 class OpenTablesTest {
   @ParameterizedTest
-  @CsvSource({"1024, 1064", "20000, 2250", "65536, 4000", "1048576, 4000"})
+  @CsvSource({"1024, 1000", "20000, 1666", "65536, 4000", "1048576, 4000"})
   void theNumberFollowsTheLimitOfFiles(int limit, int tables) {
     assertThat(NativeEngine.openTables(new OpenFiles(OptionalInt.of(limit)))).isEqualTo(tables);
   }
