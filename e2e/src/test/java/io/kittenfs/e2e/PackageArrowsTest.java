@@ -53,6 +53,7 @@ class PackageArrowsTest {
             "http.request",
             "metrics",
             "tls",
+            "files",
             "wire",
             "model",
             "error")

@@ -1,5 +1,5 @@
 /**
- * Directories and files that survive a power failure: locks, synced files, free disk space. Uses
- * {@code error}.
+ * Directories and files that survive a power failure: locks, synced files, free disk space; and the
+ * limit of open files. Uses {@code error}.
  */
 package io.kittenfs.files;
