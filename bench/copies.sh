@@ -91,7 +91,7 @@ run() { # CASE CONNECTIONS URL SCRIPT ARGUMENTS...
   [ "$2" -ge 3 ] || threads=1
   case $round-$1 in 0-etcd-*) local seconds=1 ;; esac
   sleep "$rest"
-  line=$(measured "$1" -t"$threads" -c"$2" -d"${seconds}s" -s "$4" "$3" -- "${@:5}")
+  line=$(measured "$1" -t"$threads" -c"$2" -d"${seconds}s" --timeout 10s -s "$4" "$3" -- "${@:5}")
   [ "$round" -eq 0 ] || echo "$line" >>"$scratch/result.$1"
 }
 
