@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import org.eclipse.jetty.client.ContinueProtocolHandler;
 import org.eclipse.jetty.client.Destination;
 import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.Origin;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpCookieStore;
@@ -96,7 +97,13 @@ final class NodeConnections implements Closeable {
   }
 
   private HttpClient start(ClientConnector connector) {
-    HttpClientTransportOverHTTP transport = new HttpClientTransportOverHTTP(connector);
+    HttpClientTransportOverHTTP transport =
+        new HttpClientTransportOverHTTP(connector) {
+          @Override
+          public Destination newDestination(Origin node) {
+            return new WaitingRequests(getHttpClient(), node);
+          }
+        };
     // The thread that reads a response also passes it on; work that may wait gets another thread.
     transport.setInvocationType(Invocable.InvocationType.NON_BLOCKING);
     // Otherwise Content-Encoding: GZIP arrives as gzip: see JettySetup.
@@ -155,10 +162,14 @@ final class NodeConnections implements Closeable {
     return (scheme.equals("https") ? https : http).get();
   }
 
+  /** The queue and the connections of the node that a request is for. */
+  Destination destination(Request request) {
+    return client(request.getScheme()).resolveDestination(request);
+  }
+
   /** Closes the idle connections to the node that a request was for. */
   void dropIdle(Request request) {
-    Destination node = client(request.getScheme()).resolveDestination(request);
-    if (node.getConnectionPool() instanceof LiveConnections live) {
+    if (destination(request).getConnectionPool() instanceof LiveConnections live) {
       live.dropIdle();
     }
   }
