@@ -198,7 +198,7 @@ class OtherNumberOfCopiesTest {
       cluster.addWorker(WorkerInProcess::synced);
       await().atMost(AT_MOST).until(() -> cluster.isSpreadOver(4) && isIdle(cluster));
       await().atMost(AT_MOST).until(() -> areEvenlySpread(cluster, 4));
-      assertThat(TAKE_PART).containsAll(roles(cluster.worker(3)));
+      await().until(() -> TAKE_PART.containsAll(roles(cluster.worker(3))));
       assertStored(cluster.worker(3));
 
       cluster.worker(0).stop();

@@ -175,7 +175,8 @@ class ReplacedMembersTest {
                   areMembers(cluster, Set.of(0, 1, 2))
                       // Otherwise, it may still be a member through the vote that it has lost.
                       && !cluster.master().send("GET", "/rebalance").json().has("members"));
-      assertThat(TAKE_PART).containsAll(roles(cluster.worker(0)));
+      // A group can add a copy whose log is running before the rest of its store is open.
+      await().until(() -> TAKE_PART.containsAll(roles(cluster.worker(0))));
 
       cluster.worker(2).stop();
       assertFilled(cluster.worker(0));
