@@ -113,7 +113,7 @@ hold_keys() { # PORT
   local last=http://127.0.0.1:$1/kv/many/$((held - 1)) status
   # A node that cannot answer yet must not make a full cluster look empty.
   until status=$(curl -s -o /dev/null -w '%{http_code}' "$last") && [ "$status" -lt 500 ]; do sleep 0.2; done
-  [ "$status" = 200 ] || wrk -t1 -c256 -d24h --timeout 5m -s "$bench/fill.lua" "http://127.0.0.1:$1" -- "$held" >&2
+  [ "$status" = 200 ] || wrk -t1 -c64 -d24h --timeout 5m -s "$bench/fill.lua" "http://127.0.0.1:$1" -- "$held" >&2
 }
 
 # Prints up to 20,000 of those keys, evenly spread. Of many keys, readers and writers get different ones: what was just
