@@ -2,6 +2,7 @@ import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.wire.SlotReport;
@@ -134,9 +135,9 @@ public final class ManyWorkers {
                 worker::report,
                 worker::follow,
                 System.err::println),
-            Registration.Pace.every(Duration.ofSeconds(1)),
+            Registration.Pace.every(Duration.ofSeconds(1), new Jitter(new Random())),
             clock,
-            new Jitter(new Random()))
+            new SystemScheduler())
         .start();
   }
 }

@@ -1,6 +1,7 @@
 package io.kittenfs.e2e;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -10,6 +11,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.LocalLog;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 
 /** The arrows between packages, as each package's package-info states them. */
@@ -24,6 +27,7 @@ class PackageArrowsTest {
         .from("model", "error")
         .from("wire", "model", "error")
         .from("files", "error")
+        .from("tasks", "error")
         .from("leveldb", "files", "error")
         .from("log", "leveldb", "error")
         .from("metrics")
@@ -39,8 +43,9 @@ class PackageArrowsTest {
             "leveldb",
             "files",
             "model",
+            "tasks",
             "error")
-        .from("tls", "files", "error")
+        .from("tls", "files", "tasks", "error")
         .from("client", "tls", "wire", "model", "error")
         .from("client.routed", "client", "wire", "model", "error")
         .from("http", "wire", "model", "error")
@@ -56,6 +61,7 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
+            "tasks",
             "error")
         .from(
             "api",
@@ -67,10 +73,11 @@ class PackageArrowsTest {
             "http.server",
             "wire",
             "model",
+            "tasks",
             "error")
         .from("cli", "http.server", "tls", "leveldb", "log", "files", "model", "error")
-        .from("raft", "log", "leveldb", "files", "model", "error")
-        .from("raft.ratis", "raft", "log", "tls", "files", "model", "error")
+        .from("raft", "log", "leveldb", "files", "model", "tasks", "error")
+        .from("raft.ratis", "raft", "log", "tls", "files", "model", "tasks", "error")
         .from(
             "s3",
             "api",
@@ -106,8 +113,17 @@ class PackageArrowsTest {
             "store.record",
             "wire",
             "model",
+            "tasks",
             "error")
-        .from("worker.registration", "client", "client.routed", "files", "wire", "model", "error")
+        .from(
+            "worker.registration",
+            "client",
+            "client.routed",
+            "files",
+            "wire",
+            "model",
+            "tasks",
+            "error")
         .from(
             "worker.groups",
             "worker.registration",
@@ -125,6 +141,7 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
+            "tasks",
             "error")
         .from(
             "worker",
@@ -152,6 +169,7 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
+            "tasks",
             "error")
         .from("master.plan", "model")
         .from("master.registry", "master.plan", "log", "leveldb", "files", "wire", "model", "error")
@@ -188,6 +206,7 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
+            "tasks",
             "error")
         .from(
             "app",
@@ -230,6 +249,23 @@ class PackageArrowsTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("org.iq80.leveldb..", "org.fusesource..")
+        .check(CLASSES);
+  }
+
+  /** The exceptions: a hook for the JVM, a loop that never rests, and two that need interrupts. */
+  @Test
+  void onlyTheSchedulerCreatesThreads() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app")
+        .and()
+        .haveNameNotMatching(".*\\.(Main|LocalLog|SlowAnswer|ClusterParts)")
+        .should()
+        .callConstructorWhere(
+            target(owner(assignableTo(Thread.class).or(assignableTo(ThreadPoolExecutor.class)))))
+        .orShould()
+        .dependOnClassesThat()
+        .belongToAnyOf(Executors.class)
         .check(CLASSES);
   }
 

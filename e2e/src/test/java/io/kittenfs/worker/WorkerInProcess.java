@@ -6,6 +6,7 @@ import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.worker.groups.CopyTimes;
 import io.kittenfs.worker.moves.MoveObserver;
@@ -214,6 +215,7 @@ public final class WorkerInProcess {
             directory -> usableBytes.getAsLong(),
             nanoTime,
             TIMES,
-            new Jitter(new Random())));
+            new Jitter(new Random()),
+            new SystemScheduler()));
   }
 }

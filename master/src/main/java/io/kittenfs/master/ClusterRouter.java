@@ -10,6 +10,7 @@ import io.kittenfs.client.routed.UnreachableWorkers;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.s3.S3Routes;
+import io.kittenfs.tasks.Scheduler;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,7 +26,8 @@ final class ClusterRouter {
   private final KvRoutes routes;
   private final InstantSource clock;
 
-  ClusterRouter(MasterNode node, NodeClient nodes, InstantSource clock, Jitter jitter) {
+  ClusterRouter(
+      MasterNode node, NodeClient nodes, InstantSource clock, Jitter jitter, Scheduler scheduler) {
     this.node = node;
     this.clock = clock;
     this.client =
@@ -36,7 +38,7 @@ final class ClusterRouter {
             OwnSlots.NONE,
             new UnreachableWorkers(clock, this::downSince, ClusterClient.TIMEOUT),
             jitter);
-    this.routes = new KvRoutes(client, Optional.empty(), clock);
+    this.routes = new KvRoutes(client, Optional.empty(), clock, scheduler);
   }
 
   private Optional<Instant> downSince(int worker) {

@@ -17,9 +17,13 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.WorkerProbe;
+import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.tls.NodeTls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,12 +37,8 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
@@ -183,7 +183,8 @@ public final class MasterServer implements Closeable {
       throws IOException {
     // First, so that a node that cannot listen leaves no directory behind.
     ListeningPort port = parts.register(ListeningPort.open(settings.http()));
-    NodeTls tls = parts.register(new NodeTls(settings.http().tls()));
+    Scheduler scheduler = new SystemScheduler();
+    NodeTls tls = parts.register(new NodeTls(settings.http().tls(), scheduler));
     // Held as long as the process runs, also while the store is closed.
     parts.register(DirectoryLock.acquire(settings.data()));
     Engine engine = Engine.choose(settings.engine(), settings.data().resolve("native"));
@@ -193,8 +194,7 @@ public final class MasterServer implements Closeable {
         parts.register(
             new NodeClient(
                 () -> itself.get().self().cluster(), settings.http().secret(), network, tls));
-    ExecutorService calls = callThreads();
-    parts.register(calls::shutdown);
+    Executor calls = new ThreadShare(scheduler.threads("master-call"), CALLS_AT_ONCE);
     EventHistory history = new EventHistory(clock);
     MasterNode node =
         parts.register(
@@ -205,13 +205,12 @@ public final class MasterServer implements Closeable {
                     settings.fsync(),
                     SpaceGuard.of(settings.data(), settings.minFree()),
                     clock,
-                    settings.times(),
+                    new RebalanceRules(
+                        settings.autoRebalance(), settings.maxGroups(), settings.times()),
                     settings.newCluster(),
                     UUID::randomUUID,
-                    settings.autoRebalance(),
                     settings.replaceAfter(),
                     settings.replicas(),
-                    settings.maxGroups(),
                     settings.keepDeleted(),
                     history,
                     worker -> requestHeartbeat(client, worker),
@@ -219,7 +218,8 @@ public final class MasterServer implements Closeable {
                         worker -> client.askHealth(worker, HEALTH_DEADLINE),
                         () -> tls.endingSoon(clock.instant()),
                         System::nanoTime,
-                        settings.times().pause().multipliedBy(PAUSES_BETWEEN_CHECKS)))));
+                        settings.times().pause().multipliedBy(PAUSES_BETWEEN_CHECKS)),
+                    scheduler)));
     itself.set(node);
     Heartbeats heartbeats = new Heartbeats(node, new WorkerProbe(client));
     // Separate limits: feeds of events stay open, and must leave room for those of rebalances.
@@ -253,7 +253,8 @@ public final class MasterServer implements Closeable {
                           hasSecret)
                       .addTo(routes);
                   new EventRoutes(history, ofEvents).addTo(routes);
-                  new ClusterRouter(node, client, clock, new Jitter(new Random())).addTo(routes);
+                  new ClusterRouter(node, client, clock, new Jitter(new Random()), scheduler)
+                      .addTo(routes);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(routes);
                 }));
     // Closed first, because the HTTP service waits for open feeds.
@@ -269,24 +270,6 @@ public final class MasterServer implements Closeable {
             engine.name(),
             fsync);
     return server;
-  }
-
-  private static ExecutorService callThreads() {
-    AtomicInteger count = new AtomicInteger();
-    ThreadPoolExecutor threads =
-        new ThreadPoolExecutor(
-            CALLS_AT_ONCE,
-            CALLS_AT_ONCE,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            task -> {
-              Thread thread = new Thread(task, "master-call-" + count.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
-    threads.allowCoreThreadTimeOut(true);
-    return threads;
   }
 
   /** The URL at which it listens. */

@@ -1,6 +1,5 @@
 package io.kittenfs.master;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Database;
@@ -23,6 +22,9 @@ import io.kittenfs.master.registry.RegistryStateMachine;
 import io.kittenfs.master.registry.SavedFigures;
 import io.kittenfs.master.registry.SetReplicas;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,17 +35,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The master's open store: database, log, registry, and the timer that saves the workers' figures
- * and plans the moves of slots.
+ * The master's open store: database, log, registry, and the job that saves the workers' figures and
+ * plans the moves of slots.
  */
 final class MasterStore implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(MasterStore.class);
@@ -59,29 +58,21 @@ final class MasterStore implements Closeable {
   private final Rebalancer rebalancer;
   private final ClusterEvents events;
   private final ConnectionFaults connections;
-  private final ScheduledThreadPoolExecutor timer;
+  private final TaskQueue queue;
+  private final Job steps;
   private final Rhythm rhythm;
   private final OptionalInt askedCopies;
   private boolean toldOfCopies;
 
-  /** The next scheduled step; null before the first. Guarded by the timer. */
-  private ScheduledFuture<?> next;
-
   private MasterStore(Dependencies parts, Database database, LocalLog log) {
+    MasterTimes times = parts.rules().times();
     this.database = database;
     this.log = log;
     this.connections = parts.connections();
-    this.rhythm = new Rhythm(parts.times().pause());
-    this.timer =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread thread = new Thread(task, "master-timer");
-              thread.setDaemon(true);
-              return thread;
-            });
-    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    registry = new Registry(database, log, parts.space(), this::stepSoon);
+    this.rhythm = new Rhythm(times.pause());
+    this.queue = new TaskQueue(parts.scheduler(), "master-steps");
+    this.steps = queue.job(rhythm.lively(), this::step);
+    registry = new Registry(database, log, parts.space(), () -> steps.wakeWithin(rhythm.lively()));
     Map<Integer, SavedFigures> saved = registry.savedFigures();
     Liveness liveness = new Liveness(parts.clock(), saved);
     directory = new MemberDirectory(registry, liveness, parts.newUuid());
@@ -92,11 +83,12 @@ final class MasterStore implements Closeable {
             directory,
             persister,
             parts.clock(),
-            parts.times().grace(),
+            times.grace(),
             parts.newCluster(),
             parts.newUuid());
     Orders orders = new Orders(registry, liveness);
-    MemberPlan members = new MemberPlan(parts.clock(), parts.replaceAfter(), parts.autoRebalance());
+    MemberPlan members =
+        new MemberPlan(parts.clock(), parts.replaceAfter(), parts.rules().automatic());
     heartbeats =
         new HeartbeatHandler(
             registry,
@@ -113,14 +105,11 @@ final class MasterStore implements Closeable {
             orders,
             members,
             new Rebalancer.Settings(
-                parts.clock(),
-                new RebalanceRules(parts.autoRebalance(), parts.maxGroups(), parts.times()),
-                parts.requestHeartbeat(),
-                parts.newUuid()));
+                parts.clock(), parts.rules(), parts.requestHeartbeat(), parts.newUuid()));
     askedCopies = parts.replicas();
     beginWithCopies();
     events = new ClusterEvents(overview(), parts.history());
-    stepAfter(rhythm.lively());
+    steps.start(rhythm.lively());
   }
 
   /**
@@ -131,14 +120,12 @@ final class MasterStore implements Closeable {
    * @param fsync when changes become durable
    * @param space refuses changes while the disk is nearly full
    * @param clock the wall clock, which decides when a worker is down
-   * @param times how long it waits for workers to report or join
+   * @param rules when slots move, and to how many groups
    * @param newCluster whether an empty registry means that the cluster never had a worker, so that
    *     new workers are registered at once
    * @param newUuid creates the ids of clusters and replicated groups
-   * @param autoRebalance whether slots move automatically when the workers change
    * @param replaceAfter how long a member of a replicated group may be silent before it is replaced
    * @param replicas how many copies of each value a new cluster keeps; empty for the default
-   * @param maxGroups the most replicated groups to create
    * @param keepDeleted how long deleted and replaced values are kept
    * @param history stores the events of the cluster
    * @param requestHeartbeat asks a worker for a heartbeat now, without waiting
@@ -150,17 +137,16 @@ final class MasterStore implements Closeable {
       Fsync fsync,
       SpaceGuard space,
       InstantSource clock,
-      MasterTimes times,
+      RebalanceRules rules,
       boolean newCluster,
       Supplier<UUID> newUuid,
-      boolean autoRebalance,
       Duration replaceAfter,
       OptionalInt replicas,
-      int maxGroups,
       Duration keepDeleted,
       EventHistory history,
       Consumer<NodeAddress> requestHeartbeat,
-      ConnectionFaults connections) {}
+      ConnectionFaults connections,
+      Scheduler scheduler) {}
 
   /**
    * Opens the store.
@@ -241,25 +227,6 @@ final class MasterStore implements Closeable {
     }
   }
 
-  private void stepAfter(Duration pause) {
-    synchronized (timer) {
-      if (!timer.isShutdown()) {
-        next = timer.schedule(this::step, pause.toMillis(), TimeUnit.MILLISECONDS);
-      }
-    }
-  }
-
-  /** Called after each change of the registry. Shortens a long pause before the next step. */
-  private void stepSoon() {
-    synchronized (timer) {
-      boolean isFar =
-          next != null && next.getDelay(TimeUnit.MILLISECONDS) > rhythm.lively().toMillis();
-      if (isFar && next.cancel(false)) {
-        stepAfter(rhythm.lively());
-      }
-    }
-  }
-
   private void saveFigures() {
     try {
       persister.save(false);
@@ -291,22 +258,13 @@ final class MasterStore implements Closeable {
         || now.view().groups().stream().anyMatch(group -> group.change() != null);
   }
 
-  private void step() {
+  private Duration step() {
     saveFigures();
-    try {
-      warnOfCopies();
-      rebalancer.step();
-      events.observe(overview());
-      connections.look(facts());
-    } catch (RuntimeException | Error e) {
-      // Errors too: otherwise no further step would be scheduled.
-      LOGGER.warn("The check of slots and groups failed; trying again", e);
-    }
-    synchronized (timer) {
-      // Under one lock: a change of the registry after this snapshot finds the new pause, and
-      // shortens it.
-      stepAfter(rhythm.pause(registry.snapshot(), MasterStore::isBusy));
-    }
+    warnOfCopies();
+    rebalancer.step();
+    events.observe(overview());
+    connections.look(facts());
+    return rhythm.pause(registry.snapshot(), MasterStore::isBusy);
   }
 
   /**
@@ -316,7 +274,8 @@ final class MasterStore implements Closeable {
   public void close() throws IOException {
     try (database;
         log) {
-      endTimer();
+      // A running step may use the log, which is closed next.
+      queue.close(CLOSE_TIMEOUT);
       saveLastFigures();
     }
   }
@@ -327,16 +286,6 @@ final class MasterStore implements Closeable {
       persister.save(true);
     } catch (RuntimeException e) {
       LOGGER.warn("The workers' last figures could not be saved", e);
-    }
-  }
-
-  private void endTimer() {
-    synchronized (timer) {
-      timer.shutdown();
-    }
-    // A running step may use the log, which is closed next. An interrupt could break off a write.
-    if (!Uninterruptibles.awaitTerminationUninterruptibly(timer, CLOSE_TIMEOUT)) {
-      LOGGER.warn("The master's timer does not stop; closing the store anyway");
     }
   }
 }

@@ -13,6 +13,8 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.ProcessProbe;
+import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
@@ -53,13 +55,12 @@ class HeartbeatsTest {
                 Fsync.OFF,
                 new SpaceGuard(() -> Long.MAX_VALUE, 0),
                 clock,
-                MasterTimes.USUAL.withGrace(graceTime),
+                new RebalanceRules(
+                    true, MasterServer.Settings.MAX_GROUPS, MasterTimes.USUAL.withGrace(graceTime)),
                 false,
                 UUID::randomUUID,
-                true,
                 MasterServer.Settings.REPLACE_AFTER,
                 OptionalInt.empty(),
-                MasterServer.Settings.MAX_GROUPS,
                 MasterServer.Settings.KEEP_DELETED,
                 new EventHistory(clock),
                 worker -> {},
@@ -67,7 +68,8 @@ class HeartbeatsTest {
                     worker -> CompletableFuture.completedFuture(null),
                     Optional::empty,
                     () -> 0,
-                    Duration.ofDays(1))));
+                    Duration.ofDays(1)),
+                new SystemScheduler()));
     node.open();
   }
 

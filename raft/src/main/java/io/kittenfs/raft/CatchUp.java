@@ -4,7 +4,9 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,31 +22,22 @@ final class CatchUp implements Closeable {
   private final int group;
   private final CopySource source;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private Thread running;
+  private final Executor threads;
+  private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
 
   /** The pause after a failure; used only by the running thread. */
   private Duration pause = FIRST_PAUSE;
 
-  CatchUp(int group, CopySource source) {
+  CatchUp(int group, CopySource source, Executor threads) {
+    this.threads = threads;
     this.group = group;
     this.source = source;
   }
 
   /** Begins a transfer, unless one is running, or has recently failed. */
   synchronized void start(CopySource.Switchover switchover) {
-    if (!isClosed() && running == null) {
-      running = new Thread(() -> run(switchover), "catch-up-" + group);
-      running.start();
-    }
-  }
-
-  private void run(CopySource.Switchover switchover) {
-    try {
-      copy(switchover);
-    } finally {
-      synchronized (this) {
-        running = null;
-      }
+    if (!isClosed() && running.isDone()) {
+      running = CompletableFuture.runAsync(() -> copy(switchover), threads);
     }
   }
 
@@ -79,12 +72,10 @@ final class CatchUp implements Closeable {
   @Override
   public void close() {
     closed.countDown();
-    Thread last;
+    CompletableFuture<Void> last;
     synchronized (this) {
       last = running;
     }
-    if (last != null) {
-      Uninterruptibles.joinUninterruptibly(last);
-    }
+    last.join();
   }
 }

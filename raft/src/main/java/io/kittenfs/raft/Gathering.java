@@ -1,5 +1,8 @@
 package io.kittenfs.raft;
 
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
+
 /**
  * Decides how long waiting commands are held back, so that more of them share an entry. An entry
  * costs far more processor time than a small command in it, and most clients write again as soon as
@@ -28,13 +31,13 @@ final class Gathering {
    * Whether the waiting commands are held back.
    *
    * @param unanswered the number of commands without a result
-   * @param timer runs {@code then} at the end of the wait; used once after each commit
+   * @param scheduler runs {@code then} at the end of the wait; used once after each commit
    */
-  boolean holds(int unanswered, long now, Timer timer, Runnable then) {
+  boolean holds(int unanswered, long now, Scheduler scheduler, Runnable then) {
     boolean holds = unanswered < expected && now < end;
     if (holds && !isTimed) {
       isTimed = true;
-      timer.after(end - now, then);
+      scheduler.after(Duration.ofNanos(end - now), then);
     }
     return holds;
   }

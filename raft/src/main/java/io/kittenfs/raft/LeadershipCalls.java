@@ -2,7 +2,8 @@ package io.kittenfs.raft;
 
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.log.Leadership;
-import java.util.concurrent.Executor;
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,8 +17,7 @@ final class LeadershipCalls {
   private static final long NONE = 0;
 
   private final int group;
-  private final Executor executor;
-  private final Timer timer;
+  private final Scheduler scheduler;
 
   // Guarded by this object's monitor.
   private Leadership listener;
@@ -32,10 +32,9 @@ final class LeadershipCalls {
   private boolean running;
   private boolean paused;
 
-  LeadershipCalls(int group, Executor executor, Timer timer) {
+  LeadershipCalls(int group, Scheduler scheduler) {
     this.group = group;
-    this.executor = executor;
-    this.timer = timer;
+    this.scheduler = scheduler;
   }
 
   /** Notifies this listener from now on. */
@@ -63,7 +62,7 @@ final class LeadershipCalls {
   private void proceed() {
     if (!running && !isUpToDate()) {
       running = true;
-      executor.execute(this::run);
+      scheduler.threads("leadership-calls-" + group).execute(this::run);
     }
   }
 
@@ -123,7 +122,7 @@ final class LeadershipCalls {
       paused = !done;
     }
     if (!done) {
-      timer.after(RaftLimits.RETRY_NANOS, this::retry);
+      scheduler.after(Duration.ofNanos(RaftLimits.RETRY_NANOS), this::retry);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.kittenfs.raft;
 
 import io.kittenfs.log.CommitObserver;
-import java.util.concurrent.Executor;
+import io.kittenfs.tasks.Scheduler;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -10,15 +10,10 @@ import java.util.random.RandomGenerator;
  *
  * @param nanoClock as {@link System#nanoTime}: never goes back, and continues while the process is
  *     stopped
- * @param timer runs delayed actions
- * @param executor runs the listener's calls when leadership begins or ends, one at a time; a call
- *     may block as long as a command takes
+ * @param scheduler runs delayed actions, transfers of the whole copy, and the calls of the listener
+ *     when leadership begins or ends
  * @param random distinguishes the entries of one log from those of another; thread-safe
  * @param commits is notified of each entry with commands that this node proposed
  */
 public record LogRuntime(
-    LongSupplier nanoClock,
-    Timer timer,
-    Executor executor,
-    RandomGenerator random,
-    CommitObserver commits) {}
+    LongSupplier nanoClock, Scheduler scheduler, RandomGenerator random, CommitObserver commits) {}

@@ -6,6 +6,8 @@ import io.kittenfs.log.BatchApplier;
 import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.log.LogStatus.Role;
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -35,7 +37,7 @@ final class Proposer {
   private final Consensus consensus;
   private final LogLease lease;
   private final LongSupplier clock;
-  private final Timer timer;
+  private final Scheduler scheduler;
   private final LeadershipCalls leadership;
   private final Supplier<NotLeaderException> notLeader;
 
@@ -78,7 +80,7 @@ final class Proposer {
     this.consensus = consensus;
     this.lease = lease;
     this.clock = clock;
-    this.timer = runtime.timer();
+    this.scheduler = runtime.scheduler();
     this.leadership = leadership;
     this.notLeader = notLeader;
     this.commits = runtime.commits();
@@ -152,7 +154,7 @@ final class Proposer {
             loseLeadership(Role.WAITING, answers);
             term = newTerm;
             serves = clock.getAsLong() + lease.leaderWait();
-            timer.after(lease.leaderWait(), () -> serve(newTerm));
+            scheduler.after(Duration.ofNanos(lease.leaderWait()), () -> serve(newTerm));
           }
         });
   }
@@ -163,7 +165,7 @@ final class Proposer {
           long left = serves - clock.getAsLong();
           if (role == Role.WAITING && term == inTerm) {
             if (left > 0) {
-              timer.after(left, () -> serve(inTerm));
+              scheduler.after(Duration.ofNanos(left), () -> serve(inTerm));
             } else {
               role = Role.LEADER;
               leadership.lead(inTerm);
@@ -325,14 +327,14 @@ final class Proposer {
 
   private boolean isGathering() {
     return proposals.hasRoomForMore()
-        && gathering.holds(proposals.unanswered(), clock.getAsLong(), timer, this::propose);
+        && gathering.holds(proposals.unanswered(), clock.getAsLong(), scheduler, this::propose);
   }
 
   /** Schedules a check for overdue callers while any caller waits. */
   private void watch() {
     if (!watching && !proposals.isEmpty()) {
       watching = true;
-      timer.after(RaftLimits.CHECK_NANOS, this::endLongWaits);
+      scheduler.after(Duration.ofNanos(RaftLimits.CHECK_NANOS), this::endLongWaits);
     }
   }
 

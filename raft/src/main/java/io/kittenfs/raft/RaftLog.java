@@ -56,9 +56,9 @@ public final class RaftLog implements CommandLog {
     this.lease = lease;
     long origin = runtime.nanoClock().getAsLong() - 1;
     this.clock = () -> runtime.nanoClock().getAsLong() - origin;
-    this.leadership = new LeadershipCalls(group, runtime.executor(), runtime.timer());
+    this.leadership = new LeadershipCalls(group, runtime.scheduler());
     this.proposer = new Proposer(consensus, lease, clock, leadership, this::notLeader, runtime);
-    this.catchUp = new CatchUp(group, copies);
+    this.catchUp = new CatchUp(group, copies, runtime.scheduler().threads("catch-up-" + group));
     this.entries = new CommittedEntries(group, applier, proposer, catchUp);
   }
 

@@ -167,8 +167,9 @@ final class FakeMember {
               new NoCopies(),
               new LogRuntime(
                   this::nanos,
-                  (nanos, action) -> timers.add(new Due(nanos() + nanos, timersSet++, action)),
-                  tasks::add,
+                  new FakeScheduler(
+                      (nanos, action) -> timers.add(new Due(nanos() + nanos, timersSet++, action)),
+                      tasks::add),
                   cluster.random(),
                   CommitObserver.NONE));
       log.start();

@@ -5,23 +5,11 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.CommandLogContract;
 import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.StateMachine;
+import io.kittenfs.tasks.SystemScheduler;
 import java.util.Random;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import org.junit.jupiter.api.AfterEach;
 
 /** A replicated log fulfils the contract of every log, on real threads and with the real clock. */
 class RaftLogTest extends CommandLogContract {
-  private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
-  private final ExecutorService leadership = Executors.newSingleThreadExecutor();
-
-  @AfterEach
-  void endThreads() {
-    timers.shutdownNow();
-    leadership.shutdownNow();
-  }
-
   @Override
   protected CommandLog open(Database opened, StateMachine machine) {
     return RaftLog.open(
@@ -32,7 +20,7 @@ class RaftLogTest extends CommandLogContract {
         new OneMember(),
         new NoCopies(),
         new LogRuntime(
-            System::nanoTime, Timer.on(timers), leadership, new Random(1), CommitObserver.NONE));
+            System::nanoTime, new SystemScheduler(), new Random(1), CommitObserver.NONE));
   }
 
   /** Other copies have the commands that this one failed to apply. */

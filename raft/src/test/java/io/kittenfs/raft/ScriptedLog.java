@@ -68,8 +68,8 @@ final class ScriptedLog implements Consensus {
             copies,
             new LogRuntime(
                 () -> nanos,
-                (after, action) -> timers.add(new Due(nanos + after, action)),
-                tasks::add,
+                new FakeScheduler(
+                    (after, action) -> timers.add(new Due(nanos + after, action)), tasks::add),
                 new Random(1),
                 (commands, took) -> commits.add(new Committed(commands, took))));
   }

@@ -18,6 +18,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.HeartbeatReply;
@@ -75,6 +76,7 @@ final class ClusterParts implements Closeable {
   private final DiskWatch disk;
   private final AtomicReference<Duration> keepDeleted;
   private final NodeTls tls;
+  private final Scheduler scheduler;
   private final ThreadPoolExecutor blobSenders = blobSenders();
 
   /** The requests for keys that this worker has answered; null before it has routes. */
@@ -100,6 +102,7 @@ final class ClusterParts implements Closeable {
       WorkerMachine machine) {
     this.identity = identity;
     this.tls = tls;
+    this.scheduler = machine.scheduler();
     this.clock = stores.clock();
     this.keepDeleted = stores.keepDeleted();
     WorkerSettings settings = stores.settings();
@@ -135,12 +138,14 @@ final class ClusterParts implements Closeable {
                         ReplicationLimits.DEFAULT),
                 tellMaster,
                 random,
-                stores.commits().of("groups")),
+                stores.commits().of("groups"),
+                scheduler),
             bodies,
             clock,
             machine.nanoTime());
     this.scrubs =
-        new Scrubs(replicas, identity, new HttpScrubPeers(nodes.http()), machine.nanoTime());
+        new Scrubs(
+            replicas, identity, new HttpScrubPeers(nodes.http()), machine.nanoTime(), scheduler);
     this.stores =
         new StoresBySlot(
             store, new ValueRoutes(store, bodies), replicas, identity, new LongAdder());
@@ -163,7 +168,8 @@ final class ClusterParts implements Closeable {
             new MovePace(settings.movePause(), this::requestsThatSlowMoves, machine.nanoTime()),
             observer,
             tellMaster,
-            machine.jitter());
+            machine.jitter(),
+            scheduler);
   }
 
   /** Moves from a drained worker do not wait for requests, because it should be empty soon. */
@@ -300,7 +306,7 @@ final class ClusterParts implements Closeable {
             slot -> Optional.of(stores.values(slot)),
             new KeysHere.StaleReads(stores::hasCopyOf, stores::readStale),
             local::copy);
-    KvRoutes keys = new KvRoutes(client, Optional.of(here), clock);
+    KvRoutes keys = new KvRoutes(client, Optional.of(here), clock, scheduler);
     keys.addTo(routes);
     S3Routes.addTo(routes, client, keys, clock);
     local.addTo(routes);

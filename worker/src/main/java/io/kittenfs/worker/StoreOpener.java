@@ -11,6 +11,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreClock;
 import io.kittenfs.store.StoreOptions;
 import io.kittenfs.store.StoreRenewal;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.worker.groups.CopyOpener;
 import io.kittenfs.worker.registration.WorkerClock;
 import java.io.IOException;
@@ -39,7 +40,8 @@ record StoreOpener(
     WorkerClock clock,
     LongSupplier usableBytes,
     AtomicReference<Duration> keepDeleted,
-    LogMetrics commits)
+    LogMetrics commits,
+    Scheduler scheduler)
     implements CopyOpener {
   /** Opens the store of node-local keys. */
   Store own() throws IOException {
@@ -58,7 +60,7 @@ record StoreOpener(
    */
   @Override
   public Store copy(Path directory, LogFactory logs, BlobPeers peers) throws IOException {
-    StoreClock time = new StoreClock(clock, System::nanoTime, clock::objection);
+    StoreClock time = new StoreClock(clock, System::nanoTime, clock::objection, scheduler);
     return open(directory, ofCluster(), logs, time, peers);
   }
 
@@ -85,7 +87,8 @@ record StoreOpener(
     LogFactory factory =
         (database, machine) ->
             new LocalLog(database, machine, settings.fsync(), log + "-log", observer);
-    return open(directory, options, factory, StoreClock.trusted(clock), BlobPeers.NONE);
+    StoreClock time = new StoreClock(clock, System::nanoTime, Optional::empty, scheduler);
+    return open(directory, options, factory, time, BlobPeers.NONE);
   }
 
   private Store open(

@@ -1,6 +1,8 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.groups.CopyTimes;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -10,7 +12,8 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * The network, disk, clock and randomness that a worker uses, and its timeouts. Tests replace them.
+ * The network, disk, clock, threads and randomness that a worker uses, and its timeouts. Tests
+ * replace them.
  *
  * @param network maps the address of another node to the one to connect to
  * @param usableBytes returns the free bytes on the disk of a directory
@@ -23,7 +26,8 @@ record WorkerMachine(
     ToLongFunction<Path> usableBytes,
     LongSupplier nanoTime,
     CopyTimes copyTimes,
-    Jitter jitter) {
+    Jitter jitter,
+    Scheduler scheduler) {
   /** The real machine. */
   static WorkerMachine ofSystem() {
     return new WorkerMachine(
@@ -31,6 +35,7 @@ record WorkerMachine(
         directory -> directory.toFile().getUsableSpace(),
         System::nanoTime,
         CopyTimes.USUAL,
-        new Jitter(new Random()));
+        new Jitter(new Random()),
+        new SystemScheduler());
   }
 }

@@ -103,7 +103,7 @@ public final class WorkerServer implements Closeable {
       throws IOException {
     // Before there is any directory: a node that cannot listen leaves none behind.
     ListeningPort port = parts.register(ListeningPort.open(settings.http()));
-    NodeTls tls = parts.register(new NodeTls(settings.http().tls()));
+    NodeTls tls = parts.register(new NodeTls(settings.http().tls(), machine.scheduler()));
     AdvertisedUrl url = new AdvertisedUrl(settings, port.number());
     if (!tls.isFor(url.last().host())) {
       LoggerFactory.getLogger(WorkerServer.class)
@@ -129,7 +129,8 @@ public final class WorkerServer implements Closeable {
             clock,
             () -> machine.usableBytes().applyAsLong(data),
             new AtomicReference<>(),
-            new LogMetrics());
+            new LogMetrics(),
+            machine.scheduler());
     OpenableStore own = parts.register(new OpenableStore(stores::own));
     own.open();
     // The two need each other; nothing uses this before it is set.
@@ -159,9 +160,9 @@ public final class WorkerServer implements Closeable {
                             () -> cluster.report(own),
                             cluster::replied,
                             mustStop),
-                        Registration.Pace.every(settings.heartbeat()),
+                        Registration.Pace.every(settings.heartbeat(), machine.jitter()),
                         clock,
-                        machine.jitter())))
+                        machine.scheduler())))
         .ifPresent(link::set);
 
     NodeContext context = new NodeContext(url, Optional.ofNullable(link.get()));

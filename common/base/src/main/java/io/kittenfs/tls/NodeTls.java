@@ -1,20 +1,17 @@
 package io.kittenfs.tls;
 
 import com.google.common.base.Suppliers;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tasks.TaskQueue;
 import java.io.Closeable;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -33,18 +30,26 @@ public final class NodeTls implements Closeable {
   private final Supplier<X509ExtendedTrustManager> trusted;
   private final Supplier<SSLContext> clientContext = Suppliers.memoize(this::newClientContext);
   private final List<WatchedFiles> watched = new ArrayList<>();
-  private final Optional<ScheduledExecutorService> watcher;
+  private final TaskQueue watcher;
 
   /**
    * Reads the files, and checks them for changes until this is closed.
    *
    * @throws KittenException FORBIDDEN when a file cannot be used
    */
-  public NodeTls(TlsFiles files) {
+  public NodeTls(TlsFiles files, Scheduler scheduler) {
     this.certificate = files.identity().map(this::certificate);
     this.hasOwnAuthorities = files.authorities().isPresent();
     this.trusted = trusted(files.authorities());
-    this.watcher = watched.isEmpty() ? Optional.empty() : Optional.of(watch(files.lookEvery()));
+    this.watcher = new TaskQueue(scheduler, "tls-files");
+    if (!watched.isEmpty()) {
+      watcher.every(files.lookEvery(), () -> watched.forEach(WatchedFiles::look));
+    }
+  }
+
+  /** The same with a scheduler of its own. */
+  public NodeTls(TlsFiles files) {
+    this(files, new SystemScheduler());
   }
 
   private Supplier<X509ExtendedTrustManager> trusted(Optional<Path> file) {
@@ -65,19 +70,6 @@ public final class NodeTls implements Closeable {
     Authorities signers = new Authorities();
     watched.add(new WatchedFiles(List.of(file), signers::take));
     return signers;
-  }
-
-  private ScheduledExecutorService watch(Duration lookEvery) {
-    ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor(
-            new ThreadFactoryBuilder().setNameFormat("tls-files").setDaemon(true).build());
-    Future<?> unused =
-        thread.scheduleWithFixedDelay(
-            () -> watched.forEach(WatchedFiles::look),
-            lookEvery.toMillis(),
-            lookEvery.toMillis(),
-            TimeUnit.MILLISECONDS);
-    return thread;
   }
 
   /** Whether this node has a certificate, and therefore only accepts TLS. */
@@ -141,6 +133,6 @@ public final class NodeTls implements Closeable {
   /** Stops checking the files. Idempotent. */
   @Override
   public void close() {
-    watcher.ifPresent(ScheduledExecutorService::shutdownNow);
+    watcher.stop();
   }
 }

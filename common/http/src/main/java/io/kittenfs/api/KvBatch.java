@@ -1,12 +1,13 @@
 package io.kittenfs.api;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.model.Key;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -23,9 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 
 /**
  * Runs many small requests for cluster keys in one: {@code POST /kv:batch}. Each line is handled
@@ -45,25 +44,18 @@ final class KvBatch {
   private final Bulkhead batches;
   private final Bulkhead lists;
   private final Failures failures = new Failures();
-  private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          1,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          new ThreadFactoryBuilder().setNameFormat("batch-%d").setDaemon(true).build());
+  private final Executor threads;
 
   /**
    * @param routes the routes for one key, by method
    * @param batches limits batches
    * @param lists limits lists; each batch counts as one
    */
-  KvBatch(Map<String, KeyRoute> routes, Bulkhead batches, Bulkhead lists) {
+  KvBatch(Map<String, KeyRoute> routes, Bulkhead batches, Bulkhead lists, Scheduler scheduler) {
     this.routes = routes;
     this.batches = batches;
     this.lists = lists;
-    threads.allowCoreThreadTimeOut(true);
+    this.threads = new ThreadShare(scheduler.threads("batch"), THREADS);
   }
 
   /** Answers with one line for each line of the request, in the same order. */

@@ -17,6 +17,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -45,12 +46,15 @@ public final class KvRoutes {
   private final Explanation explanation;
   private final Bulkhead forwarding;
   private final Bulkhead lists;
+  private final Scheduler scheduler;
 
   /**
    * @param local the keys that are on this node; empty on a master
    */
-  public KvRoutes(ClusterClient client, Optional<KeysHere> local, InstantSource clock) {
+  public KvRoutes(
+      ClusterClient client, Optional<KeysHere> local, InstantSource clock, Scheduler scheduler) {
     this.local = local;
+    this.scheduler = scheduler;
     this.maps = client.maps();
     this.forwarding = Bulkhead.forForwarding();
     this.proxy = new RequestProxy(client, forwarding);
@@ -59,7 +63,7 @@ public final class KvRoutes {
     this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
     this.list = new KvList(client, lists);
     this.pages = new KeyPages(client, forwarding, lists);
-    this.many = new ManyKeys(client, lists, clock);
+    this.many = new ManyKeys(client, lists, clock, scheduler);
     this.undo = new KeyUndo(client, forwarding);
     this.explanation = new Explanation(client, local, forwarding);
   }
@@ -104,7 +108,8 @@ public final class KvRoutes {
             "PUT", perKey.guarded(this::put),
             "DELETE", perKey.guarded(this::delete)),
         Bulkhead.forBatches(Runtime.getRuntime().maxMemory()),
-        lists);
+        lists,
+        scheduler);
   }
 
   private CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key, byte[] none)

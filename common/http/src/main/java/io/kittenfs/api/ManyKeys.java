@@ -1,6 +1,5 @@
 package io.kittenfs.api;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.routed.ClusterClient;
@@ -13,6 +12,8 @@ import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.WireJson;
@@ -28,9 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -49,23 +48,16 @@ final class ManyKeys {
   private final ClusterClient client;
   private final Bulkhead bulkhead;
   private final InstantSource clock;
-  private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          AT_ONCE,
-          AT_ONCE,
-          1,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          new ThreadFactoryBuilder().setNameFormat("many-keys-%d").setDaemon(true).build());
+  private final Executor threads;
 
   /**
    * @param bulkhead limits lists; each request counts as one
    */
-  ManyKeys(ClusterClient client, Bulkhead bulkhead, InstantSource clock) {
+  ManyKeys(ClusterClient client, Bulkhead bulkhead, InstantSource clock, Scheduler scheduler) {
     this.client = client;
     this.bulkhead = bulkhead;
     this.clock = clock;
-    threads.allowCoreThreadTimeOut(true);
+    this.threads = new ThreadShare(scheduler.threads("many-keys"), AT_ONCE);
   }
 
   /**

@@ -153,9 +153,13 @@ final class NodeConnections implements Closeable {
 
   /** The shortcut to a node without TLS. */
   SmallReads smallReads(NodeUrl node) {
-    // The client starts the connector.
-    HttpClient unused = http.get();
-    return smallReads.computeIfAbsent(node, url -> new SmallReads(url, plain.get()));
+    return smallReads.computeIfAbsent(
+        node,
+        url -> {
+          // The client starts the connector.
+          HttpClient unused = http.get();
+          return new SmallReads(url, plain.get());
+        });
   }
 
   private HttpClient client(String scheme) {

@@ -7,6 +7,7 @@ import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.tasks.Job;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
@@ -50,7 +51,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
   private final Damage damage;
   private final InstantSource clock;
   private final MissingBlobs missing = new MissingBlobs(MISSING_MAX);
-  private final BackgroundTask task;
+  private final Job task;
 
   /** The waiting readers, in the order of their arrival. */
   private final Queue<Reader> awaiting = new ConcurrentLinkedQueue<>();
@@ -58,7 +59,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
   /** Limits the waiting readers, since they hold threads that other nodes may need. */
   private final Semaphore readers = new Semaphore(ThreadBudget.MISSING_FILES);
 
-  private final BackgroundTask readersTask;
+  private final Job readersTask;
 
   // Used only by the task.
   private final BlobScan scan;
@@ -82,7 +83,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
       BlobScan scan,
       Damage damage,
       InstantSource clock,
-      Duration taskPause) {
+      Upkeep upkeep) {
     this.files = scan.files();
     this.peers = peers;
     this.receiver = receiver;
@@ -90,8 +91,8 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
     this.scan = scan;
     this.damage = damage;
     this.clock = clock;
-    this.task = new BackgroundTask("blob-keeper", taskPause, this::run);
-    this.readersTask = new BackgroundTask("blob-reader", taskPause, this::fetchAwaited);
+    this.task = upkeep.job("blob-keeper", this::run);
+    this.readersTask = upkeep.job("blob-reader", this::fetchAwaited);
   }
 
   /** Starts the background tasks, unless this is the only copy. */

@@ -5,6 +5,7 @@ import io.kittenfs.leveldb.Database;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.tasks.Job;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +37,7 @@ final class BlobReaper implements AutoCloseable {
   private final Runnable makeDurable;
   private final BooleanSupplier sparesOrphans;
   private final BooleanSupplier isCaughtUp;
-  private final BackgroundTask task;
+  private final Job task;
   private final Set<BlobId> dropped = new LinkedHashSet<>();
 
   /** Held while files are removed. */
@@ -50,7 +51,6 @@ final class BlobReaper implements AutoCloseable {
    *     about to get one
    * @param isCaughtUp whether this copy has all records that were committed before the call; if
    *     not, an orphan here may belong to a record that has not arrived yet
-   * @param pause the time until files that could not be removed are tried again
    */
   BlobReaper(
       Database database,
@@ -59,14 +59,14 @@ final class BlobReaper implements AutoCloseable {
       Runnable makeDurable,
       BooleanSupplier sparesOrphans,
       BooleanSupplier isCaughtUp,
-      Duration pause) {
+      Upkeep upkeep) {
     this.database = database;
     this.files = files;
     this.clock = clock;
     this.makeDurable = makeDurable;
     this.sparesOrphans = sparesOrphans;
     this.isCaughtUp = isCaughtUp;
-    this.task = new BackgroundTask("blob-reaper", pause, this::run);
+    this.task = upkeep.job("blob-reaper", this::run);
   }
 
   void start() {

@@ -20,6 +20,7 @@ import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.tasks.Job;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,7 +64,7 @@ final class Janitor implements Leadership, AutoCloseable {
   private volatile long pinnedBlobs;
 
   /** Null while this node does not lead; changed under this object's monitor. */
-  private volatile BackgroundTask task;
+  private volatile Job task;
 
   /** Under this object's monitor. */
   private boolean closed;
@@ -94,7 +95,7 @@ final class Janitor implements Leadership, AutoCloseable {
     }
     new StoreRecovery(database, log).run(options);
     endDeadMoves();
-    BackgroundTask started = new BackgroundTask("store-janitor", options.pause(), this::run);
+    Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
     task = started;
     started.start();
   }
@@ -120,7 +121,7 @@ final class Janitor implements Leadership, AutoCloseable {
 
   /** Looks for work now instead of at the next regular time. */
   void wake() {
-    BackgroundTask running = task;
+    Job running = task;
     if (running != null) {
       running.wake();
     }
@@ -136,7 +137,7 @@ final class Janitor implements Leadership, AutoCloseable {
   }
 
   private boolean isClosed() {
-    BackgroundTask running = task;
+    Job running = task;
     return running == null || running.isClosed();
   }
 

@@ -2,6 +2,8 @@ package io.kittenfs.store;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -15,12 +17,16 @@ import java.util.function.Supplier;
  * @param steady as {@link System#nanoTime}, a clock that is never set
  * @param objection why commands must not use this time, and what to do about it, as a message;
  *     empty while they may
+ * @param scheduler runs the background work of the store
  */
 public record StoreClock(
-    InstantSource source, LongSupplier steady, Supplier<Optional<String>> objection) {
-  /** A clock that commands may always use. */
+    InstantSource source,
+    LongSupplier steady,
+    Supplier<Optional<String>> objection,
+    Scheduler scheduler) {
+  /** A clock that commands may always use, with a scheduler of its own. */
   public static StoreClock trusted(InstantSource source) {
-    return new StoreClock(source, System::nanoTime, Optional::empty);
+    return new StoreClock(source, System::nanoTime, Optional::empty, new SystemScheduler());
   }
 
   /**

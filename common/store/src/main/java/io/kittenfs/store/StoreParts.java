@@ -64,26 +64,21 @@ final class StoreParts implements Closeable {
     BlobFiles files = opened.blobs();
     this.database = opened.database();
     InstantSource time = clock.source();
+    Upkeep upkeep = new Upkeep(clock.scheduler(), options.pause());
     this.peers = peers;
     this.random = random;
     this.damage = new Damage(peers.hasOthers());
     this.installs = new Installs(databases, database, files, space, this::forget);
     this.reaper =
         new BlobReaper(
-            database,
-            files,
-            time,
-            this::makeDurable,
-            installs::isOpen,
-            this::isCaughtUp,
-            options.pause());
+            database, files, time, this::makeDurable, installs::isOpen, this::isCaughtUp, upkeep);
     this.values = new StagedValues(options.inlineMax(), files, space, time, random, peers);
     this.receiver = new BlobReceiver(files, values);
     this.keeper =
         new BlobKeeper(
-            peers, receiver, reaper, new BlobScan(database, files), damage, time, options.pause());
+            peers, receiver, reaper, new BlobScan(database, files), damage, time, upkeep);
     this.verification =
-        new Verification(database, databases::liveTables, files, keeper, damage, time, options);
+        new Verification(database, databases::liveTables, files, keeper, damage, clock, options);
     this.log =
         logs.open(
             database,

@@ -17,6 +17,7 @@ import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.tasks.Job;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -65,7 +66,7 @@ final class Verification implements AutoCloseable {
   private final InstantSource clock;
   private final boolean isOn;
   private final RateLimiter limiter;
-  private final BackgroundTask task;
+  private final Job task;
   private volatile Instant due;
 
   /** Once the task has started, used only by it. */
@@ -80,20 +81,20 @@ final class Verification implements AutoCloseable {
       BlobFiles files,
       BlobOpener blobs,
       Damage damage,
-      InstantSource clock,
+      StoreClock clock,
       StoreOptions options) {
     this.database = database;
     this.tables = tables;
     this.files = files;
     this.blobs = blobs;
     this.damage = damage;
-    this.clock = clock;
+    this.clock = clock.source();
     long bytesPerSecond = options.verifyRate();
     this.isOn = bytesPerSecond > 0;
     this.limiter = RateLimiter.create(isOn ? (double) bytesPerSecond : 1);
-    this.due = clock.instant().plus(FIRST);
+    this.due = clock.source().instant().plus(FIRST);
     this.isAfterPowerLoss = database.isAfterPowerLoss();
-    this.task = new BackgroundTask("verification", options.pause(), this::run);
+    this.task = new Upkeep(clock.scheduler(), options.pause()).job("verification", this::run);
   }
 
   void start() {

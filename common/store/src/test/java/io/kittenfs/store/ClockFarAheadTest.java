@@ -16,6 +16,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.Stored;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -92,7 +93,11 @@ class ClockFarAheadTest {
             StoreOptions.ownStore(),
             TestStores.log(Log::new),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
-            new StoreClock(now::get, System::nanoTime, () -> Optional.ofNullable(objection)),
+            new StoreClock(
+                now::get,
+                System::nanoTime,
+                () -> Optional.ofNullable(objection),
+                new SystemScheduler()),
             new Random(1),
             BlobPeers.NONE);
     TestStores.put(store, "mood", "purr");

@@ -10,6 +10,7 @@ import io.kittenfs.leveldb.TestDatabases;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ class FilesThatInstallsNeedTest {
   private static final InstantSource IN_TWO_DAYS =
       () -> InstantSource.system().instant().plus(Duration.ofDays(2));
 
+  private final Upkeep upkeep = new Upkeep(new SystemScheduler(), TestStores.PAUSE);
   @TempDir Path directory;
   private final Random random = new Random();
   private BlobFiles files;
@@ -59,13 +61,7 @@ class FilesThatInstallsNeedTest {
     database.write(writes, false);
     try (BlobReaper reaper =
         new BlobReaper(
-            database,
-            files,
-            InstantSource.system(),
-            () -> {},
-            () -> false,
-            () -> true,
-            TestStores.PAUSE)) {
+            database, files, InstantSource.system(), () -> {}, () -> false, () -> true, upkeep)) {
       reaper.start();
       reaper.remove(List.of(named, dropped));
       await().until(() -> reaper.pending() == 0);
@@ -89,14 +85,13 @@ class FilesThatInstallsNeedTest {
               return true;
             },
             () -> true,
-            TestStores.PAUSE)) {
+            upkeep)) {
       reaper.start();
       await().until(() -> spared.get() == early.size());
     }
     assertThat(early).allMatch(files::has);
     try (BlobReaper reaper =
-        new BlobReaper(
-            database, files, IN_TWO_DAYS, () -> {}, () -> false, () -> true, TestStores.PAUSE)) {
+        new BlobReaper(database, files, IN_TWO_DAYS, () -> {}, () -> false, () -> true, upkeep)) {
       reaper.start();
       await().until(() -> early.stream().noneMatch(files::has));
     }

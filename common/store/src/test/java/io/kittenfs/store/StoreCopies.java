@@ -14,6 +14,7 @@ import io.kittenfs.log.LogStatus;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.record.BlobId;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -118,7 +119,7 @@ public final class StoreCopies implements AutoCloseable {
                   return copy == LEADER ? new LeaderLog(log) : new FollowerLog(log);
                 }),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
-            new StoreClock(now::get, steady::get, Optional::empty),
+            new StoreClock(now::get, steady::get, Optional::empty, new SystemScheduler()),
             new Random(),
             new Peers(copy));
   }

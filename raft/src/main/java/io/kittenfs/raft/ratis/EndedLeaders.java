@@ -1,17 +1,18 @@
 package io.kittenfs.raft.ratis;
 
 import io.kittenfs.model.PeerId;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
@@ -32,57 +33,41 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
    */
   private static final int LOOKS = 20;
 
-  private static final long PAUSE_MILLIS = 50;
+  private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int CONNECT_MILLIS = 200;
 
   private final Supplier<Collection<GroupElection>> groups;
   private final PeerAddresses addresses;
-  private final ScheduledThreadPoolExecutor executor;
-
-  /** Used only by the executor's thread. */
-  private int looksLeft;
-
-  private boolean isLooking;
+  private final TaskQueue queue;
+  private final Job looks;
+  private final AtomicInteger looksLeft = new AtomicInteger();
 
   /**
    * @param groups the groups in which this node currently takes part
    */
-  EndedLeaders(Supplier<Collection<GroupElection>> groups, PeerAddresses addresses) {
+  EndedLeaders(
+      Supplier<Collection<GroupElection>> groups, PeerAddresses addresses, Scheduler scheduler) {
     this.groups = groups;
     this.addresses = addresses;
-    executor = new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "ended-leaders"));
-    executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    this.queue = new TaskQueue(scheduler, "ended-leaders");
+    this.looks = queue.job(PAUSE, this::look);
+    looks.start(Job.UNTIL_WOKEN);
   }
 
   /** A connection from another member has ended. */
   @Override
   public void transportTerminated(Attributes attributes) {
-    try {
-      executor.execute(this::begin);
-    } catch (RejectedExecutionException closed) {
-      // This node is closed.
+    if (looksLeft.getAndSet(LOOKS) == 0) {
+      looks.wake();
     }
   }
 
-  private void begin() {
-    looksLeft = LOOKS;
-    if (!isLooking) {
-      look();
+  private Duration look() {
+    if (looksLeft.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
+      return Job.UNTIL_WOKEN;
     }
-  }
-
-  private void look() {
-    looksLeft--;
-    try {
-      replaceThoseThatEnded();
-    } catch (RuntimeException e) {
-      LOG.warn("Checking whether leaders have ended failed", e);
-    }
-    isLooking = looksLeft > 0 && !executor.isShutdown();
-    if (isLooking) {
-      ScheduledFuture<?> unused =
-          executor.schedule(this::look, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-    }
+    replaceThoseThatEnded();
+    return PAUSE;
   }
 
   private void replaceThoseThatEnded() {
@@ -126,6 +111,6 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   /** Stops starting elections; one that has begun still ends soon. */
   @Override
   public void close() {
-    executor.shutdown();
+    queue.stop();
   }
 }

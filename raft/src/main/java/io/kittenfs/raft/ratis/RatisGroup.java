@@ -154,7 +154,7 @@ final class RatisGroup implements Consensus {
 
   private void open(Events events) throws IOException {
     LeadershipNotices told =
-        new LeadershipNotices("leadership-" + group.id(), this::ledTerm, events, led);
+        new LeadershipNotices(node.queue("leadership-" + group.id()), this::ledTerm, events, led);
     LogCompaction compaction = node.compaction(files, events, server);
     notices = told;
     machine =

@@ -4,6 +4,8 @@ import io.kittenfs.files.Directories;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.tls.NodeTls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -46,6 +48,7 @@ public final class RatisNode implements Closeable {
 
   private final RatisSettings settings;
   private final LongSupplier nanoTime;
+  private final Scheduler scheduler;
   private final Map<UUID, StateMachine> machines = new ConcurrentHashMap<>();
   private final Map<UUID, RatisGroup> open = new ConcurrentHashMap<>();
   private final ClientId client = ClientId.randomId();
@@ -64,16 +67,18 @@ public final class RatisNode implements Closeable {
    * @param nanoTime rises by a billion each second
    * @throws IOException when the directory or port cannot be used
    */
-  public RatisNode(RatisSettings settings, PeerAddresses addresses, LongSupplier nanoTime)
+  public RatisNode(
+      RatisSettings settings, PeerAddresses addresses, LongSupplier nanoTime, Scheduler scheduler)
       throws IOException {
     this.settings = settings;
     this.nanoTime = nanoTime;
+    this.scheduler = scheduler;
     grpcLog.setLevel(Level.WARNING);
     Directories.create(settings.directory());
     requireFree(settings.host(), settings.port());
     endedLeaders =
         new EndedLeaders(
-            () -> open.values().stream().map(RatisGroup::election).toList(), addresses);
+            () -> open.values().stream().map(RatisGroup::election).toList(), addresses, scheduler);
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
@@ -101,7 +106,7 @@ public final class RatisNode implements Closeable {
             .build();
     RatisPropertiesOf.setDirectory(properties, settings.directory());
     startServer();
-    silentPeers = new SilentPeers(server);
+    silentPeers = new SilentPeers(server, scheduler);
     port = server.getServerRpc().getInetSocketAddress().getPort();
     names = new PeerNames(SCHEME, addresses);
     // Several nodes in one process resolve names differently, but each has its own port.
@@ -217,6 +222,10 @@ public final class RatisNode implements Closeable {
 
   private LogFiles logOf(UUID group) {
     return new LogFiles(directoryOf(group));
+  }
+
+  TaskQueue queue(String name) {
+    return new TaskQueue(scheduler, name);
   }
 
   LogCompaction compaction(LogFiles files, Consensus.Events events, GroupServer part)

@@ -1,12 +1,12 @@
 package io.kittenfs.raft.ratis;
 
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -24,22 +24,20 @@ import org.slf4j.LoggerFactory;
  */
 final class SilentPeers implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(SilentPeers.class);
-  private static final int PAUSE_SECONDS = 2;
+  private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final int SILENT_MILLIS = 5_000;
 
   private final RaftServer server;
-  private final ScheduledThreadPoolExecutor executor;
+  private final TaskQueue queue;
 
-  /** The groups without a leader at the last check. Used only by the executor's thread. */
+  /** The groups without a leader at the last check. Used only by the queue. */
   private final Set<RaftGroupId> leaderless = new HashSet<>();
 
   /** Begins to check the peers of this server. */
-  SilentPeers(RaftServer server) {
+  SilentPeers(RaftServer server, Scheduler scheduler) {
     this.server = server;
-    executor = new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "silent-peers"));
-    ScheduledFuture<?> unused =
-        executor.scheduleWithFixedDelay(
-            this::connectAnew, PAUSE_SECONDS, PAUSE_SECONDS, TimeUnit.SECONDS);
+    this.queue = new TaskQueue(scheduler, "silent-peers");
+    queue.every(PAUSE, this::connectAnew);
   }
 
   private void connectAnew() {
@@ -84,6 +82,6 @@ final class SilentPeers implements Closeable {
 
   @Override
   public void close() {
-    executor.shutdownNow();
+    queue.stop();
   }
 }

@@ -6,6 +6,7 @@ import io.kittenfs.fixture.SideBySide;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.Closeable;
@@ -142,7 +143,10 @@ final class Members implements Closeable {
             .withTls(tls);
     nodes[index] =
         new RatisNode(
-            settings, peer -> Optional.ofNullable(address(index, peer)), System::nanoTime);
+            settings,
+            peer -> Optional.ofNullable(address(index, peer)),
+            System::nanoTime,
+            new SystemScheduler());
     addresses.put(
         peer(index), new InetSocketAddress(InetAddress.getLoopbackAddress(), nodes[index].port()));
   }

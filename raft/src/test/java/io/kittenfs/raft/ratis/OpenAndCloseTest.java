@@ -8,6 +8,7 @@ import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -47,7 +48,8 @@ class OpenAndCloseTest {
               "127.0.0.1",
               other.getLocalPort(),
               PeerId.random(0, new Random(1)));
-      assertThatThrownBy(() -> new RatisNode(settings, peer -> null, System::nanoTime))
+      assertThatThrownBy(
+              () -> new RatisNode(settings, peer -> null, System::nanoTime, new SystemScheduler()))
           .isInstanceOf(BindException.class);
     }
   }

@@ -3,6 +3,7 @@ package io.kittenfs.worker.groups;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Group;
 import io.kittenfs.store.Slots;
+import io.kittenfs.tasks.TaskFailures;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
@@ -57,17 +58,6 @@ final class CopyOrders {
     this.tellMaster = tellMaster;
   }
 
-  /** Runs a task for replicated groups, and logs its failure. */
-  static void run(Runnable task) {
-    try {
-      task.run();
-    } catch (KittenException e) {
-      LOGGER.warn("A task for a replicated group has to wait: {}", e.getMessage());
-    } catch (RuntimeException | Error e) {
-      LOGGER.error("A task for replicated groups failed", e);
-    }
-  }
-
   /**
    * Carries out these orders. The master repeats the order to give a copy up; a copy without one is
    * needed after all.
@@ -82,8 +72,10 @@ final class CopyOrders {
         .filter(replica -> !leaving.contains(replica.group().id()) && !isReplaced(replica))
         .forEach(GroupReplica::stay);
     // An order that fails does not stop the others.
-    orders.forEach(order -> run(() -> follow(order)));
-    replicas.values().stream().filter(this::isReplaced).forEach(replica -> run(() -> end(replica)));
+    orders.forEach(order -> TaskFailures.logging(() -> follow(order)));
+    replicas.values().stream()
+        .filter(this::isReplaced)
+        .forEach(replica -> TaskFailures.logging(() -> end(replica)));
   }
 
   /** Whether the group of this copy was recovered without it. */

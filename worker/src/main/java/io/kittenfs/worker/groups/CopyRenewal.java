@@ -1,7 +1,8 @@
 package io.kittenfs.worker.groups;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
 final class CopyRenewal {
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyRenewal.class);
 
-  private volatile Thread thread;
+  private final Executor threads;
+  private volatile CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
   private volatile boolean isCancelled;
 
   /** A long task that can be cancelled. */
@@ -26,6 +28,10 @@ final class CopyRenewal {
     void run(BooleanSupplier isCancelled) throws IOException;
   }
 
+  CopyRenewal(Executor threads) {
+    this.threads = threads;
+  }
+
   /**
    * Begins to replace the database.
    *
@@ -34,10 +40,7 @@ final class CopyRenewal {
    */
   void start(int group, Task task, Runnable done) {
     isCancelled = false;
-    Thread begun = new Thread(() -> run(group, task, done), "renew-group-" + group);
-    begun.setDaemon(true);
-    thread = begun;
-    begun.start();
+    running = CompletableFuture.runAsync(() -> run(group, task, done), threads);
   }
 
   private void run(int group, Task task, Runnable done) {
@@ -53,16 +56,12 @@ final class CopyRenewal {
   }
 
   boolean isRunning() {
-    Thread present = thread;
-    return present != null && present.isAlive();
+    return !running.isDone();
   }
 
   /** Cancels it, and waits until it has ended. */
   void end() {
     isCancelled = true;
-    Thread present = thread;
-    if (present != null) {
-      Uninterruptibles.joinUninterruptibly(present);
-    }
+    running.join();
   }
 }

@@ -1,5 +1,6 @@
 package io.kittenfs.worker.groups;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.api.Openable;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -8,6 +9,7 @@ import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.record.Checkpoint;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.CopyDigest;
@@ -19,6 +21,8 @@ import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,7 +40,8 @@ public final class GroupReplica implements StoreAccess {
   private final ValueRoutes values;
   private final SlotReporter reporter = new SlotReporter();
   private final CheckedClaims claims = new CheckedClaims();
-  private final CopyRenewal renewal = new CopyRenewal();
+  private final CopyRenewal renewal;
+  private final Executor closing;
 
   private final Supplier<Optional<String>> lackOfSpace;
 
@@ -69,9 +74,12 @@ public final class GroupReplica implements StoreAccess {
       Group group,
       Openable.Opener<Store> opener,
       BodyRules bodies,
-      Supplier<Optional<String>> lackOfSpace) {
+      Supplier<Optional<String>> lackOfSpace,
+      Scheduler scheduler) {
     this.group = group;
     this.lackOfSpace = lackOfSpace;
+    this.renewal = new CopyRenewal(scheduler.threads("renew-group-" + group.id()));
+    this.closing = scheduler.threads("close-group-" + group.id());
     this.last = new GroupStatus(group.id(), GroupStatus.CLOSED, 0, null, 0, 0, 0, 0);
     this.store = new OpenableStore(opener);
     this.values = new ValueRoutes(this, bodies);
@@ -342,8 +350,9 @@ public final class GroupReplica implements StoreAccess {
     }
   }
 
-  /** Closes it on the returned thread, which waits for requests that use it. */
-  Thread closeSoon() {
+  /** Closes it in the background, after the requests that use it. */
+  @CanIgnoreReturnValue
+  CompletableFuture<Void> closeSoon() {
     return closeSoon(null);
   }
 
@@ -353,12 +362,10 @@ public final class GroupReplica implements StoreAccess {
   }
 
   /** The same for this reason, which its reports have until it is open again; null for none. */
-  Thread closeSoon(String reason) {
+  @CanIgnoreReturnValue
+  CompletableFuture<Void> closeSoon(String reason) {
     isClosing = true;
-    Thread closing = new Thread(() -> closeNow(reason), "close-group-" + group.id());
-    closing.setDaemon(true);
-    closing.start();
-    return closing;
+    return CompletableFuture.runAsync(() -> closeNow(reason), closing);
   }
 
   private void closeNow(String reason) {
@@ -367,7 +374,7 @@ public final class GroupReplica implements StoreAccess {
       describeOpen().ifPresent(status -> last = status);
       why = WhyClosed.because(reason);
       store.close();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       LOGGER.warn("This worker's copy of group {} did not close cleanly", group.id(), e);
     } finally {
       isClosing = false;

@@ -6,6 +6,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
@@ -23,12 +24,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -38,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This worker's copies of replicated groups. The worker votes only after a master has accepted this
- * start, because the master knows a later one if the data directory is from a backup. One thread
+ * start, because the master knows a later one if the data directory is from a backup. One queue
  * begins copies and assigns slots to the groups that this worker leads, so that heartbeats go on
  * meanwhile. Safe for use by many threads.
  */
@@ -55,7 +53,7 @@ public final class GroupReplicas implements Closeable {
   private final RatisVotingNodes nodes;
   private final BodyRules bodies;
   private final Runnable tellMaster;
-  private final ScheduledThreadPoolExecutor thread;
+  private final TaskQueue queue;
   private final ConcurrentNavigableMap<Integer, GroupReplica> replicas =
       new ConcurrentSkipListMap<>();
 
@@ -69,7 +67,7 @@ public final class GroupReplicas implements Closeable {
 
   private volatile RaftVotingNode node;
 
-  // Only the thread uses these.
+  // Only the queue uses these.
   private LocalCopies copies;
   private CopyOrders orders;
   private CopyUpkeep upkeep;
@@ -107,14 +105,7 @@ public final class GroupReplicas implements Closeable {
     this.tellMaster = nodes.tellMaster();
     this.handOvers = new HandOverPauses(nanoTime);
     this.reopenings = new ReopeningPauses(nanoTime);
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread made = new Thread(task, "group-replicas");
-              made.setDaemon(true);
-              return made;
-            });
+    this.queue = new TaskQueue(nodes.scheduler(), "group-replicas");
   }
 
   /** How this worker takes part in replicated groups; empty while it does not. */
@@ -170,7 +161,7 @@ public final class GroupReplicas implements Closeable {
     down = reply.down().keySet();
     boolean takesPart = identity.view().copies() > 1 || identity.vote().isPresent();
     if (takesPart && vote == null) {
-      later(this::start);
+      queue.execute(this::start);
     }
     Set<Integer> losing =
         reply.groups().stream()
@@ -182,10 +173,10 @@ public final class GroupReplicas implements Closeable {
     }
     if (reply.view() != null) {
       // All groups, also unchanged ones: a copy may have been closed when its group changed.
-      later(() -> identity.view().groups().forEach(this::know));
+      queue.execute(() -> identity.view().groups().forEach(this::know));
     }
     if (!reply.groups().isEmpty() || replicas.values().stream().anyMatch(GroupReplica::isLeaving)) {
-      later(() -> follow(reply.groups()));
+      queue.execute(() -> follow(reply.groups()));
     }
   }
 
@@ -213,14 +204,6 @@ public final class GroupReplicas implements Closeable {
   private void follow(List<GroupOrder> ordered) {
     if (orders != null) {
       orders.follow(ordered);
-    }
-  }
-
-  private void later(Runnable task) {
-    try {
-      Future<?> unused = thread.submit(() -> CopyOrders.run(task));
-    } catch (RejectedExecutionException closed) {
-      // No task begins after the end.
     }
   }
 
@@ -255,15 +238,9 @@ public final class GroupReplicas implements Closeable {
             copy.file().group().id());
       }
       vote = begun;
-      Future<?> unused =
-          thread.scheduleWithFixedDelay(
-              () -> CopyOrders.run(upkeep::look),
-              nodes.times().look().toMillis(),
-              nodes.times().look().toMillis(),
-              TimeUnit.MILLISECONDS);
-      unused =
-          thread.scheduleWithFixedDelay(
-              () -> CopyOrders.run(upkeep::removeFormer), 0, 1, TimeUnit.HOURS);
+      queue.every(nodes.times().look(), upkeep::look);
+      queue.execute(upkeep::removeFormer);
+      queue.every(Duration.ofHours(1), upkeep::removeFormer);
       tellMaster.run();
     } catch (IOException e) {
       // Each reply of the master makes it try again.
@@ -283,7 +260,8 @@ public final class GroupReplicas implements Closeable {
 
   private GroupReplica open(Group group) {
     GroupReplica replica =
-        new GroupReplica(group, () -> copies.open(group.id()), bodies, this::lackOfSpace);
+        new GroupReplica(
+            group, () -> copies.open(group.id()), bodies, this::lackOfSpace, nodes.scheduler());
     if (orders.isReplaced(group)) {
       replica.leave();
     }
@@ -312,7 +290,7 @@ public final class GroupReplicas implements Closeable {
                     new KittenException(
                         ErrorCode.NOT_FOUND, "This worker has no copy of group " + group + "."));
     String why = CopyUpkeep.whyQuarantined(replica, checkpoint);
-    later(() -> upkeep.quarantine(replica, checkpoint, why));
+    queue.execute(() -> upkeep.quarantine(replica, checkpoint, why));
   }
 
   /** Hands a group that this worker leads to another member, if that one is not far behind. */
@@ -323,13 +301,13 @@ public final class GroupReplicas implements Closeable {
   /** Opens the copies again, soon. */
   public void open() {
     wanted = true;
-    later(() -> replicas.values().forEach(replica -> upkeep.open(replica)));
+    queue.execute(() -> replicas.values().forEach(replica -> upkeep.open(replica)));
   }
 
   /** Takes part before a master has accepted this start, because an operator allowed it. */
   public void startWithoutMaster() {
     if (identity.vote().isPresent()) {
-      later(this::start);
+      queue.execute(this::start);
     }
   }
 
@@ -367,19 +345,17 @@ public final class GroupReplicas implements Closeable {
     wanted = false;
     handOver();
     // In parallel, because each log takes up to a second to close.
-    List<Thread> closing = replicas.values().stream().map(GroupReplica::closeSoon).toList();
-    closing.forEach(Uninterruptibles::joinUninterruptibly);
+    replicas.values().stream()
+        .map(GroupReplica::closeSoon)
+        .toList()
+        .forEach(CompletableFuture::join);
   }
 
   /** Closes the copies and the Raft node. Idempotent. */
   @Override
   public void close() throws IOException {
     wanted = false;
-    // Running tasks finish without an interrupt, which could cut off a write to the disk.
-    thread.shutdown();
-    if (!Uninterruptibles.awaitTerminationUninterruptibly(thread, CLOSE_TIMEOUT)) {
-      LOGGER.warn("A task for a replicated group does not end; closing the copies anyway");
-    }
+    queue.close(CLOSE_TIMEOUT);
     closeCopies();
     if (node != null) {
       node.close();

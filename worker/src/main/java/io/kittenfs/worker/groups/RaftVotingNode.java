@@ -1,10 +1,7 @@
 package io.kittenfs.worker.groups;
 
-import com.google.common.util.concurrent.MoreExecutors;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
-import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
@@ -13,7 +10,6 @@ import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.CopySource;
 import io.kittenfs.raft.LogRuntime;
 import io.kittenfs.raft.RaftLog;
-import io.kittenfs.raft.Timer;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.store.BlobPeers;
 import io.kittenfs.store.Store;
@@ -21,25 +17,19 @@ import io.kittenfs.store.command.StoreCodec;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 
 /**
  * This worker's Raft node, which votes in all its groups through one port, and opens their copies.
  * Safe for use by many threads.
  */
 final class RaftVotingNode implements Closeable {
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   /** More than the number of elections of a group between two recoveries. */
   private static final long TERMS = 1_000_000_000;
@@ -48,44 +38,31 @@ final class RaftVotingNode implements Closeable {
   private final CopyOpener stores;
   private final Function<Group, BlobPeers> peers;
   private final Runnable tellMaster;
-  private final RandomGenerator random;
-  private final CommitObserver commits;
+  private final LogRuntime runtime;
   private final Semaphore copying = new Semaphore(1);
   private final Map<Integer, Consensus> opened = new ConcurrentHashMap<>();
 
   /** The members according to logs that were open before, in case they do not open again. */
   private final Map<Integer, Configuration> lastWords = new ConcurrentHashMap<>();
 
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("raft-timer").setDaemon(true).build());
-
-  /** Its threads end by themselves while nothing changes. */
-  private final ExecutorService leadership =
-      Executors.newCachedThreadPool(
-          new ThreadFactoryBuilder().setNameFormat("raft-leadership").setDaemon(true).build());
-
   /**
    * @param node closed with this
    * @param stores opens the stores of copies
    * @param peers returns the other copies of a group
    * @param tellMaster called when this worker begins to lead a group
-   * @param random safe for many threads
-   * @param commits observes the commits of the logs
+   * @param runtime of the logs
    */
   RaftVotingNode(
       RatisNode node,
       CopyOpener stores,
       Function<Group, BlobPeers> peers,
       Runnable tellMaster,
-      RandomGenerator random,
-      CommitObserver commits) {
+      LogRuntime runtime) {
     this.node = node;
     this.stores = stores;
     this.peers = peers;
     this.tellMaster = tellMaster;
-    this.random = random;
-    this.commits = commits;
+    this.runtime = runtime;
   }
 
   /** The port on which the other members reach it. */
@@ -150,13 +127,6 @@ final class RaftVotingNode implements Closeable {
     configuration(group.id()).ifPresent(known -> lastWords.put(group.id(), known));
     Consensus consensus = node.group(group, create, tellMaster);
     opened.put(group.id(), consensus);
-    LogRuntime runtime =
-        new LogRuntime(
-            System::nanoTime,
-            Timer.on(timer),
-            MoreExecutors.newSequentialExecutor(leadership),
-            random,
-            commits);
     return RaftLog.open(
         group.id(), database, machine, new StoreCodec(), consensus, copies, runtime);
   }
@@ -237,9 +207,6 @@ final class RaftVotingNode implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (node) {
-      timer.shutdownNow();
-      MoreExecutors.shutdownAndAwaitTermination(leadership, CLOSE_TIMEOUT);
-    }
+    node.close();
   }
 }

@@ -3,9 +3,11 @@ package io.kittenfs.worker.groups;
 import io.kittenfs.log.CommitObserver;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.LogRuntime;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.store.BlobPeers;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
@@ -47,7 +49,8 @@ public record RatisVotingNodes(
     Function<Group, BlobPeers> blobPeers,
     Runnable tellMaster,
     RandomGenerator random,
-    CommitObserver commits) {
+    CommitObserver commits,
+    Scheduler scheduler) {
   private static final Logger LOGGER = LoggerFactory.getLogger(RatisVotingNodes.class);
 
   /**
@@ -72,8 +75,8 @@ public record RatisVotingNodes(
           "Anyone with a certificate that Java trusts can connect to the copies on this worker. Set"
               + " --tls-ca to an authority of your own.");
     }
-    return new RaftVotingNode(
-        listen(self, logs, lastPort), stores, blobPeers, tellMaster, random, commits);
+    LogRuntime runtime = new LogRuntime(System::nanoTime, scheduler, random, commits);
+    return new RaftVotingNode(listen(self, logs, lastPort), stores, blobPeers, tellMaster, runtime);
   }
 
   private RatisNode listen(PeerId self, Path logs, int lastPort) throws IOException {
@@ -95,6 +98,7 @@ public record RatisVotingNodes(
             .withCompaction(RatisSettings.Compaction.keeping(logKept))
             .withTls(tls),
         new PeersByView(identity, network),
-        System::nanoTime);
+        System::nanoTime,
+        scheduler);
   }
 }

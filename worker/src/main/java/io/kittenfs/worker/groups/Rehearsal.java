@@ -8,6 +8,7 @@ import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -68,7 +69,11 @@ public final class Rehearsal {
         new RatisSettings(directory.resolve(self.toString()), "127.0.0.1", 0, self)
             .withElection(ELECTION, ELECTION.multipliedBy(2));
     RatisNode node =
-        new RatisNode(settings, peer -> Optional.ofNullable(addresses.get(peer)), System::nanoTime);
+        new RatisNode(
+            settings,
+            peer -> Optional.ofNullable(addresses.get(peer)),
+            System::nanoTime,
+            new SystemScheduler());
     addresses.put(self, new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port()));
     return node;
   }

@@ -1,6 +1,5 @@
 package io.kittenfs.worker.groups;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -8,6 +7,8 @@ import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.record.Checkpoint;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.CopyDigest;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
@@ -18,9 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Finds damaged copies. The leader of a group compares all copies once an hour, or on request, at
  * the same position in the log. A copy that differs from a majority, or reports damage, is replaced
  * by that of the leader; if it is the leader's own, leadership is handed over first. A member that
- * finds damage asks the leader to compare, so that only one copy at a time is closed. One thread
- * does all that. Safe for use by many threads.
+ * finds damage asks the leader to compare, so that only one copy at a time is closed. One job does
+ * all that. Safe for use by many threads.
  */
 public final class Scrubs implements Closeable {
   private static final Duration PACE = Duration.ofHours(1);
@@ -50,14 +48,12 @@ public final class Scrubs implements Closeable {
   private final WorkerIdentity identity;
   private final ScrubPeers peers;
   private final LongSupplier nanoTime;
-  private final ScheduledThreadPoolExecutor thread;
+  private final TaskQueue queue;
 
   /** The groups to compare soon, and whether the members also verify their disks. */
   private final Map<Integer, Boolean> asked = new ConcurrentHashMap<>();
 
-  private volatile boolean closed;
-
-  // Only the thread uses these.
+  // Only the queue uses these.
   private final Map<Integer, Last> lasts = new TreeMap<>();
   private final Map<Integer, Long> reported = new TreeMap<>();
 
@@ -76,17 +72,17 @@ public final class Scrubs implements Closeable {
    * @param nanoTime clock for the pauses, as {@link System#nanoTime}
    */
   public Scrubs(
-      GroupReplicas replicas, WorkerIdentity identity, ScrubPeers peers, LongSupplier nanoTime) {
+      GroupReplicas replicas,
+      WorkerIdentity identity,
+      ScrubPeers peers,
+      LongSupplier nanoTime,
+      Scheduler scheduler) {
     this.replicas = replicas;
     this.identity = identity;
     this.peers = peers;
     this.nanoTime = nanoTime;
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1, new ThreadFactoryBuilder().setNameFormat("scrubs").setDaemon(true).build());
-    Future<?> unused =
-        thread.scheduleWithFixedDelay(
-            this::look, LOOKS.toMillis(), LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+    this.queue = new TaskQueue(scheduler, "scrubs");
+    queue.every(LOOKS, this::look);
   }
 
   /**
@@ -109,18 +105,12 @@ public final class Scrubs implements Closeable {
           ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
     }
     asked.merge(group, verify, Boolean::logicalOr);
-    later();
-  }
-
-  private void later() {
-    if (!closed) {
-      thread.execute(this::look);
-    }
+    queue.execute(this::look);
   }
 
   private void look() {
     for (GroupReplica replica : replicas.all()) {
-      if (closed) {
+      if (queue.isStopped()) {
         return;
       }
       try {
@@ -231,7 +221,9 @@ public final class Scrubs implements Closeable {
     Map<Integer, CopyDigest> answers = new TreeMap<>();
     Set<Integer> missing = new TreeSet<>(replica.group().members());
     long begun = System.nanoTime();
-    while (!missing.isEmpty() && !closed && System.nanoTime() - begun < ANSWERS.toNanos()) {
+    while (!missing.isEmpty()
+        && !queue.isStopped()
+        && System.nanoTime() - begun < ANSWERS.toNanos()) {
       for (int worker : Set.copyOf(missing)) {
         try {
           answer(replica, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
@@ -271,9 +263,6 @@ public final class Scrubs implements Closeable {
   /** Waits for a running comparison. Idempotent. */
   @Override
   public void close() {
-    closed = true;
-    thread.shutdown();
-    boolean unused =
-        Uninterruptibles.awaitTerminationUninterruptibly(thread, ANSWERS.plus(ANSWERS));
+    queue.close(ANSWERS.plus(ANSWERS));
   }
 }

@@ -14,55 +14,35 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The waiting and the running move orders: never two running for one slot, and begun no faster than
- * the pace allows. Safe for many threads.
+ * The waiting and the running move orders: never two running for one slot. Safe for many threads.
  */
 final class MoveQueue {
-  private static final long UNTIL_TOLD = 0;
-
-  private final MovePace pace;
-
   // Guarded by this.
   private final Deque<MoveOrder> waiting = new ArrayDeque<>();
   private final Set<MoveOrder> begun = new HashSet<>();
-  private boolean closed;
-
-  /** An empty queue. */
-  MoveQueue(MovePace pace) {
-    this.pace = pace;
-  }
 
   /** Replaces the waiting orders by these; running ones go on. */
   synchronized void replace(Collection<MoveOrder> orders) {
     waiting.clear();
     waiting.addAll(orders);
-    if (!waiting.isEmpty()) {
-      // Wake no thread for the many heartbeats without orders.
-      notifyAll();
-    }
   }
 
-  /**
-   * Waits for the next order, and until the pace allows it; {@link #done} must follow. Empty when
-   * the queue is closed.
-   */
+  /** Whether an order can begin. */
+  synchronized boolean hasNext() {
+    return next().isPresent();
+  }
+
+  /** Whether any order is running. */
+  synchronized boolean hasRunning() {
+    return !begun.isEmpty();
+  }
+
+  /** Begins the next order, if there is one; {@link #done} must follow. */
   synchronized Optional<MoveOrder> begin() {
-    while (!closed) {
-      Optional<MoveOrder> next = next();
-      long millis = next.isEmpty() ? UNTIL_TOLD : pace.millisUntilNextCheck(!begun.isEmpty());
-      if (next.isPresent() && millis == 0) {
-        waiting.remove(next.get());
-        begun.add(next.get());
-        return next;
-      }
-      try {
-        wait(millis);
-      } catch (InterruptedException closing) {
-        Thread.currentThread().interrupt();
-        return Optional.empty();
-      }
-    }
-    return Optional.empty();
+    Optional<MoveOrder> next = next();
+    next.ifPresent(waiting::remove);
+    next.ifPresent(begun::add);
+    return next;
   }
 
   private Optional<MoveOrder> next() {
@@ -70,8 +50,7 @@ final class MoveQueue {
   }
 
   /**
-   * Begins more orders between the same groups, without waiting; {@link #done} must follow for
-   * each.
+   * Begins more orders between the same groups; {@link #done} must follow for each.
    *
    * @param slots which slots to choose
    * @param most maximum number of orders
@@ -96,7 +75,6 @@ final class MoveQueue {
   /** Removes orders that were carried out or have failed; returns whether no order waits. */
   synchronized boolean done(List<MoveOrder> orders) {
     begun.removeAll(orders);
-    notifyAll();
     return waiting.isEmpty();
   }
 
@@ -106,11 +84,5 @@ final class MoveQueue {
         .filter(order -> order.isFrom(group))
         .map(MoveOrder::to)
         .collect(Collectors.toSet());
-  }
-
-  /** Starts no further orders. */
-  synchronized void close() {
-    closed = true;
-    notifyAll();
   }
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hands released slots to their new owners if the move itself could not, or if an earlier process
- * or leader of the group released them. Such slots are unavailable, so this has its own thread and
+ * or leader of the group released them. Such slots are unavailable, so this is a job of its own and
  * does not wait for running copies. Not thread-safe.
  */
 final class OwnershipTransfer {

@@ -1,14 +1,15 @@
 package io.kittenfs.worker.moves;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.store.BackgroundTask;
 import io.kittenfs.store.SlotStatus;
 import io.kittenfs.store.Slots;
 import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.worker.values.StoreAccess;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +41,10 @@ public final class SlotMover implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotMover.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int SLOTS_AT_ONCE = 4;
+  private static final Duration HAND_OVER_RETRY = Duration.ofMillis(250);
+
+  /** Short, because this worker may begin to lead a group at any time. */
+  private static final Duration HAND_OVER_REST = Duration.ofSeconds(1);
 
   /** Few enough that writes to them wait no longer than for a slot with keys. */
   private static final int EMPTY_SLOTS_TOGETHER = 128;
@@ -48,10 +54,14 @@ public final class SlotMover implements Closeable {
   private final MoveObserver observer;
   private final Runnable onIdle;
   private final Jitter jitter;
-  private final BackgroundTask handOver;
+  private final Scheduler scheduler;
+  private final Job handOver;
+  private final Job starter;
   private final MovePace pace;
-  private final MoveQueue orders;
-  private final List<Thread> threads = new ArrayList<>();
+  private final MoveQueue orders = new MoveQueue();
+
+  /** One for each move that may begin. */
+  private final Semaphore places = new Semaphore(SLOTS_AT_ONCE);
 
   /** The slots whose last move failed, each with a number that rises with every failure. */
   private final Map<Integer, Long> failures = new ConcurrentHashMap<>();
@@ -98,30 +108,26 @@ public final class SlotMover implements Closeable {
       MovePace pace,
       MoveObserver observer,
       Runnable onIdle,
-      Jitter jitter) {
+      Jitter jitter,
+      Scheduler scheduler) {
     this.jitter = jitter;
     this.pace = pace;
-    this.orders = new MoveQueue(pace);
+    this.scheduler = scheduler;
     this.groups = groups;
     this.meter = new MoveMeter(bytesPerSecond, from -> !closed && groups.led().containsKey(from));
     this.observer = observer;
     this.onIdle = onIdle;
     OwnershipTransfer transfer = new OwnershipTransfer(groups, observer);
-    // Rests briefly, because this worker may begin to lead a group at any time.
     this.handOver =
-        new BackgroundTask(
-            "slot-hand-over", Duration.ofMillis(250), Duration.ofSeconds(1), transfer::run);
-    for (int i = 0; i < SLOTS_AT_ONCE; i++) {
-      Thread thread = new Thread(this::run, "mover-" + i);
-      thread.setDaemon(true);
-      threads.add(thread);
-    }
+        new TaskQueue(scheduler, "slot-hand-over")
+            .job(HAND_OVER_RETRY, () -> transfer.run() ? HAND_OVER_REST : HAND_OVER_RETRY);
+    this.starter = new TaskQueue(scheduler, "move-starter").job(PAUSE, this::startMoves);
   }
 
   /** Starts the mover; call once. */
   public void start() {
     handOver.start();
-    threads.forEach(Thread::start);
+    starter.start();
   }
 
   /**
@@ -135,6 +141,9 @@ public final class SlotMover implements Closeable {
     List<MoveOrder> sorted = new ArrayList<>(newOrders);
     sorted.sort(Comparator.comparing(order -> known.getOrDefault(order.slot(), 0L)));
     orders.replace(sorted);
+    if (!sorted.isEmpty()) {
+      starter.wake();
+    }
   }
 
   /** The progress of all moves; empty when there was none. */
@@ -147,38 +156,55 @@ public final class SlotMover implements Closeable {
     return orders.destinations(group);
   }
 
-  private void run() {
-    while (!closed) {
-      try {
-        turn();
-      } catch (KittenException failedOrStoreIsClosed) {
-        LOGGER.debug("No move now", failedOrStoreIsClosed);
-        pause();
-      } catch (IOException | RuntimeException | Error e) {
-        // Errors too: nothing may end the mover.
-        LOGGER.warn("A move failed unexpectedly; the mover goes on", e);
-        pause();
+  /** Starts as many moves as the pace and the free places allow. */
+  private Duration startMoves() {
+    while (!closed && orders.hasNext()) {
+      long millis = pace.millisUntilNextCheck(orders.hasRunning());
+      if (millis > 0) {
+        return Duration.ofMillis(millis);
       }
+      if (!places.tryAcquire()) {
+        break;
+      }
+      orders
+          .begin()
+          .ifPresentOrElse(
+              order -> scheduler.threads("mover").execute(() -> run(order)), places::release);
     }
+    return Job.UNTIL_WOKEN;
+  }
+
+  private void run(MoveOrder order) {
+    try {
+      turn(order);
+      freePlace();
+    } catch (KittenException failedOrStoreIsClosed) {
+      LOGGER.debug("No move now", failedOrStoreIsClosed);
+      freePlaceLater();
+    } catch (IOException | RuntimeException | Error e) {
+      // Errors too: the place must become free.
+      freePlaceLater();
+      LOGGER.warn("A move failed unexpectedly; the mover goes on", e);
+    }
+  }
+
+  private void freePlace() {
+    places.release();
+    starter.wake();
   }
 
   /** The next attempt may fail as fast as the last one. Others move meanwhile. */
-  private void pause() {
-    if (!closed) {
-      Uninterruptibles.sleepUninterruptibly(jitter.spread(PAUSE));
-    }
+  private void freePlaceLater() {
+    scheduler.after(closed ? Duration.ZERO : jitter.spread(PAUSE), this::freePlace);
+    starter.wake();
   }
 
-  private void turn() throws IOException {
-    Optional<MoveOrder> order = orders.begin();
-    if (order.isEmpty()) {
-      return;
-    }
+  private void turn(MoveOrder order) throws IOException {
     boolean none;
     try {
-      carryOut(order.get());
+      carryOut(order);
     } finally {
-      none = orders.done(List.of(order.get()));
+      none = orders.done(List.of(order));
     }
     if (none && !closed) {
       onIdle.run();
@@ -263,9 +289,10 @@ public final class SlotMover implements Closeable {
   @Override
   public void close() {
     closed = true;
-    orders.close();
+    starter.close();
     groups.cancelAll();
     handOver.close();
-    threads.forEach(Uninterruptibles::joinUninterruptibly);
+    places.acquireUninterruptibly(SLOTS_AT_ONCE);
+    places.release(SLOTS_AT_ONCE);
   }
 }

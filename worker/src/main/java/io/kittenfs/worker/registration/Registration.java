@@ -9,6 +9,9 @@ import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.RejectionReason;
@@ -17,21 +20,18 @@ import io.kittenfs.worker.registration.RegistrationStatus.State;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends heartbeats to the master, at once and then every second, and applies its replies. Goes on
- * while the master does not answer. One thread sends all heartbeats, so that no other thread holds
- * a lock while a master is silent. Safe for use by many threads.
+ * while the master does not answer. One queue sends all heartbeats, so that no thread holds a lock
+ * while a master is silent. Safe for use by many threads.
  */
 public final class Registration implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Registration.class);
@@ -48,14 +48,16 @@ public final class Registration implements Closeable {
   private final NodeUrl master;
   private final RegistrationHooks hooks;
   private final Pace pace;
-  private final Jitter jitter;
+
   private final WorkerClock clock;
-  private final ScheduledThreadPoolExecutor thread;
+  private final TaskQueue queue;
+  private final Job heartbeats;
+  private final Executor stopping;
   private final CancellableCalls calls = new CancellableCalls();
-  private final AtomicBoolean soon = new AtomicBoolean();
+
   private volatile RegistrationStatus status = new RegistrationStatus(State.STARTING, null);
 
-  // Only the thread that registers uses these.
+  // Only the queue uses these.
   private final RepeatedFailure failure;
   private UsageStats lastFigures = UsageStats.NONE;
   private boolean stopped;
@@ -66,11 +68,12 @@ public final class Registration implements Closeable {
    * @param interval between heartbeats
    * @param deadline from sending a heartbeat to the last byte of its answer
    * @param patience how long an operator waits for an attempt
+   * @param jitter of the pauses between heartbeats
    */
-  public record Pace(Duration interval, Duration deadline, Duration patience) {
+  public record Pace(Duration interval, Duration deadline, Duration patience, Jitter jitter) {
     /** The usual times with this interval, which is one second except in tests. */
-    public static Pace every(Duration interval) {
-      return new Pace(interval, Duration.ofSeconds(4), Duration.ofSeconds(5));
+    public static Pace every(Duration interval, Jitter jitter) {
+      return new Pace(interval, Duration.ofSeconds(4), Duration.ofSeconds(5), jitter);
     }
   }
 
@@ -80,7 +83,6 @@ public final class Registration implements Closeable {
    * @param master the master's URL
    * @param hooks what is reported, and what receives the replies
    * @param clock compared with those of other workers; also decides when a failure is logged again
-   * @param jitter of the pauses between heartbeats
    */
   public Registration(
       WorkerIdentity identity,
@@ -89,8 +91,7 @@ public final class Registration implements Closeable {
       RegistrationHooks hooks,
       Pace pace,
       WorkerClock clock,
-      Jitter jitter) {
-    this.jitter = jitter;
+      Scheduler scheduler) {
     this.clock = clock;
     this.identity = identity;
     this.client = client;
@@ -98,20 +99,14 @@ public final class Registration implements Closeable {
     this.hooks = hooks;
     this.pace = pace;
     this.failure = new RepeatedFailure(clock);
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread made = new Thread(task, "registration");
-              made.setDaemon(true);
-              return made;
-            });
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    this.queue = new TaskQueue(scheduler, "registration");
+    this.heartbeats = queue.job(pace.interval(), this::run);
+    this.stopping = scheduler.threads("registration-refused");
   }
 
   /** Starts the heartbeats; call once, when the worker already answers requests. */
   public void start() {
-    thread.execute(this::run);
+    heartbeats.start();
   }
 
   /** The state of the registration. */
@@ -125,11 +120,8 @@ public final class Registration implements Closeable {
    */
   public RegistrationStatus registerNow() {
     try {
-      return thread.submit(this::register).get(pace.patience().toNanos(), TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException
-        | CancellationException
-        | TimeoutException
-        | ExecutionException theStatusTells) {
+      return queue.submit(this::register).get(pace.patience().toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException | ExecutionException theStatusTells) {
       return status;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -139,22 +131,12 @@ public final class Registration implements Closeable {
 
   /** Sends a heartbeat shortly; calls in quick succession share one. */
   public void heartbeatSoon() {
-    if (!thread.isShutdown() && soon.compareAndSet(false, true)) {
-      later(this::registerAsPromised, SOON);
-    }
+    heartbeats.wakeWithin(SOON);
   }
 
-  private void registerAsPromised() {
-    soon.set(false);
-    register();
-  }
-
-  private void run() {
+  private Duration run() {
     State before = status.state();
-    State state = register().state();
-    if (!stopped) {
-      later(this::run, pause(before, state));
-    }
+    return pause(before, register().state());
   }
 
   private Duration pause(State before, State now) {
@@ -163,19 +145,11 @@ public final class Registration implements Closeable {
       return SOON;
     }
     boolean waits = now == State.WAITING && pace.interval().compareTo(WAITING_INTERVAL) > 0;
-    return jitter.spread(waits ? WAITING_INTERVAL : pace.interval());
-  }
-
-  private void later(Runnable task, Duration pause) {
-    try {
-      Future<?> unused = thread.schedule(task, pause.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException closedMeanwhile) {
-      // No more heartbeats.
-    }
+    return pace.jitter().spread(waits ? WAITING_INTERVAL : pace.interval());
   }
 
   private RegistrationStatus register() {
-    if (!stopped && !thread.isShutdown()) {
+    if (!stopped && !queue.isStopped()) {
       enter(attempt());
     }
     return status;
@@ -255,8 +229,8 @@ public final class Registration implements Closeable {
       }
     } else if (stopped) {
       // On its own thread, because it closes this registration, which waits for the present one.
-      new Thread(() -> hooks.mustStop().accept(next.detail()), "registration-refused").start();
-    } else if (!thread.isShutdown()) {
+      stopping.execute(() -> hooks.mustStop().accept(next.detail()));
+    } else if (!queue.isStopped()) {
       failure.failed(next.detail()).ifPresent(times -> warn(times, next.detail()));
     }
   }
@@ -275,12 +249,9 @@ public final class Registration implements Closeable {
       return;
     }
     try {
-      Future<?> goodbye = thread.submit(() -> send(heartbeat(hooks.report().get().stopping())));
+      Future<?> goodbye = queue.submit(() -> send(heartbeat(hooks.report().get().stopping())));
       Uninterruptibles.getUninterruptibly(goodbye, GOODBYE);
-    } catch (RejectedExecutionException
-        | CancellationException
-        | TimeoutException
-        | ExecutionException e) {
+    } catch (TimeoutException | ExecutionException e) {
       LOGGER.debug("The master did not answer the last heartbeat", e);
     }
   }
@@ -292,10 +263,8 @@ public final class Registration implements Closeable {
   @Override
   public void close() {
     sayGoodbye();
-    thread.shutdown();
+    queue.stop();
     calls.cancelAll();
-    if (!Uninterruptibles.awaitTerminationUninterruptibly(thread, CLOSE_TIMEOUT)) {
-      LOGGER.warn("The last heartbeat does not end; stopping anyway");
-    }
+    queue.close(CLOSE_TIMEOUT);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kittenfs.log.CommitObserver;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.store.BlobPeers;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
@@ -35,7 +36,8 @@ class CopiesBeyondLoopbackTest {
         group -> BlobPeers.NONE,
         () -> {},
         new Random(),
-        CommitObserver.NONE);
+        CommitObserver.NONE,
+        new SystemScheduler());
   }
 
   @Test

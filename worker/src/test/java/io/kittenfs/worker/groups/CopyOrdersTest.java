@@ -7,11 +7,13 @@ import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.LogRuntime;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.store.BlobPeers;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreRenewal;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.BodyRules;
@@ -69,12 +71,13 @@ class CopyOrdersTest {
             new RatisNode(
                 new RatisSettings(data.resolve("raft"), "127.0.0.1", 0, SELF),
                 peer -> Optional.empty(),
-                System::nanoTime),
+                System::nanoTime,
+                new SystemScheduler()),
             new ClosedCopies(),
             group -> BlobPeers.NONE,
             () -> {},
-            new Random(1),
-            CommitObserver.NONE);
+            new LogRuntime(
+                System::nanoTime, new SystemScheduler(), new Random(1), CommitObserver.NONE));
     CopyDirectories directories =
         new CopyDirectories(data, group -> data.resolve("copy-" + group), InstantSource.system());
     orders =
@@ -100,7 +103,8 @@ class CopyOrdersTest {
           throw new AssertionError("opened");
         },
         BodyRules.withImports(1, Optional.empty()).withoutImports(),
-        Optional::empty);
+        Optional::empty,
+        new SystemScheduler());
   }
 
   private void begin(Group group) {

@@ -2,12 +2,12 @@ package io.kittenfs.worker.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupStatus;
 import io.kittenfs.worker.values.BodyRules;
@@ -33,7 +33,8 @@ class CopyThatCannotBeOpenedTest {
             throw new KittenException(ErrorCode.INTERNAL, SENTENCE, new IOException(cause));
           },
           BodyRules.withImports(1, Optional.empty()).withoutImports(),
-          Optional::empty);
+          Optional::empty,
+          new SystemScheduler());
 
   @AfterEach
   void end() {
@@ -62,7 +63,7 @@ class CopyThatCannotBeOpenedTest {
   @Test
   void whoOpensItAgainIsToldAgain() throws IOException {
     copy.open();
-    Uninterruptibles.joinUninterruptibly(copy.closeSoon());
+    copy.closeSoon().join();
     assertThat(copy.state()).isEqualTo(CopyState.CLOSED);
     assertThat(copy.describe().role()).isEqualTo(GroupStatus.CLOSED);
     copy.open();

@@ -3,7 +3,6 @@ package io.kittenfs.worker.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
@@ -11,6 +10,7 @@ import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.store.StoreOptions;
 import io.kittenfs.store.TestStores;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.worker.values.BodyRules;
@@ -55,7 +55,8 @@ class FirstAnswerAfterARecoveryTest {
                     StoreOptions.clusterStore(),
                     InstantSource.system()),
             BodyRules.withImports(1, Optional.empty()).withoutImports(),
-            Optional::empty);
+            Optional::empty,
+            new SystemScheduler());
     copy.open();
     assertThat(
             copy.ask(
@@ -68,7 +69,7 @@ class FirstAnswerAfterARecoveryTest {
 
   @AfterEach
   void close() {
-    Uninterruptibles.joinUninterruptibly(copy.closeSoon());
+    copy.closeSoon().join();
   }
 
   private void assertSilent() {

@@ -10,6 +10,7 @@ import io.kittenfs.model.SlotTable;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,7 +98,8 @@ final class MoveFixture implements AutoCloseable {
         AT_FULL_SPEED,
         MoveObserver.NONE,
         () -> {},
-        new Jitter(new Random(1)));
+        new Jitter(new Random(1)),
+        new SystemScheduler());
   }
 
   private record OneDestination(StoreAccess source, Destination only) implements SlotMover.Groups {

@@ -19,6 +19,8 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tasks.VirtualScheduler;
 import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
@@ -37,6 +39,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +74,13 @@ class SlotMoverTest {
 
   private static SlotMover mover(Others others, MoveObserver observer) {
     return new SlotMover(
-        others, 1 << 30, MoveFixture.AT_FULL_SPEED, observer, () -> {}, new Jitter(new Random(1)));
+        others,
+        1 << 30,
+        MoveFixture.AT_FULL_SPEED,
+        observer,
+        () -> {},
+        new Jitter(new Random(1)),
+        new SystemScheduler());
   }
 
   @Test
@@ -201,6 +210,28 @@ class SlotMoverTest {
     }
     assertSame(fixture.destination, fixture.owner().orElseThrow());
     assertEquals(List.of(), fixture.wrongAtOwner());
+  }
+
+  @Test
+  void whileClientsUseTheSourceTheNextSlotWaitsForThePause() {
+    fixture.source.store().slots().assign(OTHER_SLOT, 1);
+    AtomicLong requests = new AtomicLong();
+    AtomicLong nanos = new AtomicLong();
+    Duration pause = Duration.ofMillis(1);
+    VirtualScheduler time = new VirtualScheduler();
+    Others others = new Others(fixture.source, false, fixture.destination.destination(), () -> {});
+    MovePace pace = new MovePace(pause, requests::incrementAndGet, nanos::get);
+    SlotMover mover =
+        new SlotMover(
+            others, 1 << 30, pace, MoveObserver.NONE, () -> {}, new Jitter(new Random(1)), time);
+    mover.accept(List.of(ORDER, order(OTHER_SLOT)));
+    mover.start();
+    time.pass(Duration.ofSeconds(1));
+    assertEquals(1, mover.progress().orElseThrow().movedSlots());
+
+    nanos.addAndGet(pause.toNanos());
+    time.pass(Duration.ofSeconds(1));
+    assertEquals(2, mover.progress().orElseThrow().movedSlots());
   }
 
   @Test

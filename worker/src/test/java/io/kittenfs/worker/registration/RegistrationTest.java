@@ -10,6 +10,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.Heartbeat;
@@ -61,9 +62,9 @@ class RegistrationTest {
             client,
             master.url(),
             hooks(),
-            Registration.Pace.every(Duration.ofMillis(20)),
+            Registration.Pace.every(Duration.ofMillis(20), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
-            new Jitter(new Random(1)));
+            new SystemScheduler());
   }
 
   @AfterEach
@@ -225,9 +226,9 @@ class RegistrationTest {
             client,
             master.url(),
             hooks,
-            Registration.Pace.every(Duration.ofHours(1)),
+            Registration.Pace.every(Duration.ofHours(1), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
-            new Jitter(new Random(1)))) {
+            new SystemScheduler())) {
       master.answer(heartbeat -> new HeartbeatReply(null, ClusterView.EMPTY));
       withSlots.registerNow();
       assertThat(replies).isEmpty();
@@ -262,9 +263,9 @@ class RegistrationTest {
               client,
               master.url(),
               hooks(),
-              Registration.Pace.every(Duration.ofMillis(1)),
+              Registration.Pace.every(Duration.ofMillis(1), new Jitter(new Random(1))),
               new WorkerClock(InstantSource.system(), System::nanoTime),
-              new Jitter(new Random(1)))) {
+              new SystemScheduler())) {
         refused.start();
 
         assertThat(stopCalls.take()).isEqualTo("because of " + reason);

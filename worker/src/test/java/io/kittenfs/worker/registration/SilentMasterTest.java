@@ -7,6 +7,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
@@ -33,7 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class SilentMasterTest {
   private static final Registration.Pace PATIENT =
-      new Registration.Pace(Duration.ofHours(1), Duration.ofHours(1), Duration.ofMillis(10));
+      new Registration.Pace(
+          Duration.ofHours(1),
+          Duration.ofHours(1),
+          Duration.ofMillis(10),
+          new Jitter(new Random(1)));
 
   @TempDir Path directory;
   private final CountDownLatch asked = new CountDownLatch(1);
@@ -76,7 +81,7 @@ class SilentMasterTest {
             }),
         PATIENT,
         new WorkerClock(InstantSource.system(), System::nanoTime),
-        new Jitter(new Random(1)));
+        new SystemScheduler());
   }
 
   @Test

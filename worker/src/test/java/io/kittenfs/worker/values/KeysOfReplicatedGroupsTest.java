@@ -30,6 +30,7 @@ import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.KeyReplica;
@@ -86,7 +87,9 @@ class KeysOfReplicatedGroupsTest {
         HttpService.start(
             LoopbackSettings.anyPort(),
             () -> NodeIdentity.ofMaster(Optional.empty()),
-            routes -> new KvRoutes(client, here, InstantSource.system()).addTo(routes));
+            routes ->
+                new KvRoutes(client, here, InstantSource.system(), new SystemScheduler())
+                    .addTo(routes));
     running.add(0, service);
     return new RawClient(service.port());
   }

@@ -10,6 +10,7 @@ import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.RequestThread;
 import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.tasks.ThreadShare;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.kittenfs.http.server;
+package io.kittenfs.tasks;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
  * A share of a node's threads for work that may hold them for long. When it is used up, more such
  * work waits for its turn, and other work does not. Safe for use by many threads.
  */
-final class ThreadShare implements Executor {
+public final class ThreadShare implements Executor {
   private final Executor threads;
   private final Semaphore free;
   private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
@@ -19,7 +19,7 @@ final class ThreadShare implements Executor {
    * @param threads all of them
    * @param size how many of them this share may hold at a time
    */
-  ThreadShare(Executor threads, int size) {
+  public ThreadShare(Executor threads, int size) {
     this.threads = threads;
     this.free = new Semaphore(size);
   }

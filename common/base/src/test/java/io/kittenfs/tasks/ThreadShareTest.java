@@ -1,4 +1,4 @@
-package io.kittenfs.http.server;
+package io.kittenfs.tasks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,101 @@
+package io.kittenfs.tasks;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs tasks and jobs one at a time, in the order in which they are due, so they can share state
+ * without a lock. Holds a thread only while it has work. Failures are logged. Thread-safe.
+ */
+public final class TaskQueue implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(TaskQueue.class);
+
+  private final Scheduler scheduler;
+  private final String name;
+  private final Executor inOrder;
+  private final CountDownLatch ended = new CountDownLatch(1);
+
+  // Changed under this object's monitor, which also guards the jobs.
+  private final List<Job> jobs = new ArrayList<>();
+  private volatile boolean isStopped;
+
+  /**
+   * @param name shown in the log and in thread dumps
+   */
+  public TaskQueue(Scheduler scheduler, String name) {
+    this.scheduler = scheduler;
+    this.name = name;
+    this.inOrder = new ThreadShare(scheduler.threads(name), 1);
+  }
+
+  /** Runs a task after those that wait. Does nothing once this is stopped. */
+  public synchronized void execute(Runnable task) {
+    if (!isStopped) {
+      inOrder.execute(() -> TaskFailures.logging(task::run));
+    }
+  }
+
+  /** The same with a result, which fails if this is stopped. */
+  public synchronized <T> CompletableFuture<T> submit(Supplier<T> task) {
+    return isStopped
+        ? CompletableFuture.failedFuture(new RejectedExecutionException(name + " is stopped"))
+        : CompletableFuture.supplyAsync(task, inOrder);
+  }
+
+  /**
+   * Creates a job without starting it.
+   *
+   * @param retry the pause after a step that failed
+   */
+  public synchronized Job job(Duration retry, Job.Step step) {
+    Job job = new Job(this, scheduler, retry, step);
+    jobs.add(job);
+    return job;
+  }
+
+  /** Starts a job that runs after each of these pauses. */
+  public void every(Duration pause, Runnable task) {
+    Job.Step step =
+        () -> {
+          task.run();
+          return pause;
+        };
+    job(pause, step).start(pause);
+  }
+
+  /** Whether long tasks should return early. */
+  public boolean isStopped() {
+    return isStopped;
+  }
+
+  /** Ends the jobs and accepts no more tasks; those that wait still run. Idempotent. */
+  public synchronized void stop() {
+    execute(ended::countDown);
+    isStopped = true;
+    jobs.forEach(Job::cancelPlan);
+  }
+
+  /** Stops, and waits for the last task. Must not be called by a task. Idempotent. */
+  @Override
+  public void close() {
+    stop();
+    Uninterruptibles.awaitUninterruptibly(ended);
+  }
+
+  /** The same, but waits no longer than this. */
+  public void close(Duration patience) {
+    stop();
+    if (!Uninterruptibles.awaitUninterruptibly(ended, patience)) {
+      LOGGER.warn("Task {} did not end within {} s; closing anyway", name, patience.toSeconds());
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.kittenfs.tasks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** On real threads, tasks run one at a time and in order, and closing waits for them. */
+class TaskQueueTest {
+  private final TaskQueue queue = new TaskQueue(new SystemScheduler(), "test-queue");
+  private final List<Integer> ran = new ArrayList<>();
+
+  @Test
+  void closingWaitsForAllTasksInTheirOrder() {
+    List<Integer> numbers = IntStream.range(0, 20_000).boxed().toList();
+    numbers.forEach(number -> queue.execute(() -> ran.add(number)));
+    queue.close();
+    assertThat(ran).isEqualTo(numbers);
+  }
+
+  @Test
+  void aFailedTaskDoesNotStopTheNext() {
+    queue.execute(
+        () -> {
+          throw new StackOverflowError();
+        });
+    queue.execute(() -> ran.add(1));
+    queue.close();
+    assertThat(ran).containsExactly(1);
+  }
+
+  @Test
+  void noTaskBeginsAfterTheEnd() {
+    queue.close();
+    queue.execute(() -> ran.add(1));
+    assertThat(queue.submit(() -> ran.add(2))).isCompletedExceptionally();
+    queue.close();
+    assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void theThreadHasTheNameOfTheQueue() {
+    assertThat(queue.submit(() -> Thread.currentThread().getName()).join()).isEqualTo("test-queue");
+  }
+}
