@@ -252,14 +252,17 @@ class PackageArrowsTest {
         .check(CLASSES);
   }
 
-  /** The exceptions: a hook for the JVM, a loop that never rests, and two that need interrupts. */
+  /**
+   * Except for Jetty's threads, hooks for the JVM, the log's writer, and work that is interrupted.
+   */
   @Test
   void onlyTheSchedulerCreatesThreads() {
     noClasses()
         .that()
         .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app")
         .and()
-        .haveNameNotMatching(".*\\.(Main|LocalLog|SlowAnswer|ClusterParts)")
+        .haveNameNotMatching(
+            ".*\\.(RequestThread|NodeConnections|Main|LocalLog|SlowAnswer|ClusterParts).*")
         .should()
         .callConstructorWhere(
             target(owner(assignableTo(Thread.class).or(assignableTo(ThreadPoolExecutor.class)))))
