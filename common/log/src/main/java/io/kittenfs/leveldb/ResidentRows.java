@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -20,8 +22,11 @@ final class ResidentRows {
   private final byte[] families;
   private volatile Map<ByteBuffer, byte[]> rows = new ConcurrentHashMap<>();
 
-  /** The last {@link #copy}; null after a change. */
+  /** The last {@link #copy}; null before the first, and after all rows were replaced. */
   private NavigableMap<byte[], byte[]> copy;
+
+  /** The keys of the rows that have changed since that copy. */
+  private final Set<ByteBuffer> outdated = new HashSet<>();
 
   /** The number of possible changes so far. */
   private long changes;
@@ -76,7 +81,7 @@ final class ResidentRows {
     written.forEach(
         (key, value) -> {
           if (keep(key.array())) {
-            copy = null;
+            outdated.add(key);
             if (value.isPresent()) {
               rows.put(key, value.get());
             } else {
@@ -84,6 +89,11 @@ final class ResidentRows {
             }
           }
         });
+    if (outdated.size() > rows.size()) {
+      // Limits their memory while nobody asks for a copy.
+      copy = null;
+      outdated.clear();
+    }
     changes++;
     notifyAll();
   }
@@ -93,11 +103,17 @@ final class ResidentRows {
    * changes.
    */
   synchronized NavigableMap<byte[], byte[]> copy() {
-    if (copy == null) {
-      NavigableMap<byte[], byte[]> fresh = new TreeMap<>(Arrays::compareUnsigned);
-      rows.forEach((key, value) -> fresh.put(key.array(), value));
-      copy = Collections.unmodifiableNavigableMap(fresh);
+    if (copy != null && outdated.isEmpty()) {
+      return copy;
     }
+    // Copying a sorted map is many times faster than sorting all rows.
+    NavigableMap<byte[], byte[]> fresh =
+        copy == null ? new TreeMap<>(Arrays::compareUnsigned) : new TreeMap<>(copy);
+    for (ByteBuffer key : copy == null ? rows.keySet() : outdated) {
+      fresh.compute(key.array(), (same, old) -> rows.get(key));
+    }
+    outdated.clear();
+    copy = Collections.unmodifiableNavigableMap(fresh);
     return copy;
   }
 

@@ -18,15 +18,12 @@ import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
-import io.kittenfs.store.record.SlotState;
-import io.kittenfs.store.record.StoreView;
 import io.kittenfs.tasks.Job;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +45,7 @@ final class Janitor implements Leadership, AutoCloseable {
   private final CommandLog log;
   private final ExportPins pins;
   private final LiveMoves moves;
+  private final SlotReader slots;
   private final StoreClock clock;
   private final SpaceGuard space;
 
@@ -72,18 +70,19 @@ final class Janitor implements Leadership, AutoCloseable {
   private record Dropped(int slot, int generation) {}
 
   Janitor(
-      Database database,
+      SlotReader slots,
       StoreOptions options,
       CommandLog log,
       ExportPins pins,
       LiveMoves moves,
       StoreClock clock,
       SpaceGuard space) {
-    this.database = database;
+    this.database = slots.database();
     this.options = options;
     this.log = log;
     this.pins = pins;
     this.moves = moves;
+    this.slots = slots;
     this.clock = clock;
     this.space = space;
   }
@@ -191,18 +190,15 @@ final class Janitor implements Leadership, AutoCloseable {
         }
       }
     }
-    StoreView now = new StoreView(database.residentRows()::get);
-    return IntStream.range(0, options.slots()).noneMatch(slot -> now.slot(slot).isLeaving());
+    return slots.overview().all().stream().noneMatch(SlotStatus::isLeaving);
   }
 
   /** Abandons the moves that no thread leads: their slots would refuse writes forever. */
   private void endDeadMoves() {
-    StoreView now = new StoreView(database.residentRows()::get);
-    for (int slot = 0; slot < options.slots(); slot++) {
-      SlotState state = now.slot(slot);
-      if (state.isLeaving() && !moves.isLive(slot)) {
+    for (SlotStatus status : slots.overview().all()) {
+      if (status.isLeaving() && !moves.isLive(status.slot())) {
         try {
-          submit(new MoveOutCommand.Abandon(slot, state.move()));
+          submit(new MoveOutCommand.Abandon(status.slot(), status.move()));
         } catch (Refusal itEndedMeanwhile) {
           if (itEndedMeanwhile.code() != ErrorCode.CONFLICT) {
             throw itEndedMeanwhile;

@@ -1,7 +1,9 @@
 package io.kittenfs.store;
 
+import com.google.common.collect.Lists;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.SlotStates;
@@ -21,26 +23,43 @@ final class SlotReader {
   private final int slots;
   private final StoreView view;
   private volatile Summary summary =
-      new Summary(Optional.empty(), new SlotOverview(List.of(), List.of()), Counters.ZERO);
+      new Summary(
+          Optional.empty(), new SlotOverview(List.of(), List.of()), List.of(), Counters.ZERO);
 
   /**
    * The states and the counters of all slots, as of one moment.
    *
-   * @param rows the source of the other two; nothing has changed while the database returns the
-   *     same object
+   * @param rows the source of the others; nothing has changed while the database returns the same
+   *     object
    */
   private record Summary(
-      Optional<NavigableMap<byte[], byte[]>> rows, SlotOverview overview, Counters held) {
+      Optional<NavigableMap<byte[], byte[]>> rows,
+      SlotOverview overview,
+      List<Reading> readings,
+      Counters held) {
     @SuppressWarnings("ReferenceEquality")
     boolean isOf(NavigableMap<byte[], byte[]> others) {
       return rows.isPresent() && rows.get() == others;
     }
   }
 
+  /**
+   * What was read of one slot.
+   *
+   * @param rows what it was read from; the database returns the same array until a row changes
+   */
+  private record Reading(
+      List<byte[]> rows, SlotState state, Counters counters, SlotStatus status) {}
+
   SlotReader(Database database, StoreView view, int slots) {
     this.database = database;
     this.view = view;
     this.slots = slots;
+  }
+
+  /** The database that it reads. */
+  Database database() {
+    return database;
   }
 
   /** The number of slots of the store. */
@@ -81,28 +100,56 @@ final class SlotReader {
     NavigableMap<byte[], byte[]> rows = database.residentRows();
     Summary last = summary;
     if (!last.isOf(rows)) {
-      last = summary(rows);
+      last = summary(rows, last.readings());
       summary = last;
     }
     return last;
   }
 
-  private Summary summary(NavigableMap<byte[], byte[]> rows) {
+  /** Decodes only the slots that changed, because each step of a move asks for a new summary. */
+  private Summary summary(NavigableMap<byte[], byte[]> rows, List<Reading> earlier) {
     StoreView now = new StoreView(rows::get);
-    SlotStates states = SlotStates.of(now, slots);
-    List<SlotStatus> all = new ArrayList<>();
+    List<List<byte[]>> bySlot = bySlot(rows);
+    List<Reading> readings = new ArrayList<>(slots);
+    List<SlotStatus> all = new ArrayList<>(slots);
     Counters held = Counters.ZERO;
     for (int slot = 0; slot < slots; slot++) {
-      SlotState state = states.get(slot);
-      Counters counters = now.generation(slot, state.generation()).counters();
-      if (state.role() != SlotRole.NONE || state.epoch() > 0) {
-        all.add(status(slot, state, counters, now.keysAside(slot)));
+      boolean isSame = !earlier.isEmpty() && earlier.get(slot).rows().equals(bySlot.get(slot));
+      Reading reading = isSame ? earlier.get(slot) : read(now, slot, bySlot.get(slot));
+      readings.add(reading);
+      if (reading.state().role() != SlotRole.NONE || reading.state().epoch() > 0) {
+        all.add(reading.status());
       }
-      if (state.role().isOwner()) {
-        held = held.plus(counters);
+      if (reading.state().role().isOwner()) {
+        held = held.plus(reading.counters());
       }
     }
-    return new Summary(Optional.of(rows), new SlotOverview(all, states.owned()), held);
+    SlotStates states = SlotStates.of(Lists.transform(readings, Reading::state));
+    return new Summary(Optional.of(rows), new SlotOverview(all, states.owned()), readings, held);
+  }
+
+  /** The rows on which each slot depends. The format decides the state of a slot without a row. */
+  private List<List<byte[]>> bySlot(NavigableMap<byte[], byte[]> rows) {
+    byte[] format = rows.get(RowKeys.format());
+    List<List<byte[]>> bySlot = new ArrayList<>(slots);
+    for (int slot = 0; slot < slots; slot++) {
+      List<byte[]> ofSlot = new ArrayList<>(3);
+      ofSlot.add(format);
+      bySlot.add(ofSlot);
+    }
+    rows.forEach(
+        (key, row) -> {
+          if (RowKeys.isOfSlot(key) && RowKeys.slotOf(key) < slots) {
+            bySlot.get(RowKeys.slotOf(key)).add(row);
+          }
+        });
+    return bySlot;
+  }
+
+  private static Reading read(StoreView now, int slot, List<byte[]> rows) {
+    SlotState state = now.slot(slot);
+    Counters counters = now.generation(slot, state.generation()).counters();
+    return new Reading(rows, state, counters, status(slot, state, counters, now.keysAside(slot)));
   }
 
   private static SlotStatus status(int slot, SlotState state, Counters held, long aside) {

@@ -29,6 +29,11 @@ public record SlotStatus(
     return new SlotArrival(slot, epoch, move);
   }
 
+  /** Whether a move has begun here, and has not released the slot yet. */
+  boolean isLeaving() {
+    return role == SlotRole.MOVING || role == SlotRole.FROZEN;
+  }
+
   /** Whether the {@link #peer} may currently be taking the slot over. */
   public boolean mayArrive() {
     return role == SlotRole.MOVING || role == SlotRole.FROZEN || role == SlotRole.RELEASED;

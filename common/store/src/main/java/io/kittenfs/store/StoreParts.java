@@ -88,8 +88,9 @@ final class StoreParts implements Closeable {
                 damage));
     ExportPins pins = new ExportPins();
     LiveMoves moves = new LiveMoves();
-    this.janitor = new Janitor(database, options, log, pins, moves, clock, space);
     this.view = new StoreView(database::get);
+    this.slotReader = new SlotReader(database, view, options.slots());
+    this.janitor = new Janitor(slotReader, options, log, pins, moves, clock, space);
     this.staleness = new Staleness(log, peers, view, clock);
     this.views = new PinnedViews(database, files, keeper, pins);
     this.submitter = new Submitter(log, clock, janitor);
@@ -97,7 +98,7 @@ final class StoreParts implements Closeable {
     this.blobs = new SharedBlobs(database, files, receiver, reaper, reader);
     this.writer = new StoreWriter(options, view, reader, values, submitter);
     this.nonBlocking = new NonBlockingStore(reader, writer, values, new QuickReads(clock.steady()));
-    this.slotReader = new SlotReader(database, view, options.slots());
+
     this.slots =
         new Slots(
             database,

@@ -111,7 +111,7 @@ public final class RowKeys {
   }
 
   /** Whether this is the key of a slot's or a generation's state. */
-  static boolean isOfSlot(byte[] databaseKey) {
+  public static boolean isOfSlot(byte[] databaseKey) {
     return databaseKey[0] == 's' || databaseKey[0] == 'g';
   }
 

@@ -3,7 +3,6 @@ package io.kittenfs.store.record;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.SlotRange;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** The states of all slots, as of one moment. Immutable. */
@@ -32,11 +31,9 @@ public final class SlotStates {
     return new SlotStates(states);
   }
 
-  /** The states in a view that does not change. */
-  public static SlotStates of(StoreView view, int slots) {
-    SlotState[] states = new SlotState[slots];
-    Arrays.setAll(states, view::slot);
-    return new SlotStates(states);
+  /** These states, in the order of their slots. */
+  public static SlotStates of(List<SlotState> states) {
+    return new SlotStates(states.toArray(SlotState[]::new));
   }
 
   /** The state of a slot. */
