@@ -2,7 +2,6 @@ package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.model.Group;
-import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotTable;
 import java.util.Objects;
 
@@ -12,7 +11,8 @@ import java.util.Objects;
  *
  * @param slot the slot
  * @param to the id of the group that will own it
- * @param url the URL of the worker that leads that group
+ * @param url the URL of the worker that leads that group, for workers of earlier releases. Not
+ *     parsed, because a reply has hundreds of orders
  * @param from the id of the replicated group that owns the slot; null, and not written, for the
  *     solo group of the worker that receives the order
  */
@@ -22,7 +22,7 @@ public record MoveOrder(
   public MoveOrder {
     Objects.checkIndex(slot, SlotTable.SLOTS);
     Group.requireId(to);
-    url = NodeUrl.parse(url).toString();
+    Objects.requireNonNull(url);
     if (from != null) {
       Group.requireId(from);
     }
