@@ -50,8 +50,8 @@ final class RepeatedReads {
   }
 
   /**
-   * After another node was asked in vain, Jetty gets so many requests: the owner is asked twice for
-   * a value that is missing or large.
+   * The owner is asked twice for a value that is missing or large. So after two such misses within
+   * this many requests, Jetty gets the next ones. A single miss is usually a slot that has moved.
    */
   private static final int PAUSE = 100;
 
@@ -70,6 +70,9 @@ final class RepeatedReads {
 
   /** How many more requests are left to Jetty. */
   private final AtomicInteger pause = new AtomicInteger();
+
+  /** How many requests were answered since the last miss, up to {@link #PAUSE}. */
+  private final AtomicInteger hits = new AtomicInteger(PAUSE);
 
   /** Fields as they were sent, and as Jetty parsed them. */
   private record Known(byte[] sent, HttpFields fields) {}
@@ -155,9 +158,10 @@ final class RepeatedReads {
               .thenAccept(
                   isAnswered -> {
                     if (isAnswered) {
+                      hits.updateAndGet(count -> Math.min(PAUSE, count + 1));
                       send(exchange, route, begun, connection::resume);
                     } else {
-                      pause.set(PAUSE);
+                      pause.set(hits.getAndSet(0) < PAUSE ? PAUSE : 0);
                       connection.resume(ByteBuffer.wrap(sent));
                     }
                   })

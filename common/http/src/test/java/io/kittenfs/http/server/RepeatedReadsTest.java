@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import static io.kittenfs.http.OneConnection.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.OneConnection;
@@ -133,7 +134,18 @@ class RepeatedReadsTest {
   }
 
   @Test
-  void afterAnotherNodeWasAskedInVainJettyAnswersForAWhile() throws Exception {
+  void oneMissAtAnotherNodeCausesNoPause() throws Exception {
+    assertThat(way(get("/kv/a"))).isEqualTo("usual");
+    connection.send(get("/kv/later"));
+    CompletableFuture<Boolean> asked = ASKED.take();
+    await().until(() -> asked.getNumberOfDependents() > 0);
+    asked.complete(false);
+    assertThat(connection.receive()).endsWith("usual");
+    assertThat(way(get("/kv/a"))).isEqualTo("short");
+  }
+
+  @Test
+  void afterAnotherNodeWasAskedInVainTwiceJettyAnswersForAWhile() throws Exception {
     assertThat(way(get("/kv/a"))).isEqualTo("usual");
     int usual = 0;
     // The short way may not wait yet when the answer arrives, and then makes no pause.
