@@ -97,8 +97,17 @@ is_spread() { # PORT WORKERS: whether each of so many has the ideal number of sl
     }'
 }
 
+# Repeats a command until the slots are spread, for an hour at most.
+until_spread() { # PORT WORKERS COMMAND...
+  local end=$((SECONDS + 3600))
+  until is_spread "$1" "$2"; do
+    [ "$SECONDS" -lt "$end" ] || { echo "error: the slots are not spread over $2 workers after an hour" >&2; exit 1; }
+    "${@:3}"
+  done
+}
+
 await_spread() { # PORT WORKERS [PAUSE]
-  until is_spread "$1" "$2"; do sleep "${3:-0.1}"; done
+  until_spread "$1" "$2" sleep "${3:-0.1}"
 }
 
 fill() { # PORTS PREFIX COUNT BYTES
@@ -112,7 +121,8 @@ hold_keys() { # PORT
   held=${KEYS:-2000}
   local last=http://127.0.0.1:$1/kv/many/$((held - 1)) status
   # A node that cannot answer yet must not make a full cluster look empty.
-  until status=$(curl -s -o /dev/null -w '%{http_code}' "$last") && [ "$status" -lt 500 ]; do sleep 0.2; done
+  status=$(curl -sSI --retry 600 --retry-delay 1 --retry-connrefused "$last" | awk '/^HTTP/ { last = $2 } END { print last }')
+  [ "$status" -lt 500 ] || { echo "error: $last still answers $status after ten minutes" >&2; exit 1; }
   [ "$status" = 200 ] || wrk -t1 -c64 -d24h --timeout 5m -s "$bench/fill.lua" "http://127.0.0.1:$1" -- "$held" >&2
 }
 

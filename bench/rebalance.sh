@@ -68,7 +68,7 @@ for round in $(seq "$rounds"); do
   for _ in $(seq 10); do readers before; done
   join "$round"
   # Asked between two measurements, because the processes that ask would delay the readers.
-  until is_spread "$master" 2; do readers during; done
+  until_spread "$master" 2 readers during
   since "$joined" >>"$scratch/result.moved"
   for _ in 1 2 3 4 5; do readers after; done
   for case in before during after; do middle "$case" >>"$scratch/result.$case"; done
