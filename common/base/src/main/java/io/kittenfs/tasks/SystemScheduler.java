@@ -15,13 +15,19 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SystemScheduler implements Scheduler {
   private static final String IDLE = "idle";
+  private static final Duration RETRY = Duration.ofMillis(100);
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, daemons("timer"));
-  private final Executor pool = Executors.newCachedThreadPool(daemons(IDLE));
+  private final Executor pool;
 
   /** A scheduler that has no thread yet. */
   public SystemScheduler() {
+    this(daemons(IDLE));
+  }
+
+  SystemScheduler(ThreadFactory threads) {
+    this.pool = Executors.newCachedThreadPool(threads);
     timer.setRemoveOnCancelPolicy(true);
     timer.setKeepAliveTime(1, TimeUnit.MINUTES);
     timer.allowCoreThreadTimeOut(true);
@@ -41,7 +47,16 @@ public final class SystemScheduler implements Scheduler {
 
   @Override
   public Executor threads(String name) {
-    return task -> pool.execute(() -> run(name, task));
+    return task -> start(name, task);
+  }
+
+  private void start(String name, Runnable task) {
+    try {
+      pool.execute(() -> run(name, task));
+    } catch (OutOfMemoryError noThread) {
+      // A lost task would end its job for good, such as the heartbeats.
+      after(RETRY, () -> start(name, task));
+    }
   }
 
   private static void run(String name, Runnable task) {

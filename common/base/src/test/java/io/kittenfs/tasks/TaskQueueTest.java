@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,24 @@ class TaskQueueTest {
     assertThat(queue.submit(() -> ran.add(2))).isCompletedExceptionally();
     queue.close();
     assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void aTaskWaitsWhileTheSystemRefusesThreads() {
+    AtomicInteger asked = new AtomicInteger();
+    ThreadFactory refusingOnce =
+        task -> {
+          if (asked.incrementAndGet() == 1) {
+            throw new OutOfMemoryError("unable to create native thread");
+          }
+          Thread thread = new Thread(task);
+          thread.setDaemon(true);
+          return thread;
+        };
+    try (TaskQueue refused = new TaskQueue(new SystemScheduler(refusingOnce), "refused")) {
+      refused.execute(() -> ran.add(1));
+    }
+    assertThat(ran).containsExactly(1);
   }
 
   @Test
