@@ -32,9 +32,7 @@ COPY docker/node.sh docker/healthy.sh scripts/archive.sh /opt/kittenfs/
 # need the rest. scripts/java.options explains the others.
 ENV JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50 -XX:NewRatio=4 -XX:-UsePerfData \
 -XX:+IgnoreUnrecognizedVMOptions \
--XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000 -XX:GuaranteedSafepointInterval=0 \
--XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 \
--XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=2000000"
+-XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000 -XX:GuaranteedSafepointInterval=0"
 COPY --from=build /build/app/target/kittenfs.jar /opt/kittenfs/node.jar
 # "serve" runs a master and a worker, so the archive has the classes of both.
 RUN cd /opt/kittenfs && ./archive.sh node.jsa java $JAVA_OPTS -jar /opt/kittenfs/node.jar serve
