@@ -140,8 +140,11 @@ final class StoreWriter {
   }
 
   private <R> StoreCommand<R> keeping(StoreCommand<R> command) {
-    boolean keeps = keepDeleted.get().filter(time -> !time.isZero()).isPresent();
-    return keeps ? new KeepingCommand<>(command) : command;
+    return keeps() ? new KeepingCommand<>(command) : command;
+  }
+
+  private boolean keeps() {
+    return keepDeleted.get().filter(time -> !time.isZero()).isPresent();
   }
 
   private static void checkTtl(Duration ttl) {
@@ -156,8 +159,22 @@ final class StoreWriter {
   Optional<Metadata> delete(Key key, Precondition condition, boolean forever) {
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
-    DeleteCommand deletion = new DeleteCommand(hash.slot(slots), hash, condition, now);
-    return submit(hash, now, forever ? deletion : keeping(deletion));
+    int slot = hash.slot(slots);
+    if (forever) {
+      return submit(hash, now, new DeleteCommand(slot, hash, condition, now));
+    }
+    if (keeps()) {
+      return submit(hash, now, new KeepingCommand<>(new DeleteCommand(slot, hash, condition, now)));
+    }
+    // For a key without a value, this command would delete and report the value that is kept.
+    try {
+      return submit(hash, now, new DeleteCommand(slot, hash, condition.andPresent(), now));
+    } catch (PreconditionFailedException e) {
+      if (e.currentEtag().isEmpty() && condition.holds(Optional.empty())) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /** As {@link Store#undo}. */

@@ -102,6 +102,21 @@ class DeletedValuesTest {
   }
 
   @Test
+  void aMissingKeyIsNotDeletedWhileNothingIsKept() {
+    put("key", 5);
+    assertThat(delete("key")).isPresent();
+    kept.set(null);
+
+    assertThat(delete("key")).isEmpty();
+    assertThat(store.delete(Key.of("key"), new Precondition.Absent(), false)).isEmpty();
+
+    assertThat(undo("key")).isPresent();
+    assertThatThrownBy(() -> store.delete(Key.of("key"), new Precondition.Absent(), false))
+        .isInstanceOf(PreconditionFailedException.class);
+    assertThat(delete("key")).isPresent();
+  }
+
+  @Test
   void aDeletedValueComesBackAsItWas() throws IOException {
     Metadata small = put("small", 5, Optional.of(Duration.ofDays(2)));
     Metadata large = put("large", LARGE);
