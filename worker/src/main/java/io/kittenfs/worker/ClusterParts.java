@@ -277,8 +277,10 @@ final class ClusterParts implements Closeable {
 
   void replied(HeartbeatReply reply) {
     saidToBeDown = reply.down();
-    keepDeleted.set(
-        reply.keepDeletedMs() == null ? null : Duration.ofMillis(reply.keepDeletedMs()));
+    // A master that has just started omits the time until all workers have reported.
+    if (reply.keepDeletedMs() != null) {
+      keepDeleted.set(Duration.ofMillis(reply.keepDeletedMs()));
+    }
     store.replied(reply);
     mover.accept(reply.orders());
     replicas.replied(reply);
