@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The next step for the slots of a cluster. The functions that decide it are pure. */
@@ -137,7 +139,8 @@ sealed interface NextStep {
   /**
    * The preferred leaders of replicated groups that must still be created: all at once when the
    * cluster gets several copies for the first time. Later one at a time, while there are more
-   * workers than groups and the last new group has a leader.
+   * workers than groups and the last new group has a leader. A worker that never reported to this
+   * master may know more groups; then the slots are spread over the present ones.
    */
   private static List<Integer> leadersOfMoreGroups(ClusterFacts facts, int maxGroups) {
     List<Integer> workers = facts.voters();
@@ -150,7 +153,9 @@ sealed interface NextStep {
     if (groups.isEmpty()) {
       return firstLeaders(workers, maxGroups);
     }
-    return groups.size() < Math.min(up.size(), maxGroups) && areNewGroupsThere(facts)
+    return groups.size() < Math.min(up.size(), maxGroups)
+            && areNewGroupsThere(facts)
+            && facts.snapshot().everyWorkerReported()
         ? up.stream()
             .min(
                 Comparator.comparing(
@@ -306,7 +311,12 @@ sealed interface NextStep {
                 }
               }
             });
-    moves.addAll(Planner.plan(then.build(), active));
+    // A slot that a plan moves there and back would always have a move left. The next plan moves
+    // it.
+    Set<Integer> underway = moves.stream().map(Move::slot).collect(Collectors.toSet());
+    Planner.plan(then.build(), active).stream()
+        .filter(move -> !underway.contains(move.slot()))
+        .forEach(moves::add);
     return moves;
   }
 }

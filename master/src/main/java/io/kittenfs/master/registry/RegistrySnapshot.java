@@ -251,7 +251,7 @@ public final class RegistrySnapshot {
    * Whether every known worker has registered itself, and is not known only from the views of
    * others.
    */
-  boolean everyWorkerReported() {
+  public boolean everyWorkerReported() {
     return workers().stream().noneMatch(known -> members.get(known.index()).process() == null);
   }
 

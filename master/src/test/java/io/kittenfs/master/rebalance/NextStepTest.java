@@ -172,6 +172,14 @@ class NextStepTest {
   }
 
   @Test
+  void aSlotOnItsWayIsNotPlannedToMoveBack() {
+    bootstrapAndClaim();
+    cluster.sending(1, 1023, 0);
+
+    assertThat(NextStep.moves(cluster.facts())).containsExactly(new Move(1023, 1, 0));
+  }
+
+  @Test
   void whatHasArrivedIsNotOnItsWay() {
     cluster.join();
     bootstrapAndClaim();
