@@ -125,7 +125,7 @@ public final class Obstacles {
         facts.members().values().stream()
             .filter(worker -> facts.isReplicated() && !worker.member().draining())
             .map(MemberFacts::index)
-            .filter(worker -> facts.groupsWith(worker).isEmpty())
+            .filter(worker -> !facts.isDown(worker) && facts.groupsWith(worker).isEmpty())
             .toList();
     return outside.isEmpty()
         ? Optional.empty()
