@@ -1,9 +1,11 @@
 package io.kittenfs.raft;
 
-import io.kittenfs.error.NotLeaderException;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.log.Leadership;
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
+import java.util.EnumSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -131,12 +133,18 @@ final class LeadershipCalls {
     proceed();
   }
 
+  private static boolean isLost(Throwable failure) {
+    return failure instanceof KittenException refusal
+        && EnumSet.of(ErrorCode.NOT_LEADER, ErrorCode.UNAVAILABLE, ErrorCode.OUTCOME_UNKNOWN)
+            .contains(refusal.code());
+  }
+
   /**
-   * Logs a failure as an error once for each leadership. A leadership that was lost meanwhile is
-   * not an error.
+   * Logs a failure as an error once for each leadership. A leadership or a majority that was lost
+   * meanwhile is not an error.
    */
   private void tell(boolean again, Throwable failure) {
-    if (again || failure instanceof NotLeaderException) {
+    if (again || isLost(failure)) {
       LOGGER.debug("Beginning the leadership of group {} failed", group, failure);
     } else {
       LOGGER.error(
