@@ -1,5 +1,6 @@
 package io.kittenfs.store;
 
+import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.store.record.Counters;
@@ -9,7 +10,11 @@ import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.SlotStates;
 import io.kittenfs.store.record.StoreView;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -43,13 +48,8 @@ final class SlotReader {
     }
   }
 
-  /**
-   * What was read of one slot.
-   *
-   * @param rows what it was read from; the database returns the same array until a row changes
-   */
-  private record Reading(
-      List<byte[]> rows, SlotState state, Counters counters, SlotStatus status) {}
+  /** What was read of one slot. */
+  private record Reading(SlotState state, Counters counters, SlotStatus status) {}
 
   SlotReader(Database database, StoreView view, int slots) {
     this.database = database;
@@ -100,27 +100,27 @@ final class SlotReader {
     NavigableMap<byte[], byte[]> rows = database.residentRows();
     Summary last = summary;
     if (!last.isOf(rows)) {
-      last = summary(rows, last.readings());
+      last = summary(rows, last);
       summary = last;
     }
     return last;
   }
 
   /** Decodes only the slots that changed, because each step of a move asks for a new summary. */
-  private Summary summary(NavigableMap<byte[], byte[]> rows, List<Reading> earlier) {
+  private Summary summary(NavigableMap<byte[], byte[]> rows, Summary earlier) {
     StoreView now = new StoreView(rows::get);
-    List<List<byte[]>> bySlot = bySlot(rows);
+    BitSet changed =
+        earlier.rows().map(before -> changedSlots(before, rows)).orElseGet(this::allSlots);
     List<Reading> readings = new ArrayList<>(slots);
     List<SlotStatus> all = new ArrayList<>(slots);
     Counters held = Counters.ZERO;
     for (int slot = 0; slot < slots; slot++) {
-      boolean isSame = !earlier.isEmpty() && earlier.get(slot).rows().equals(bySlot.get(slot));
-      Reading reading = isSame ? earlier.get(slot) : read(now, slot, bySlot.get(slot));
+      Reading reading = changed.get(slot) ? read(now, slot) : earlier.readings().get(slot);
       readings.add(reading);
       if (reading.state().role() != SlotRole.NONE || reading.state().epoch() > 0) {
         all.add(reading.status());
       }
-      if (reading.state().role().isOwner()) {
+      if (reading.state().role().isOwner() && reading.counters().keys() > 0) {
         held = held.plus(reading.counters());
       }
     }
@@ -128,28 +128,43 @@ final class SlotReader {
     return new Summary(Optional.of(rows), new SlotOverview(all, states.owned()), readings, held);
   }
 
-  /** The rows on which each slot depends. The format decides the state of a slot without a row. */
-  private List<List<byte[]>> bySlot(NavigableMap<byte[], byte[]> rows) {
-    byte[] format = rows.get(RowKeys.format());
-    List<List<byte[]>> bySlot = new ArrayList<>(slots);
-    for (int slot = 0; slot < slots; slot++) {
-      List<byte[]> ofSlot = new ArrayList<>(3);
-      ofSlot.add(format);
-      bySlot.add(ofSlot);
-    }
-    rows.forEach(
-        (key, row) -> {
-          if (RowKeys.isOfSlot(key) && RowKeys.slotOf(key) < slots) {
-            bySlot.get(RowKeys.slotOf(key)).add(row);
-          }
-        });
-    return bySlot;
+  private BitSet allSlots() {
+    BitSet all = new BitSet(slots);
+    all.set(0, slots);
+    return all;
   }
 
-  private static Reading read(StoreView now, int slot, List<byte[]> rows) {
+  /** The slots with a row that differs. The database returns the same array until a row changes. */
+  private BitSet changedSlots(
+      NavigableMap<byte[], byte[]> before, NavigableMap<byte[], byte[]> now) {
+    // The format decides the state of a slot without a row.
+    if (before.get(RowKeys.format()) != now.get(RowKeys.format())) {
+      return allSlots();
+    }
+    BitSet changed = new BitSet(slots);
+    Iterator<Map.Entry<byte[], byte[]>> olds = before.entrySet().iterator();
+    Iterator<Map.Entry<byte[], byte[]>> news = now.entrySet().iterator();
+    Map.Entry<byte[], byte[]> old = Iterators.getNext(olds, null);
+    Map.Entry<byte[], byte[]> fresh = Iterators.getNext(news, null);
+    while (old != null || fresh != null) {
+      int order =
+          old == null
+              ? 1
+              : fresh == null ? -1 : Arrays.compareUnsigned(old.getKey(), fresh.getKey());
+      byte[] key = (order < 0 ? old : fresh).getKey();
+      if ((order != 0 || old.getValue() != fresh.getValue()) && RowKeys.isOfSlot(key)) {
+        changed.set(RowKeys.slotOf(key));
+      }
+      old = order <= 0 ? Iterators.getNext(olds, null) : old;
+      fresh = order >= 0 ? Iterators.getNext(news, null) : fresh;
+    }
+    return changed;
+  }
+
+  private static Reading read(StoreView now, int slot) {
     SlotState state = now.slot(slot);
     Counters counters = now.generation(slot, state.generation()).counters();
-    return new Reading(rows, state, counters, status(slot, state, counters, now.keysAside(slot)));
+    return new Reading(state, counters, status(slot, state, counters, now.keysAside(slot)));
   }
 
   private static SlotStatus status(int slot, SlotState state, Counters held, long aside) {
