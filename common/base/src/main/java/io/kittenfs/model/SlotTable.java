@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -47,7 +49,24 @@ public final class SlotTable {
 
   /** How many slots this group owns; with {@link #NOBODY}, how many have no owner. */
   public int count(int group) {
-    return (int) slotsOf(group).count();
+    int count = 0;
+    for (int owner : groups) {
+      count += owner == group ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** How many slots each group owns, by its id; without {@link #NOBODY}. */
+  public Map<Integer, Integer> counts() {
+    Map<Integer, Integer> counts = new HashMap<>();
+    for (int from = 0, to = 1; to <= SLOTS; to++) {
+      if (to == SLOTS || groups[to] != groups[from]) {
+        counts.merge(groups[from], to - from, Integer::sum);
+        from = to;
+      }
+    }
+    counts.remove(NOBODY);
+    return counts;
   }
 
   /** Whether no group ever owned a slot. */

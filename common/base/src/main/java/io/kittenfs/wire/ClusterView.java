@@ -141,10 +141,12 @@ public record ClusterView(
 
   /** The group with this id; empty when there is none. */
   public Optional<Group> group(int id) {
-    return groups.stream()
-        .filter(group -> group.id() == id)
-        .findFirst()
-        .or(() -> Group.soloWithId(id));
+    for (Group group : groups) {
+      if (group.id() == id) {
+        return Optional.of(group);
+      }
+    }
+    return Group.soloWithId(id);
   }
 
   /** The index of the worker that leads this group; empty when it is unknown. */

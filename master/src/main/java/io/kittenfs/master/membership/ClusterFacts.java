@@ -84,12 +84,14 @@ public record ClusterFacts(
   /** How many slots each worker answers for, by its index. Workers without slots are left out. */
   private Map<Integer, Integer> slots() {
     Map<Integer, Integer> slots = new HashMap<>();
-    for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
-      int group = table().group(slot);
-      if (group != SlotTable.NOBODY) {
-        snapshot.view().leaderOf(group).ifPresent(worker -> slots.merge(worker, 1, Integer::sum));
-      }
-    }
+    table()
+        .counts()
+        .forEach(
+            (group, count) ->
+                snapshot
+                    .view()
+                    .leaderOf(group)
+                    .ifPresent(worker -> slots.merge(worker, count, Integer::sum)));
     return slots;
   }
 
