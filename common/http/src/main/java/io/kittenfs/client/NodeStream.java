@@ -62,7 +62,7 @@ public final class NodeStream implements Closeable {
     }
     isClosed = true;
     try (body) {
-      if (isShort()) {
+      if (isShort() && body.read() >= 0) {
         long unused = body.transferTo(OutputStream.nullOutputStream());
       }
     } catch (IOException theRestIsNotNeeded) {
