@@ -1,5 +1,6 @@
 package io.kittenfs.bench;
 
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
@@ -52,7 +53,7 @@ public class LogBenchmark {
     Path rows = Files.createDirectories(directory.resolve("log" + ProcessHandle.current().pid()));
     database =
         Database.open(rows, Engine.choose(EngineChoice.AUTO, directory.resolve("native")));
-    log = new LocalLog(database, new Rows(), Fsync.ALWAYS, "log");
+    log = new LocalLog(database, new Rows(), Fsync.ALWAYS, "log", new SystemScheduler());
   }
 
   @TearDown(Level.Trial)

@@ -1,5 +1,6 @@
 package io.kittenfs.bench;
 
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
@@ -54,7 +55,7 @@ public class StoreBenchmark {
             directory.resolve("store" + ProcessHandle.current().pid()),
             Engine.choose(EngineChoice.AUTO, directory.resolve("native")),
             StoreOptions.ownStore(),
-            (database, machine) -> new LocalLog(database, machine, Fsync.ALWAYS, "log"),
+            (database, machine) -> new LocalLog(database, machine, Fsync.ALWAYS, "log", new SystemScheduler()),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
             InstantSource.system(),
             new Random());

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.Command;
@@ -28,8 +29,8 @@ class PackageArrowsTest {
         .from("wire", "model", "error")
         .from("files", "error")
         .from("tasks", "error")
-        .from("leveldb", "files", "error")
-        .from("log", "leveldb", "error")
+        .from("leveldb", "files", "tasks", "error")
+        .from("log", "leveldb", "tasks", "error")
         .from("metrics")
         .from("store.record", "leveldb", "model", "error")
         .from("store.blob", "store.record", "leveldb", "files", "model", "error")
@@ -46,8 +47,8 @@ class PackageArrowsTest {
             "tasks",
             "error")
         .from("tls", "files", "tasks", "error")
-        .from("client", "tls", "wire", "model", "error")
-        .from("client.routed", "client", "wire", "model", "error")
+        .from("client", "tls", "wire", "model", "tasks", "error")
+        .from("client.routed", "client", "wire", "model", "tasks", "error")
         .from("http", "wire", "model", "error")
         .from("http.request", "http", "model", "error")
         .from("http.access", "http", "http.request", "model", "error")
@@ -76,6 +77,7 @@ class PackageArrowsTest {
             "tasks",
             "error")
         .from("cli", "http.server", "tls", "leveldb", "log", "files", "model", "error")
+        .from("machine", "client", "http.server", "leveldb", "tls", "tasks")
         .from("raft", "log", "leveldb", "files", "model", "tasks", "error")
         .from("raft.ratis", "raft", "log", "tls", "files", "model", "tasks", "error")
         .from(
@@ -151,6 +153,7 @@ class PackageArrowsTest {
             "worker.values",
             "s3",
             "cli",
+            "machine",
             "api",
             "client",
             "client.routed",
@@ -173,7 +176,7 @@ class PackageArrowsTest {
             "error")
         .from("master.plan", "model")
         .from("master.registry", "master.plan", "log", "leveldb", "files", "wire", "model", "error")
-        .from("master.membership", "master.registry", "client", "wire", "model", "error")
+        .from("master.membership", "master.registry", "client", "wire", "model", "tasks", "error")
         .from(
             "master.rebalance",
             "master.membership",
@@ -182,6 +185,7 @@ class PackageArrowsTest {
             "client",
             "wire",
             "model",
+            "tasks",
             "error")
         .from(
             "master",
@@ -191,6 +195,7 @@ class PackageArrowsTest {
             "master.registry",
             "s3",
             "cli",
+            "machine",
             "api",
             "client",
             "client.routed",
@@ -252,23 +257,44 @@ class PackageArrowsTest {
         .check(CLASSES);
   }
 
-  /**
-   * Except for Jetty's threads, hooks for the JVM, the log's writer, and work that is interrupted.
-   */
+  /** Except for Jetty's threads, hooks for the JVM, and work that is interrupted. */
   @Test
   void onlyTheSchedulerCreatesThreads() {
     noClasses()
         .that()
         .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app")
         .and()
-        .haveNameNotMatching(
-            ".*\\.(RequestThread|NodeConnections|Main|LocalLog|SlowAnswer|ClusterParts).*")
+        .haveNameNotMatching(".*\\.(RequestThread|JettyConnections|Main|SlowAnswer).*")
         .should()
         .callConstructorWhere(
             target(owner(assignableTo(Thread.class).or(assignableTo(ThreadPoolExecutor.class)))))
         .orShould()
         .dependOnClassesThat()
         .belongToAnyOf(Executors.class)
+        .check(CLASSES);
+  }
+
+  /** Otherwise the simulation would wait in real time. Jetty and Ratis are not simulated. */
+  @Test
+  void nodesSleepAndMeasureTimeThroughTheirScheduler() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "io.kittenfs.tasks",
+            "io.kittenfs.app",
+            "io.kittenfs.http.server",
+            "io.kittenfs.raft.ratis")
+        .and()
+        .haveNameNotMatching(".*\\.(Rehearsal|SlowAnswer).*")
+        .should()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(Thread.class, "sleep", long.class)
+        .orShould()
+        .callMethod(Object.class, "wait", long.class)
+        .orShould()
+        .dependOnClassesThat()
+        .belongToAnyOf(Uninterruptibles.class)
         .check(CLASSES);
   }
 

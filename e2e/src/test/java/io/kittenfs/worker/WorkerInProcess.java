@@ -1,13 +1,13 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
-import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.TlsFiles;
+import io.kittenfs.worker.groups.ConsensusLibrary;
 import io.kittenfs.worker.groups.CopyTimes;
 import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.values.BodyRules;
@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -211,11 +210,12 @@ public final class WorkerInProcess {
         mustStop,
         observer,
         new WorkerMachine(
-            network,
+            new SystemMachine(network),
+            (ratis, addresses, scheduler) ->
+                ConsensusLibrary.RATIS.listen(
+                    ratis, peer -> addresses.find(peer).map(network), scheduler),
             directory -> usableBytes.getAsLong(),
             nanoTime,
-            TIMES,
-            new Jitter(new Random()),
-            new SystemScheduler()));
+            TIMES));
   }
 }

@@ -4,14 +4,15 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Accept;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.WireJson;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CountDownLatch;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Streams server-sent events to clients. Closing ends all streams. Safe for use by many threads.
@@ -24,12 +25,14 @@ final class LiveFeeds implements Closeable {
 
   private final int most;
   private final Semaphore free;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Scheduler scheduler;
+  private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
   /**
    * @param most how many feeds may be open at a time
    */
-  LiveFeeds(int most) {
+  LiveFeeds(int most, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.most = most;
     this.free = new Semaphore(most);
   }
@@ -111,7 +114,7 @@ final class LiveFeeds implements Closeable {
 
   private boolean closesWithinASecond() {
     try {
-      return closing.await(1, TimeUnit.SECONDS);
+      return scheduler.await(closing, Duration.ofSeconds(1));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return true;
@@ -120,6 +123,6 @@ final class LiveFeeds implements Closeable {
 
   @Override
   public void close() {
-    closing.countDown();
+    closing.complete(null);
   }
 }

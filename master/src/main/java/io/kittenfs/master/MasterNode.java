@@ -27,7 +27,8 @@ final class MasterNode implements Closeable {
               MasterStore opened = MasterStore.open(dependencies);
               lastKnown = opened.registry();
               return opened;
-            });
+            },
+            dependencies.scheduler());
   }
 
   /** Opens the store unless it is open. */

@@ -9,12 +9,13 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.HttpSettings;
-import io.kittenfs.http.server.ListeningPort;
+import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.machine.Machine;
+import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.WorkerProbe;
 import io.kittenfs.master.rebalance.RebalanceRules;
@@ -22,12 +23,10 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.tls.NodeTls;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -35,12 +34,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
-import java.util.Random;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 
 /** A running master: its parts wired together. Safe for use by many threads. */
@@ -53,9 +49,11 @@ public final class MasterServer implements Closeable {
 
   private final Closer parts;
   private final MasterNode node;
-  private final HttpService http;
+  private final Port.Service http;
+  private final String url;
 
-  private MasterServer(Closer parts, MasterNode node, HttpService http) {
+  private MasterServer(Closer parts, MasterNode node, Port.Service http, String url) {
+    this.url = url;
     this.parts = parts;
     this.node = node;
     this.http = http;
@@ -150,20 +148,15 @@ public final class MasterServer implements Closeable {
    * @throws KittenException when another process uses the directory or the port
    */
   public static MasterServer start(Settings settings, InstantSource clock) throws IOException {
-    return start(settings, clock, UnaryOperator.identity());
+    return start(settings, clock, new SystemMachine());
   }
 
-  /**
-   * Does the same over the given network.
-   *
-   * @param network maps the address of a node to the one to connect to
-   */
-  public static MasterServer start(
-      Settings settings, InstantSource clock, UnaryOperator<InetSocketAddress> network)
+  /** Does the same on this machine. */
+  public static MasterServer start(Settings settings, InstantSource clock, Machine machine)
       throws IOException {
     Closer parts = Closer.create();
     try {
-      return start(settings, clock, network, parts);
+      return start(settings, clock, machine, parts);
     } catch (IOException | RuntimeException e) {
       try (parts) {
         throw e;
@@ -176,24 +169,23 @@ public final class MasterServer implements Closeable {
   }
 
   private static MasterServer start(
-      Settings settings,
-      InstantSource clock,
-      UnaryOperator<InetSocketAddress> network,
-      Closer parts)
-      throws IOException {
+      Settings settings, InstantSource clock, Machine machine, Closer parts) throws IOException {
     // First, so that a node that cannot listen leaves no directory behind.
-    ListeningPort port = parts.register(ListeningPort.open(settings.http()));
-    Scheduler scheduler = new SystemScheduler();
+    Port port = parts.register(machine.listen(settings.http()));
+    Scheduler scheduler = machine.scheduler();
     NodeTls tls = parts.register(new NodeTls(settings.http().tls(), scheduler));
     // Held as long as the process runs, also while the store is closed.
     parts.register(DirectoryLock.acquire(settings.data()));
-    Engine engine = Engine.choose(settings.engine(), settings.data().resolve("native"));
+    Engine engine = machine.engine(settings.engine(), settings.data());
     // Client and node need each other. The reference is set before the first request.
     AtomicReference<MasterNode> itself = new AtomicReference<>();
     NodeClient client =
         parts.register(
             new NodeClient(
-                () -> itself.get().self().cluster(), settings.http().secret(), network, tls));
+                () -> itself.get().self().cluster(),
+                settings.http().secret(),
+                machine.connect(tls),
+                scheduler));
     Executor calls = new ThreadShare(scheduler.threads("master-call"), CALLS_AT_ONCE);
     EventHistory history = new EventHistory(clock);
     MasterNode node =
@@ -208,7 +200,7 @@ public final class MasterServer implements Closeable {
                     new RebalanceRules(
                         settings.autoRebalance(), settings.maxGroups(), settings.times()),
                     settings.newCluster(),
-                    UUID::randomUUID,
+                    machine::newUuid,
                     settings.replaceAfter(),
                     settings.replicas(),
                     settings.keepDeleted(),
@@ -217,22 +209,20 @@ public final class MasterServer implements Closeable {
                     new ConnectionFaults(
                         worker -> client.askHealth(worker, HEALTH_DEADLINE),
                         () -> tls.endingSoon(clock.instant()),
-                        System::nanoTime,
+                        scheduler::nanoTime,
                         settings.times().pause().multipliedBy(PAUSES_BETWEEN_CHECKS)),
                     scheduler)));
     itself.set(node);
     Heartbeats heartbeats = new Heartbeats(node, new WorkerProbe(client));
     // Separate limits: feeds of events stay open, and must leave room for those of rebalances.
-    LiveFeeds ofEvents = new LiveFeeds(ThreadBudget.FEEDS / 2);
-    LiveFeeds ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2);
+    LiveFeeds ofEvents = new LiveFeeds(ThreadBudget.FEEDS / 2, scheduler);
+    LiveFeeds ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2, scheduler);
     String fsync = settings.fsync().name().toLowerCase(Locale.ROOT);
     boolean hasSecret = settings.http().secret().isPresent();
     node.open();
-    HttpService http =
+    Port.Service http =
         parts.register(
-            HttpService.start(
-                settings.http(),
-                port,
+            port.serve(
                 tls,
                 node::self,
                 new AccessControl(settings.http().secret(), () -> node.view().tokens(), clock),
@@ -253,14 +243,14 @@ public final class MasterServer implements Closeable {
                           hasSecret)
                       .addTo(routes);
                   new EventRoutes(history, ofEvents).addTo(routes);
-                  new ClusterRouter(node, client, clock, new Jitter(new Random()), scheduler)
+                  new ClusterRouter(node, client, clock, new Jitter(machine.random()), scheduler)
                       .addTo(routes);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(routes);
                 }));
     // Closed first, because the HTTP service waits for open feeds.
     parts.register(ofEvents);
     parts.register(ofRebalances);
-    MasterServer server = new MasterServer(parts, node, http);
+    MasterServer server = new MasterServer(parts, node, http, port.url().toString());
     LoggerFactory.getLogger(MasterServer.class)
         .info(
             "KittenFS master {} listens on {}, data in {}, {} LevelDB, fsync {}",
@@ -274,7 +264,7 @@ public final class MasterServer implements Closeable {
 
   /** The URL at which it listens. */
   public String url() {
-    return http.url();
+    return url;
   }
 
   /** Whether every key of the cluster can be read and written now, as far as it knows. */
@@ -282,7 +272,7 @@ public final class MasterServer implements Closeable {
     return node.use(store -> Readiness.problem(store.facts()).isEmpty());
   }
 
-  /** All its routes; see {@link HttpService#routes}. */
+  /** All its routes; see {@link Port.Service#routes}. */
   List<String> routes() {
     return http.routes();
   }

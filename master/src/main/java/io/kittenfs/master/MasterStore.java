@@ -75,7 +75,7 @@ final class MasterStore implements Closeable {
     registry = new Registry(database, log, parts.space(), () -> steps.wakeWithin(rhythm.lively()));
     Map<Integer, SavedFigures> saved = registry.savedFigures();
     Liveness liveness = new Liveness(parts.clock(), saved);
-    directory = new MemberDirectory(registry, liveness, parts.newUuid());
+    directory = new MemberDirectory(registry, liveness, parts.newUuid(), parts.scheduler());
     persister = new StatsPersister(parts.clock(), registry, directory, saved);
     registrar =
         new Registrar(
@@ -86,7 +86,7 @@ final class MasterStore implements Closeable {
             times.grace(),
             parts.newCluster(),
             parts.newUuid());
-    Orders orders = new Orders(registry, liveness);
+    Orders orders = new Orders(registry, liveness, parts.scheduler());
     MemberPlan members =
         new MemberPlan(parts.clock(), parts.replaceAfter(), parts.rules().automatic());
     heartbeats =
@@ -96,7 +96,8 @@ final class MasterStore implements Closeable {
             registrar,
             orders,
             members,
-            new HeartbeatHandler.Settings(parts.keepDeleted(), parts.clock(), System::nanoTime));
+            new HeartbeatHandler.Settings(
+                parts.keepDeleted(), parts.clock(), parts.scheduler()::nanoTime));
     rebalancer =
         new Rebalancer(
             registry,
@@ -105,7 +106,11 @@ final class MasterStore implements Closeable {
             orders,
             members,
             new Rebalancer.Settings(
-                parts.clock(), parts.rules(), parts.requestHeartbeat(), parts.newUuid()));
+                parts.clock(),
+                parts.rules(),
+                parts.requestHeartbeat(),
+                parts.newUuid(),
+                parts.scheduler()));
     askedCopies = parts.replicas();
     beginWithCopies();
     events = new ClusterEvents(overview(), parts.history());
@@ -159,7 +164,8 @@ final class MasterStore implements Closeable {
         Registry.openDatabase(parts.directory().resolve("registry"), parts.engine());
     try {
       LocalLog log =
-          new LocalLog(database, new RegistryStateMachine(), parts.fsync(), "master-log");
+          new LocalLog(
+              database, new RegistryStateMachine(), parts.fsync(), "master-log", parts.scheduler());
       return new MasterStore(parts, database, log);
     } catch (RuntimeException e) {
       database.close();

@@ -105,7 +105,7 @@ final class WorkerFanOut {
       asked.put(worker.index(), CompletableFuture.supplyAsync(() -> ask.apply(worker), executor));
     }
     Map<Integer, T> answers = new LinkedHashMap<>();
-    asked.forEach((index, answer) -> answers.put(index, answer.join()));
+    asked.forEach((index, answer) -> answers.put(index, client.http().scheduler().join(answer)));
     return answers;
   }
 }

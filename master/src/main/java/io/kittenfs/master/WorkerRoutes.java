@@ -112,9 +112,9 @@ final class WorkerRoutes {
     }
   }
 
-  private static void pause() {
+  private void pause() {
     try {
-      Thread.sleep(RESERVATION_PAUSE.toMillis());
+      client.http().scheduler().sleep(RESERVATION_PAUSE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new KittenException(

@@ -1,12 +1,10 @@
 package io.kittenfs.raft;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.tasks.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,15 +19,15 @@ final class CatchUp implements Closeable {
 
   private final int group;
   private final CopySource source;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Executor threads;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final Scheduler scheduler;
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
 
   /** The pause after a failure; used only by the running thread. */
   private Duration pause = FIRST_PAUSE;
 
-  CatchUp(int group, CopySource source, Executor threads) {
-    this.threads = threads;
+  CatchUp(int group, CopySource source, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.group = group;
     this.source = source;
   }
@@ -37,7 +35,9 @@ final class CatchUp implements Closeable {
   /** Begins a transfer, unless one is running, or has recently failed. */
   synchronized void start(CopySource.Switchover switchover) {
     if (!isClosed() && running.isDone()) {
-      running = CompletableFuture.runAsync(() -> copy(switchover), threads);
+      running =
+          CompletableFuture.runAsync(
+              () -> copy(switchover), scheduler.threads("catch-up-" + group));
     }
   }
 
@@ -57,7 +57,7 @@ final class CatchUp implements Closeable {
             group,
             pause.toSeconds(),
             e);
-        boolean unused = Uninterruptibles.awaitUninterruptibly(closed, pause);
+        boolean unused = scheduler.awaitUninterruptibly(closed, pause);
         Duration longer = pause.multipliedBy(2);
         pause = longer.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : longer;
       }
@@ -65,17 +65,17 @@ final class CatchUp implements Closeable {
   }
 
   private boolean isClosed() {
-    return closed.getCount() == 0;
+    return closed.isDone();
   }
 
   /** Cancels the transfer, and waits for its end. Idempotent. */
   @Override
   public void close() {
-    closed.countDown();
+    closed.complete(null);
     CompletableFuture<Void> last;
     synchronized (this) {
       last = running;
     }
-    last.join();
+    scheduler.join(last);
   }
 }

@@ -11,6 +11,7 @@ import io.kittenfs.log.Leadership;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.log.LogStatus.Role;
 import io.kittenfs.log.StateMachine;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ public final class RaftLog implements CommandLog {
   private final Consensus consensus;
   private final EntryApplier applier;
   private final LogLease lease;
+  private final Scheduler scheduler;
   private final LongSupplier clock;
   private final LeadershipCalls leadership;
   private final Proposer proposer;
@@ -54,11 +56,12 @@ public final class RaftLog implements CommandLog {
     this.consensus = consensus;
     this.applier = applier;
     this.lease = lease;
-    long origin = runtime.nanoClock().getAsLong() - 1;
-    this.clock = () -> runtime.nanoClock().getAsLong() - origin;
-    this.leadership = new LeadershipCalls(group, runtime.scheduler());
+    this.scheduler = runtime.scheduler();
+    long origin = scheduler.nanoTime() - 1;
+    this.clock = () -> scheduler.nanoTime() - origin;
+    this.leadership = new LeadershipCalls(group, scheduler);
     this.proposer = new Proposer(consensus, lease, clock, leadership, this::notLeader, runtime);
-    this.catchUp = new CatchUp(group, copies, runtime.scheduler().threads("catch-up-" + group));
+    this.catchUp = new CatchUp(group, copies, scheduler);
     this.entries = new CommittedEntries(group, applier, proposer, catchUp);
   }
 
@@ -121,6 +124,11 @@ public final class RaftLog implements CommandLog {
     return pending.future;
   }
 
+  @Override
+  public <R> R submitAndWait(Command<R> command) {
+    return CommandLog.await(scheduler, submit(command));
+  }
+
   private long deadline() {
     return clock.getAsLong() + RaftLimits.ANSWER_NANOS;
   }
@@ -128,7 +136,7 @@ public final class RaftLog implements CommandLog {
   @Override
   public void awaitReadable() {
     if (!isCoveredByLease()) {
-      CommandLog.await(afterBarrier());
+      CommandLog.await(scheduler, afterBarrier());
     }
   }
 
@@ -251,7 +259,7 @@ public final class RaftLog implements CommandLog {
   /** Every submitted command gets a result within five seconds. */
   @Override
   public void close() {
-    proposer.drain().join();
+    scheduler.join(proposer.drain());
     catchUp.close();
     try {
       consensus.close();

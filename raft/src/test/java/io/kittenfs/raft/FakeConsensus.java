@@ -10,18 +10,23 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /**
- * One process of one member of a {@link FakeCluster}: Raft without timers. The cluster decides what
- * it does, and when.
+ * One process of one member of a group: Raft without timers. A {@link FakeCluster} or a {@link
+ * TimedConsensus} decides what it does, and when.
  */
 final class FakeConsensus implements Consensus {
+  /** Members are numbered below this. */
+  private static final int MEMBERS = 64;
+
   private final int self;
   private final FakeDisk disk;
-  private final FakeNetwork network;
+  private final Network network;
   private final Random random;
+  private final boolean isCareless;
 
   /** Proposed entries that are not appended yet, in order. */
   private final Deque<Proposal> proposals = new ArrayDeque<>();
@@ -30,8 +35,8 @@ final class FakeConsensus implements Consensus {
   private final Deque<Runnable> news = new ArrayDeque<>();
 
   private final Set<Integer> votes = new TreeSet<>();
-  private final int[] matched = new int[FakeCluster.NODES];
-  private final int[] next = new int[FakeCluster.NODES];
+  private final int[] matched = new int[MEMBERS];
+  private final int[] next = new int[MEMBERS];
   private Events events;
   private Role role = Role.FOLLOWER;
   private int leader = FakeDisk.NOBODY;
@@ -51,7 +56,16 @@ final class FakeConsensus implements Consensus {
 
   private record Proposal(byte[] entry, Runnable rejected) {}
 
-  FakeConsensus(int self, FakeDisk disk, FakeNetwork network, Random random) {
+  /** Carries messages between the members. */
+  interface Network {
+    void send(int from, int to, Consumer<FakeConsensus> delivery);
+  }
+
+  /**
+   * @param isCareless whether it sometimes forgets a proposal, or sends only a part of its entries
+   */
+  FakeConsensus(int self, FakeDisk disk, Network network, Random random, boolean isCareless) {
+    this.isCareless = isCareless;
     this.self = self;
     this.disk = disk;
     this.network = network;
@@ -60,8 +74,12 @@ final class FakeConsensus implements Consensus {
 
   @Override
   public void start(Events listener) {
+    start(listener, (int) listener.position().index());
+  }
+
+  /** Begins to take part, and delivers the entries behind this index. */
+  void start(Events listener, int position) {
     events = listener;
-    int position = (int) listener.position().index();
     // Delivers some entries again.
     applied = Math.max(0, position - random.nextInt(4));
     committed = applied;
@@ -87,7 +105,7 @@ final class FakeConsensus implements Consensus {
     }
     if (!isReady()) {
       proposal.rejected().run();
-    } else if (random.nextInt(100) > 0) {
+    } else if (!isCareless || random.nextInt(100) > 0) {
       disk.entries.add(new FakeDisk.Entry(disk.term, proposal.entry(), null));
     }
     return true;
@@ -190,6 +208,12 @@ final class FakeConsensus implements Consensus {
     }
   }
 
+  /** Gives up its leadership, if it has it. */
+  void stepDown() {
+    leader = FakeDisk.NOBODY;
+    follow();
+  }
+
   private void follow() {
     if (isLeader()) {
       news.add(events::following);
@@ -208,7 +232,7 @@ final class FakeConsensus implements Consensus {
     long term = disk.term;
     int previous = Math.min(next[to] - 1, disk.size());
     long previousTerm = disk.termAt(previous);
-    int end = disk.size() - (disk.size() > previous ? random.nextInt(2) : 0);
+    int end = disk.size() - (isCareless && disk.size() > previous ? random.nextInt(2) : 0);
     List<FakeDisk.Entry> more = List.copyOf(disk.entries.subList(previous, end));
     int known = committed;
     network.send(self, to, it -> it.onAppend(self, term, previous, previousTerm, more, known));

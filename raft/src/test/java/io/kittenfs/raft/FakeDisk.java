@@ -24,7 +24,12 @@ final class FakeDisk {
    * @param bytes null for an entry about voting members
    * @param voters the voting members from this entry on; null for other entries
    */
-  record Entry(long term, byte[] bytes, FakeVoters voters) {}
+  record Entry(long term, byte[] bytes, FakeVoters voters) {
+    /** Whether it only stands for an entry from before a recovery. */
+    boolean isMissing() {
+      return bytes == null && voters == null;
+    }
+  }
 
   /** The index of the last entry about voting members; 0 if there is none. */
   int votersIndex() {

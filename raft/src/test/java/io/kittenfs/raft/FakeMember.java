@@ -155,7 +155,7 @@ final class FakeMember {
       database = Database.open(directory, new FailingEngine(), RowKeys.residentFamilies());
       StateMachine machine = new Machine();
       cluster.faults().opened(database);
-      consensus = new FakeConsensus(index, disk, cluster.network(), cluster.random());
+      consensus = new FakeConsensus(index, disk, cluster.network(), cluster.random(), true);
       long origin = nanos() - 1;
       log =
           new RaftLog(
@@ -166,8 +166,8 @@ final class FakeMember {
               cluster.faults().lease(() -> nanos() - origin),
               new NoCopies(),
               new LogRuntime(
-                  this::nanos,
                   new FakeScheduler(
+                      this::nanos,
                       (nanos, action) -> timers.add(new Due(nanos() + nanos, timersSet++, action)),
                       tasks::add),
                   cluster.random(),

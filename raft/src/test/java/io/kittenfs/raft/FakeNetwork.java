@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
  * The messages between the members of a {@link FakeCluster}: they arrive in any order, twice, or
  * never.
  */
-final class FakeNetwork {
+final class FakeNetwork implements FakeConsensus.Network {
   private static final int MESSAGES_MAX = 20;
 
   private final Random random;
@@ -30,7 +30,8 @@ final class FakeNetwork {
     this.random = random;
   }
 
-  void send(int from, int to, Consumer<FakeConsensus> delivery) {
+  @Override
+  public void send(int from, int to, Consumer<FakeConsensus> delivery) {
     if (!cut[from][to]) {
       messages.add(new Message(from, to, delivery));
       if (messages.size() > MESSAGES_MAX) {

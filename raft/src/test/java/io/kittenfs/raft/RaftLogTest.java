@@ -19,8 +19,7 @@ class RaftLogTest extends CommandLogContract {
         new CounterCodec(),
         new OneMember(),
         new NoCopies(),
-        new LogRuntime(
-            System::nanoTime, new SystemScheduler(), new Random(1), CommitObserver.NONE));
+        new LogRuntime(new SystemScheduler(), new Random(1), CommitObserver.NONE));
   }
 
   /** Other copies have the commands that this one failed to apply. */

@@ -67,9 +67,10 @@ final class ScriptedLog implements Consensus {
             this,
             copies,
             new LogRuntime(
-                () -> nanos,
                 new FakeScheduler(
-                    (after, action) -> timers.add(new Due(nanos + after, action)), tasks::add),
+                    () -> nanos,
+                    (after, action) -> timers.add(new Due(nanos + after, action)),
+                    tasks::add),
                 new Random(1),
                 (commands, took) -> commits.add(new Committed(commands, took))));
   }

@@ -3,23 +3,28 @@ package io.kittenfs.worker;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.Signal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 
 /**
  * Sends one file to all other members of a group at once and waits until a majority, this member
  * included, has it. Used by one thread; the uploads run on others.
  */
 final class BlobFanOut {
-  private static final long LOOK_MILLIS = 50;
+  private static final Duration LOOK = Duration.ofMillis(50);
 
   private final ReplicationLimits limits;
   private final long bytes;
   private final int needed;
+  private final Scheduler scheduler;
+  private final Signal ended = new Signal();
   private final List<BlobUpload> uploads = new ArrayList<>();
 
   /** Uploads to copies that do not count towards the majority. */
@@ -29,7 +34,8 @@ final class BlobFanOut {
    * @param bytes size of the file
    * @param needed how many other members must store the file to make a majority with this one
    */
-  BlobFanOut(ReplicationLimits limits, long bytes, int needed) {
+  BlobFanOut(ReplicationLimits limits, long bytes, int needed, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.limits = limits;
     this.bytes = bytes;
     this.needed = needed;
@@ -50,17 +56,13 @@ final class BlobFanOut {
 
   private void start(
       Executor executor, BiConsumer<Runnable, CancellableCalls> call, List<BlobUpload> to) {
-    BlobUpload upload = new BlobUpload(call, this::wake);
+    BlobUpload upload = new BlobUpload(call, ended::raise, scheduler::nanoTime);
     to.add(upload);
     try {
       executor.execute(upload);
     } catch (RejectedExecutionException tooMuchIsSentAlready) {
       upload.refuse();
     }
-  }
-
-  private synchronized void wake() {
-    notifyAll();
   }
 
   /**
@@ -70,8 +72,8 @@ final class BlobFanOut {
    */
   void await() {
     try {
-      awaitMajority();
-      awaitRest();
+      await(this::hasMajority);
+      await(this::isRestOver);
     } catch (InterruptedException e) {
       throw new IllegalStateException("a thread of a request was interrupted", e);
     } finally {
@@ -80,37 +82,42 @@ final class BlobFanOut {
     }
   }
 
-  private synchronized void awaitMajority() throws InterruptedException {
-    long start = System.nanoTime();
-    while (count(BlobUpload.State.STORED) < needed) {
-      int full = count(BlobUpload.State.FULL);
-      if (full > 0 && uploads.size() - full < needed) {
-        throw new KittenException(
-            ErrorCode.DISK_FULL,
-            "The disks of too many copies are nearly full, so no majority can store this value."
-                + " Nothing was stored.");
-      }
-      boolean isOver =
-          uploads.size() - full - count(BlobUpload.State.FAILED) < needed
-              || isOver(start, limits.deadline(bytes))
-              || isOver(lastMoved(), limits.silence(bytes));
-      if (isOver) {
-        throw new KittenException(
-            ErrorCode.UNAVAILABLE,
-            "No majority of the copies confirmed this value in time. Nothing was stored; try"
-                + " again.");
-      }
-      wait(LOOK_MILLIS);
+  /** Waits for a condition, which gets the time at which the wait began. */
+  private void await(LongPredicate condition) throws InterruptedException {
+    long start = scheduler.nanoTime();
+    while (!ended.await(scheduler, () -> condition.test(start), LOOK)) {
+      // The limits depend on the time, so they are checked again.
     }
   }
 
-  private synchronized void awaitRest() throws InterruptedException {
-    long start = System.nanoTime();
-    while (count(BlobUpload.State.RUNNING) > 0
-        && !isOver(start, limits.rest())
-        && !isOver(lastMoved(), limits.restSilence())) {
-      wait(LOOK_MILLIS);
+  private boolean hasMajority(long start) {
+    if (count(BlobUpload.State.STORED) >= needed) {
+      return true;
     }
+    int full = count(BlobUpload.State.FULL);
+    if (full > 0 && uploads.size() - full < needed) {
+      throw new KittenException(
+          ErrorCode.DISK_FULL,
+          "The disks of too many copies are nearly full, so no majority can store this value."
+              + " Nothing was stored.");
+    }
+    boolean isOver =
+        uploads.size() - full - count(BlobUpload.State.FAILED) < needed
+            || isOver(start, limits.deadline(bytes))
+            || isOver(lastMoved(), limits.silence(bytes));
+    if (isOver) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "No majority of the copies confirmed this value in time. Nothing was stored; try"
+              + " again.");
+    }
+    return false;
+  }
+
+  private boolean isRestOver(long start) {
+    return count(BlobUpload.State.RUNNING) == 0
+        || isOver(start, limits.rest())
+        || isOver(lastMoved(), limits.restSilence());
   }
 
   private int count(BlobUpload.State state) {
@@ -119,7 +126,7 @@ final class BlobFanOut {
 
   /** When bytes were last sent to a member that does not have the file yet. */
   private long lastMoved() {
-    long now = System.nanoTime();
+    long now = scheduler.nanoTime();
     long shortest =
         uploads.stream()
             .filter(upload -> upload.state() == BlobUpload.State.RUNNING)
@@ -129,7 +136,7 @@ final class BlobFanOut {
     return now - shortest;
   }
 
-  private static boolean isOver(long since, Duration length) {
-    return System.nanoTime() - since > length.toNanos();
+  private boolean isOver(long since, Duration length) {
+    return scheduler.nanoTime() - since > length.toNanos();
   }
 }

@@ -4,6 +4,7 @@ import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** The upload of one file to one member of a group. Safe for many threads. */
 final class BlobUpload implements Runnable {
@@ -23,14 +24,17 @@ final class BlobUpload implements Runnable {
   private final Runnable ended;
   private final CancellableCalls running = new CancellableCalls();
   private volatile State state = State.RUNNING;
-  private volatile long movedAt = System.nanoTime();
+  private final LongSupplier nanoTime;
+  private volatile long movedAt;
 
   /**
    * @param call sends the file and returns when the member has it; runs its first argument whenever
    *     bytes were sent
    * @param ended called when the upload has ended
    */
-  BlobUpload(BiConsumer<Runnable, CancellableCalls> call, Runnable ended) {
+  BlobUpload(BiConsumer<Runnable, CancellableCalls> call, Runnable ended, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.movedAt = nanoTime.getAsLong();
     this.call = call;
     this.ended = ended;
   }
@@ -39,7 +43,7 @@ final class BlobUpload implements Runnable {
   public void run() {
     State end = State.FAILED;
     try {
-      call.accept(() -> movedAt = System.nanoTime(), running);
+      call.accept(() -> movedAt = nanoTime.getAsLong(), running);
       end = State.STORED;
     } catch (KittenException e) {
       end = e.code() == ErrorCode.DISK_FULL ? State.FULL : State.FAILED;
@@ -62,7 +66,7 @@ final class BlobUpload implements Runnable {
     return state;
   }
 
-  /** When bytes were last sent, by {@link System#nanoTime}. */
+  /** When bytes were last sent, by the steady clock. */
   long movedAt() {
     return movedAt;
   }

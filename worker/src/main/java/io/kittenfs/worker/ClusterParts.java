@@ -1,12 +1,12 @@
 package io.kittenfs.worker;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.kittenfs.api.KeysHere;
 import io.kittenfs.api.KvRoutes;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.ClusterClient;
+import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.client.routed.MapCache;
 import io.kittenfs.client.routed.UnreachableWorkers;
 import io.kittenfs.http.Exchange;
@@ -27,9 +27,9 @@ import io.kittenfs.wire.Traffic;
 import io.kittenfs.worker.groups.GroupReplica;
 import io.kittenfs.worker.groups.GroupReplicas;
 import io.kittenfs.worker.groups.OpenableStore;
-import io.kittenfs.worker.groups.RatisVotingNodes;
 import io.kittenfs.worker.groups.Scrubs;
 import io.kittenfs.worker.groups.SpaceForCopies;
+import io.kittenfs.worker.groups.VotingNodes;
 import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
@@ -41,20 +41,17 @@ import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.Closeable;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /** The components that make a worker part of the cluster, wired together. */
 final class ClusterParts implements Closeable {
@@ -77,7 +74,7 @@ final class ClusterParts implements Closeable {
   private final AtomicReference<Duration> keepDeleted;
   private final NodeTls tls;
   private final Scheduler scheduler;
-  private final ThreadPoolExecutor blobSenders = blobSenders();
+  private final Semaphore blobSenders = new Semaphore(BLOB_SENDERS);
 
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
@@ -102,7 +99,7 @@ final class ClusterParts implements Closeable {
       WorkerMachine machine) {
     this.identity = identity;
     this.tls = tls;
-    this.scheduler = machine.scheduler();
+    this.scheduler = stores.scheduler();
     this.clock = stores.clock();
     this.keepDeleted = stores.keepDeleted();
     WorkerSettings settings = stores.settings();
@@ -113,19 +110,19 @@ final class ClusterParts implements Closeable {
     this.maps = new MapCache(identity::view);
     this.store = new SoloStore(stores, identity, maps);
     BodyRules bodies = settings.bodies().withoutImports();
-    RandomGenerator random = new SecureRandom();
+    Jitter jitter = new Jitter(stores.random());
     this.replicas =
         new GroupReplicas(
             stores.data(),
             new SpaceForCopies(stores.usableBytes(), settings.minFree()),
-            new RatisVotingNodes(
+            new VotingNodes(
                 settings.http().host(),
                 settings.raftPort(),
                 settings.trustsNetwork(),
                 identity,
                 settings.logKept(),
                 machine.copyTimes(),
-                machine.network(),
+                machine.consensus(),
                 tls,
                 stores,
                 group ->
@@ -134,10 +131,10 @@ final class ClusterParts implements Closeable {
                         group.id(),
                         () -> copies(group),
                         () -> leaderElsewhere(group),
-                        blobSenders,
+                        this::sendBlob,
                         ReplicationLimits.DEFAULT),
                 tellMaster,
-                random,
+                stores.random(),
                 stores.commits().of("groups"),
                 scheduler),
             bodies,
@@ -159,7 +156,7 @@ final class ClusterParts implements Closeable {
                 clock,
                 index -> Optional.ofNullable(saidToBeDown.get(index)),
                 ClusterClient.TIMEOUT),
-            machine.jitter());
+            jitter);
     this.tellMaster = tellMaster;
     this.mover =
         new SlotMover(
@@ -168,7 +165,7 @@ final class ClusterParts implements Closeable {
             new MovePace(settings.movePause(), this::requestsThatSlowMoves, machine.nanoTime()),
             observer,
             tellMaster,
-            machine.jitter(),
+            jitter,
             scheduler);
   }
 
@@ -180,14 +177,20 @@ final class ClusterParts implements Closeable {
   }
 
   /** Refuses more files at a time, because their requests would wait for each other. */
-  private static ThreadPoolExecutor blobSenders() {
-    return new ThreadPoolExecutor(
-        0,
-        BLOB_SENDERS,
-        10,
-        TimeUnit.SECONDS,
-        new SynchronousQueue<>(),
-        new ThreadFactoryBuilder().setNameFormat("blob-sender").setDaemon(true).build());
+  private void sendBlob(Runnable sending) {
+    if (!blobSenders.tryAcquire()) {
+      throw new RejectedExecutionException("too many files are being sent");
+    }
+    scheduler
+        .threads("blob-sender")
+        .execute(
+            () -> {
+              try {
+                sending.run();
+              } finally {
+                blobSenders.release();
+              }
+            });
   }
 
   /** The present addresses of a group's other copies. */
@@ -330,7 +333,6 @@ final class ClusterParts implements Closeable {
         replicas;
         scrubs) {
       mover.close();
-      blobSenders.shutdownNow();
     }
   }
 }

@@ -94,7 +94,7 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   private void send(CopyAddresses copies, BlobContent blob, Source file) {
-    BlobFanOut fanOut = new BlobFanOut(limits, blob.size(), copies.needed());
+    BlobFanOut fanOut = new BlobFanOut(limits, blob.size(), copies.needed(), http.scheduler());
     for (NodeAddress member : copies.members()) {
       fanOut.start(executor, (moved, running) -> upload(member, blob, file, moved, running));
     }

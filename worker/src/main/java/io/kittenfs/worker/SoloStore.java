@@ -4,6 +4,7 @@ import io.kittenfs.api.Openable;
 import io.kittenfs.client.routed.MapCache;
 import io.kittenfs.model.Group;
 import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Mutex;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.worker.groups.OpenableStore;
@@ -31,11 +32,13 @@ final class SoloStore implements StoreAccess, Closeable {
   private final OpenableStore store;
   private final WorkerIdentity identity;
   private final MapCache maps;
+  private final Mutex changing;
   private volatile boolean wanted = true;
   private final SlotReporter reporter = new SlotReporter();
 
   SoloStore(StoreOpener stores, WorkerIdentity identity, MapCache maps) {
-    this.store = new OpenableStore(() -> stores.cluster(group().orElseThrow()));
+    this.store = new OpenableStore(() -> stores.cluster(group().orElseThrow()), stores.scheduler());
+    this.changing = new Mutex(stores.scheduler());
     this.identity = identity;
     this.maps = maps;
   }
@@ -46,9 +49,12 @@ final class SoloStore implements StoreAccess, Closeable {
   }
 
   /** Opens the store, if this worker has an index. */
-  synchronized void open() throws IOException {
-    wanted = true;
-    openIfWanted();
+  void open() throws IOException {
+    changing.run(
+        () -> {
+          wanted = true;
+          openIfWanted();
+        });
   }
 
   /**
@@ -57,11 +63,11 @@ final class SoloStore implements StoreAccess, Closeable {
    */
   private void openSoon() throws IOException {
     if (wanted && !store.isOpen()) {
-      openIfWanted();
+      changing.run(this::openIfWanted);
     }
   }
 
-  private synchronized void openIfWanted() throws IOException {
+  private void openIfWanted() throws IOException {
     if (wanted && group().isPresent() && !store.isOpen()) {
       store.open();
     }
@@ -69,9 +75,12 @@ final class SoloStore implements StoreAccess, Closeable {
 
   /** Waits until no request uses the store, then closes it. Idempotent. */
   @Override
-  public synchronized void close() throws IOException {
-    wanted = false;
-    store.close();
+  public void close() throws IOException {
+    changing.run(
+        () -> {
+          wanted = false;
+          store.close();
+        });
   }
 
   /** Whether the store is open. */

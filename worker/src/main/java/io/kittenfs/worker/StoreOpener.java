@@ -16,11 +16,12 @@ import io.kittenfs.worker.groups.CopyOpener;
 import io.kittenfs.worker.registration.WorkerClock;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /**
  * Opens the stores of a worker.
@@ -41,7 +42,8 @@ record StoreOpener(
     LongSupplier usableBytes,
     AtomicReference<Duration> keepDeleted,
     LogMetrics commits,
-    Scheduler scheduler)
+    Scheduler scheduler,
+    RandomGenerator random)
     implements CopyOpener {
   /** Opens the store of node-local keys. */
   Store own() throws IOException {
@@ -60,8 +62,7 @@ record StoreOpener(
    */
   @Override
   public Store copy(Path directory, LogFactory logs, BlobPeers peers) throws IOException {
-    StoreClock time = new StoreClock(clock, System::nanoTime, clock::objection, scheduler);
-    return open(directory, ofCluster(), logs, time, peers);
+    return open(directory, ofCluster(), logs, clock::objection, peers);
   }
 
   private StoreOptions ofCluster() {
@@ -75,7 +76,7 @@ record StoreOpener(
 
   @Override
   public StoreRenewal renewal(Path directory) {
-    return new StoreRenewal(directory, engine, space(), clock, new SecureRandom());
+    return new StoreRenewal(directory, engine, space(), clock, random);
   }
 
   private SpaceGuard space() {
@@ -86,14 +87,18 @@ record StoreOpener(
     CommitObserver observer = commits.of(log);
     LogFactory factory =
         (database, machine) ->
-            new LocalLog(database, machine, settings.fsync(), log + "-log", observer);
-    StoreClock time = new StoreClock(clock, System::nanoTime, Optional::empty, scheduler);
-    return open(directory, options, factory, time, BlobPeers.NONE);
+            new LocalLog(database, machine, settings.fsync(), log + "-log", scheduler, observer);
+    return open(directory, options, factory, Optional::empty, BlobPeers.NONE);
   }
 
   private Store open(
-      Path directory, StoreOptions options, LogFactory logs, StoreClock time, BlobPeers peers)
+      Path directory,
+      StoreOptions options,
+      LogFactory logs,
+      Supplier<Optional<String>> objection,
+      BlobPeers peers)
       throws IOException {
-    return Store.open(directory, engine, options, logs, space(), time, new SecureRandom(), peers);
+    StoreClock time = new StoreClock(clock, scheduler::nanoTime, objection, scheduler);
+    return Store.open(directory, engine, options, logs, space(), time, random, peers);
   }
 }

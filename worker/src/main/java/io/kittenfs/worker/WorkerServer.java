@@ -4,11 +4,12 @@ import com.google.common.io.Closer;
 import io.kittenfs.api.ApiDescription;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.server.HttpService;
-import io.kittenfs.http.server.ListeningPort;
+import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.worker.groups.GroupReplica;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
@@ -35,9 +35,12 @@ public final class WorkerServer implements Closeable {
   private final Closer parts;
   private final AdvertisedUrl url;
   private final ClusterParts cluster;
-  private final HttpService http;
+  private final Port.Service http;
+  private final int port;
 
-  private WorkerServer(Closer parts, AdvertisedUrl url, ClusterParts cluster, HttpService http) {
+  private WorkerServer(
+      Closer parts, AdvertisedUrl url, ClusterParts cluster, Port.Service http, int port) {
+    this.port = port;
     this.parts = parts;
     this.url = url;
     this.cluster = cluster;
@@ -102,9 +105,10 @@ public final class WorkerServer implements Closeable {
       Closer parts)
       throws IOException {
     // Before there is any directory: a node that cannot listen leaves none behind.
-    ListeningPort port = parts.register(ListeningPort.open(settings.http()));
-    NodeTls tls = parts.register(new NodeTls(settings.http().tls(), machine.scheduler()));
-    AdvertisedUrl url = new AdvertisedUrl(settings, port.number());
+    Port port = parts.register(machine.base().listen(settings.http()));
+    Scheduler scheduler = machine.base().scheduler();
+    NodeTls tls = parts.register(new NodeTls(settings.http().tls(), scheduler));
+    AdvertisedUrl url = new AdvertisedUrl(settings, port.url().port());
     if (!tls.isFor(url.last().host())) {
       LoggerFactory.getLogger(WorkerServer.class)
           .warn(
@@ -115,12 +119,17 @@ public final class WorkerServer implements Closeable {
     }
     // Locked for as long as the process runs, also while the store is closed.
     Path data = parts.register(settings.data().lock()).directory();
-    Engine engine = Engine.choose(settings.engine(), data.resolve("native"));
-    WorkerClock clock = new WorkerClock(wall, System::nanoTime);
-    WorkerIdentity identity = WorkerIdentity.start(data, engine.name(), clock, UUID::randomUUID);
+    Engine engine = machine.base().engine(settings.engine(), data);
+    WorkerClock clock = new WorkerClock(wall, scheduler::nanoTime);
+    WorkerIdentity identity =
+        WorkerIdentity.start(data, engine.name(), clock, machine.base()::newUuid);
     NodeClient client =
         parts.register(
-            new NodeClient(identity::cluster, settings.http().secret(), machine.network(), tls));
+            new NodeClient(
+                identity::cluster,
+                settings.http().secret(),
+                machine.base().connect(tls),
+                scheduler));
     StoreOpener stores =
         new StoreOpener(
             data,
@@ -130,8 +139,9 @@ public final class WorkerServer implements Closeable {
             () -> machine.usableBytes().applyAsLong(data),
             new AtomicReference<>(),
             new LogMetrics(),
-            machine.scheduler());
-    OpenableStore own = parts.register(new OpenableStore(stores::own));
+            scheduler,
+            machine.base().random());
+    OpenableStore own = parts.register(new OpenableStore(stores::own, scheduler));
     own.open();
     // The two need each other; nothing uses this before it is set.
     AtomicReference<MasterLink> link = new AtomicReference<>();
@@ -160,9 +170,10 @@ public final class WorkerServer implements Closeable {
                             () -> cluster.report(own),
                             cluster::replied,
                             mustStop),
-                        Registration.Pace.every(settings.heartbeat(), machine.jitter()),
+                        Registration.Pace.every(
+                            settings.heartbeat(), new Jitter(machine.base().random())),
                         clock,
-                        machine.scheduler())))
+                        scheduler)))
         .ifPresent(link::set);
 
     NodeContext context = new NodeContext(url, Optional.ofNullable(link.get()));
@@ -171,11 +182,9 @@ public final class WorkerServer implements Closeable {
     CloneRoutes clones =
         new CloneRoutes(own, new PeerDirectory(identity, client, settings.master()), client);
     WorkerRoutes worker = new WorkerRoutes(own, cluster, identity, facts, context);
-    HttpService http =
+    Port.Service http =
         parts.register(
-            HttpService.start(
-                settings.http(),
-                port,
+            port.serve(
                 tls,
                 identity::self,
                 new AccessControl(settings.http().secret(), identity::tokens, clock),
@@ -201,7 +210,7 @@ public final class WorkerServer implements Closeable {
         .map(parts::register)
         .ifPresent(Registration::start);
     cluster.start();
-    return new WorkerServer(parts, url, cluster, http);
+    return new WorkerServer(parts, url, cluster, http, port.url().port());
   }
 
   private static UsageStats figures(OpenableStore own, ClusterParts cluster) {
@@ -238,10 +247,10 @@ public final class WorkerServer implements Closeable {
 
   /** The port on which it listens. */
   int port() {
-    return http.port();
+    return port;
   }
 
-  /** All its routes, as {@link HttpService#routes} returns them. */
+  /** All its routes, as {@link Port.Service#routes} returns them. */
   List<String> routes() {
     return http.routes();
   }

@@ -10,6 +10,7 @@ import io.kittenfs.log.CounterMachine;
 import io.kittenfs.log.CounterMachine.Add;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.log.LocalLog;
+import io.kittenfs.tasks.SystemScheduler;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import java.io.IOException;
@@ -58,7 +59,12 @@ class LogMetricsTest {
     try (Database database = TestDatabases.open(directory, EngineChoice.AUTO);
         CommandLog log =
             new LocalLog(
-                database, new CounterMachine(), Fsync.ALWAYS, "log", metrics.of("cluster"))) {
+                database,
+                new CounterMachine(),
+                Fsync.ALWAYS,
+                "log",
+                new SystemScheduler(),
+                metrics.of("cluster"))) {
       log.submitAndWait(new Add(1));
       log.submitAndWait(new Add(1));
       assertThat(durations().getCount()).isEqualTo(2);

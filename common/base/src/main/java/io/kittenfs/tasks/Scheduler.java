@@ -1,16 +1,27 @@
 package io.kittenfs.tasks;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** The timer and the threads for all background work of a node. Thread-safe. */
+/**
+ * The steady clock, the timer and the threads of a node. Threads also wait through it, so that a
+ * simulation can run a node in virtual time. Thread-safe.
+ */
 public interface Scheduler {
+  /** The limit of a wait that has none. */
+  Duration FOREVER = Duration.ofDays(36_500);
+
   /** An action that waits for its time. */
   @FunctionalInterface
   interface Timer {
     /** Drops the action, unless it has begun. */
     void cancel();
   }
+
+  /** As {@link System#nanoTime}: is never set, and continues while the process is suspended. */
+  long nanoTime();
 
   /** Runs an action once, after this time or slightly later. It must be short and not block. */
   Timer after(Duration delay, Runnable action);
@@ -22,4 +33,50 @@ public interface Scheduler {
    * @param name shown in the log and in thread dumps while a task runs
    */
   Executor threads(String name);
+
+  /**
+   * Waits until a future is complete, normally or not. The caller must hold no monitor; see {@link
+   * Mutex}.
+   *
+   * @return false after a timeout
+   */
+  boolean await(CompletableFuture<?> event, Duration atMost) throws InterruptedException;
+
+  /** The same, but an interrupt only stays set. */
+  default boolean awaitUninterruptibly(CompletableFuture<?> event, Duration atMost) {
+    long end = nanoTime() + atMost.toNanos();
+    boolean isInterrupted = false;
+    try {
+      while (true) {
+        try {
+          return await(event, Duration.ofNanos(end - nanoTime()));
+        } catch (InterruptedException e) {
+          isInterrupted = true;
+        }
+      }
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** As {@link CompletableFuture#join}. */
+  @CanIgnoreReturnValue
+  default <T> T join(CompletableFuture<T> result) {
+    while (!result.isDone()) {
+      boolean unused = awaitUninterruptibly(result, FOREVER);
+    }
+    return result.join();
+  }
+
+  /** Waits for this long. */
+  default void sleep(Duration time) throws InterruptedException {
+    boolean unused = await(new CompletableFuture<>(), time);
+  }
+
+  /** The same, but an interrupt only stays set. */
+  default void sleepUninterruptibly(Duration time) {
+    boolean unused = awaitUninterruptibly(new CompletableFuture<>(), time);
+  }
 }

@@ -2,12 +2,16 @@ package io.kittenfs.tasks;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A scheduler with real time and real threads. It needs no closing: each thread ends after a minute
@@ -35,6 +39,21 @@ public final class SystemScheduler implements Scheduler {
 
   private static ThreadFactory daemons(String name) {
     return new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build();
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public boolean await(CompletableFuture<?> event, Duration atMost) throws InterruptedException {
+    try {
+      event.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | CancellationException | TimeoutException e) {
+      return event.isDone();
+    }
   }
 
   @Override

@@ -1,11 +1,9 @@
 package io.kittenfs.tasks;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -22,7 +20,7 @@ public final class TaskQueue implements AutoCloseable {
   private final Scheduler scheduler;
   private final String name;
   private final Executor inOrder;
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   // Changed under this object's monitor, which also guards the jobs.
   private final List<Job> jobs = new ArrayList<>();
@@ -79,7 +77,7 @@ public final class TaskQueue implements AutoCloseable {
 
   /** Ends the jobs and accepts no more tasks; those that wait still run. Idempotent. */
   public synchronized void stop() {
-    execute(ended::countDown);
+    execute(() -> ended.complete(null));
     isStopped = true;
     jobs.forEach(Job::cancelPlan);
   }
@@ -88,13 +86,13 @@ public final class TaskQueue implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    Uninterruptibles.awaitUninterruptibly(ended);
+    scheduler.join(ended);
   }
 
   /** The same, but waits no longer than this. */
   public void close(Duration patience) {
     stop();
-    if (!Uninterruptibles.awaitUninterruptibly(ended, patience)) {
+    if (!scheduler.awaitUninterruptibly(ended, patience)) {
       LOGGER.warn("Task {} did not end within {} s; closing anyway", name, patience.toSeconds());
     }
   }

@@ -1,5 +1,5 @@
 /**
- * Work in the background: the scheduler with the threads of a node, queues of tasks, and jobs that
- * repeat. Uses {@code error}.
+ * Time and threads: the scheduler of a node, queues of tasks, jobs that repeat, and ways to wait.
+ * Uses {@code error}.
  */
 package io.kittenfs.tasks;

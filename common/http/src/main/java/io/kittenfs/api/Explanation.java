@@ -1,6 +1,5 @@
 package io.kittenfs.api;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.routed.ClusterClient;
@@ -23,7 +22,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 
 /**
  * Reports where a key is stored and why: {@code GET /explain/{key}}. Safe for use by many threads.
@@ -107,8 +106,8 @@ final class Explanation {
     asked.forEach(
         (worker, answer) -> {
           try {
-            found.put(worker, Uninterruptibles.getUninterruptibly(answer));
-          } catch (ExecutionException e) {
+            found.put(worker, client.scheduler().join(answer));
+          } catch (CompletionException e) {
             told.put(worker, new UnknownCopy(worker, e.getCause().getMessage()));
           }
         });

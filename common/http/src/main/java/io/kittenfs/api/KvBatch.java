@@ -44,6 +44,7 @@ final class KvBatch {
   private final Bulkhead batches;
   private final Bulkhead lists;
   private final Failures failures = new Failures();
+  private final Scheduler scheduler;
   private final Executor threads;
 
   /**
@@ -55,6 +56,7 @@ final class KvBatch {
     this.routes = routes;
     this.batches = batches;
     this.lists = lists;
+    this.scheduler = scheduler;
     this.threads = new ThreadShare(scheduler.threads("batch"), THREADS);
   }
 
@@ -170,7 +172,7 @@ final class KvBatch {
 
     private void writeNext() throws IOException {
       Pending next = pending.remove();
-      exchange.output().write(next.answer().join());
+      exchange.output().write(scheduler.join(next.answer()));
       exchange.output().write('\n');
       last.remove(next.key(), next.answer());
     }

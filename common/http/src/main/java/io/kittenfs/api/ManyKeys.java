@@ -238,7 +238,7 @@ final class ManyKeys {
       CompletionException failure = null;
       for (CompletableFuture<Boolean> result : results) {
         try {
-          changed += result.join() ? 1 : 0;
+          changed += client.scheduler().join(result) ? 1 : 0;
         } catch (CompletionException e) {
           failure = e;
         }

@@ -1,9 +1,12 @@
 package io.kittenfs.api;
 
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -15,10 +18,12 @@ import java.util.function.Function;
 public class Openable<T extends Closeable> implements Closeable {
   private final Opener<T> opener;
 
-  /** Uses hold it shared, and closing holds it alone. */
-  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private final Scheduler scheduler;
+  private final Mutex changing;
+  private final AtomicInteger uses = new AtomicInteger();
+  private final Signal unused = new Signal();
 
-  /** Null while closed; changed under this object's monitor. */
+  /** Null while closed; changed under {@link #changing}. */
   private volatile T opened;
 
   /** Opens it. */
@@ -40,8 +45,10 @@ public class Openable<T extends Closeable> implements Closeable {
   }
 
   /** Creates it closed. */
-  public Openable(Opener<T> opener) {
+  public Openable(Opener<T> opener, Scheduler scheduler) {
     this.opener = opener;
+    this.scheduler = scheduler;
+    this.changing = new Mutex(scheduler);
   }
 
   /**
@@ -59,7 +66,7 @@ public class Openable<T extends Closeable> implements Closeable {
       use.use(lent);
       return true;
     } finally {
-      lock.readLock().unlock();
+      giveBack();
     }
   }
 
@@ -72,26 +79,33 @@ public class Openable<T extends Closeable> implements Closeable {
     try {
       return Optional.of(question.apply(lent));
     } finally {
-      lock.readLock().unlock();
+      giveBack();
     }
   }
 
-  /** Returns it with the lock held shared, or null without the lock. */
+  /** Returns it and counts a use, or null. */
   private T borrow() {
-    // This never waits for a thread that closes, and fails only when all other uses have ended.
-    if (!lock.readLock().tryLock()) {
+    if (opened == null) {
       return null;
     }
+    // Counted first: a thread that closes then sees this use, or this use sees it closed.
+    uses.incrementAndGet();
     T lent = opened;
     if (lent == null) {
-      lock.readLock().unlock();
+      giveBack();
     }
     return lent;
   }
 
+  private void giveBack() {
+    if (uses.decrementAndGet() == 0) {
+      unused.raise();
+    }
+  }
+
   /** How many uses run now. */
   public int uses() {
-    return lock.getReadLockCount();
+    return uses.get();
   }
 
   /** Whether it may be used. */
@@ -104,25 +118,22 @@ public class Openable<T extends Closeable> implements Closeable {
    *
    * @throws IOException as the opener does
    */
-  public synchronized void open() throws IOException {
-    if (opened == null) {
-      opened = opener.open();
-    }
+  public void open() throws IOException {
+    changing.run(() -> opened = opened == null ? opener.open() : opened);
   }
 
   /** Waits for running uses, then closes it. Idempotent. */
   @Override
-  public synchronized void close() throws IOException {
+  public void close() throws IOException {
+    changing.run(this::closeWhenUnused);
+  }
+
+  private void closeWhenUnused() throws IOException {
     T closing = opened;
-    if (closing == null) {
-      return;
-    }
-    opened = null;
-    lock.writeLock().lock();
-    try {
+    if (closing != null) {
+      opened = null;
+      unused.awaitUninterruptibly(scheduler, () -> uses.get() == 0);
       closing.close();
-    } finally {
-      lock.writeLock().unlock();
     }
   }
 }

@@ -1,9 +1,11 @@
 package io.kittenfs.client;
 
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -13,7 +15,14 @@ import org.eclipse.jetty.client.Result;
 
 /** A response for which a thread waits. */
 final class AwaitedResponse extends InputStreamResponseListener {
+  private final CompletableFuture<Void> begunOrFailed = new CompletableFuture<>();
   private volatile boolean isWhole;
+
+  @Override
+  public void onHeaders(Response response) {
+    super.onHeaders(response);
+    begunOrFailed.complete(null);
+  }
 
   @Override
   public void onSuccess(Response response) {
@@ -35,6 +44,7 @@ final class AwaitedResponse extends InputStreamResponseListener {
   @Override
   public void onComplete(Result result) {
     super.onComplete(isWhole ? new Result(result.getRequest(), result.getResponse()) : result);
+    begunOrFailed.complete(null);
   }
 
   /**
@@ -42,11 +52,10 @@ final class AwaitedResponse extends InputStreamResponseListener {
    *
    * @param atMost zero for no limit but those of the request
    */
-  NodeStream await(Duration atMost) throws IOException {
+  NodeStream await(Scheduler scheduler, Duration atMost) throws IOException {
     try {
-      Response response =
-          get(atMost.isZero() ? Long.MAX_VALUE : atMost.toNanos(), TimeUnit.NANOSECONDS);
-      return new NodeStream(response, getInputStream());
+      boolean unused = scheduler.await(begunOrFailed, atMost.isZero() ? Scheduler.FOREVER : atMost);
+      return new NodeStream(get(0, TimeUnit.NANOSECONDS), getInputStream());
     } catch (TimeoutException e) {
       throw new SocketTimeoutException("the answer did not begin in time");
     } catch (InterruptedException e) {

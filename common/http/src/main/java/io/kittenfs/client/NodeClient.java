@@ -5,6 +5,8 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.ClusterMap;
@@ -18,7 +20,6 @@ import io.kittenfs.wire.NodeHealth;
 import io.kittenfs.wire.SlotFigures;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.Closeable;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,24 +50,27 @@ public final class NodeClient implements Closeable {
    *     while unknown
    */
   public NodeClient(Supplier<Optional<UUID>> cluster) {
-    this(cluster, Optional.empty(), UnaryOperator.identity(), new NodeTls(TlsFiles.NONE));
+    this(
+        cluster,
+        Optional.empty(),
+        new JettyConnections(UnaryOperator.identity(), new NodeTls(TlsFiles.NONE)),
+        new SystemScheduler());
   }
 
   /**
-   * A client with its own connections over a network that is passed in.
+   * A client with these connections, which it closes.
    *
    * @param cluster as above
    * @param secret the secret of the cluster, which proves to other nodes that this is one of them;
    *     empty when it has none
-   * @param network maps the address of a node to the one to connect to
-   * @param tls decides which certificates of other nodes to trust
    */
   public NodeClient(
       Supplier<Optional<UUID>> cluster,
       Optional<ClusterSecret> secret,
-      UnaryOperator<InetSocketAddress> network,
-      NodeTls tls) {
-    this.http = new NodeHttp(cluster, secret.map(ClusterSecret::nodeCredentials), network, tls);
+      Connections connections,
+      Scheduler scheduler) {
+    this.http =
+        new NodeHttp(cluster, secret.map(ClusterSecret::nodeCredentials), connections, scheduler);
   }
 
   /**

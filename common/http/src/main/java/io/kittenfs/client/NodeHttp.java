@@ -2,29 +2,24 @@ package io.kittenfs.client;
 
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.CompletableResponseListener;
 import org.eclipse.jetty.client.ContentResponse;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
-import org.eclipse.jetty.client.Result;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 
@@ -37,7 +32,8 @@ public final class NodeHttp implements Closeable {
 
   private final Supplier<Optional<UUID>> cluster;
   private final Optional<String> credentials;
-  private final NodeConnections connections;
+  private final Connections connections;
+  private final Scheduler scheduler;
 
   /** How much of a request may have arrived at a server. */
   public enum Sent {
@@ -54,17 +50,21 @@ public final class NodeHttp implements Closeable {
    *     while unknown
    * @param credentials what proves to other nodes that this is one of them; empty in a cluster
    *     without a secret
-   * @param network maps an address to the one to connect to
-   * @param tls decides which certificates of other nodes to trust
    */
   NodeHttp(
       Supplier<Optional<UUID>> cluster,
       Optional<String> credentials,
-      UnaryOperator<InetSocketAddress> network,
-      NodeTls tls) {
+      Connections connections,
+      Scheduler scheduler) {
     this.cluster = cluster;
     this.credentials = credentials;
-    this.connections = new NodeConnections(network, tls);
+    this.connections = connections;
+    this.scheduler = scheduler;
+  }
+
+  /** The scheduler through which callers wait for responses. */
+  public Scheduler scheduler() {
+    return scheduler;
   }
 
   /** A request that names its recipient and its sender. */
@@ -89,9 +89,7 @@ public final class NodeHttp implements Closeable {
    * @return never fails; empty if the caller must ask in the usual way
    */
   public CompletableFuture<Optional<SmallValue>> readSmall(NodeAddress node, Target target) {
-    return node.url().scheme() == NodeUrl.Scheme.HTTP
-        ? connections.smallReads(node.url()).read(target, identify(node, HttpFields.build()))
-        : CompletableFuture.completedFuture(Optional.empty());
+    return connections.readSmall(node.url(), target, identify(node, HttpFields.build()));
   }
 
   /** A command without a body. */
@@ -110,37 +108,12 @@ public final class NodeHttp implements Closeable {
    * @param listener receives the response; must not wait
    */
   public void send(Request request, Timeouts timeouts, Response.CompleteListener listener) {
-    prepare(request, timeouts).send(listener);
+    connections.prepare(request, timeouts).send(listener);
   }
 
   /** Changes the longest silence of a request whose response has begun. */
   public static void allowSilence(Request request, Duration atMost) {
     LiveConnections.setIdleTimeout(request.getConnection(), atMost.toMillis());
-  }
-
-  private Request prepare(Request request, Timeouts timeouts) {
-    return request
-        .timeout(timeouts.deadline().toMillis(), TimeUnit.MILLISECONDS)
-        .onRequestBegin(
-            begun ->
-                LiveConnections.setIdleTimeout(
-                    begun.getConnection(), timeouts.silence().toMillis()))
-        .onResponseHeaders(this::noticeClose)
-        .onComplete(this::noticeFailure);
-  }
-
-  /** A server that closes a connection with its response is stopping: it will close the others. */
-  private void noticeClose(Response response) {
-    if (response.getHeaders().contains(HttpHeader.CONNECTION, "close")) {
-      connections.dropIdle(response.getRequest());
-    }
-  }
-
-  /** Where one connection has failed, others to the same node may fail, too. */
-  private void noticeFailure(Result result) {
-    if (result.getResponse().getStatus() == 0) {
-      connections.dropIdle(result.getRequest());
-    }
   }
 
   /** How much of a request that failed for this cause may have arrived. */
@@ -174,16 +147,16 @@ public final class NodeHttp implements Closeable {
       if (body != null) {
         write(request, body, timeouts);
       }
-      return response.await(body == null ? timeouts.head() : Duration.ZERO);
+      return response.await(scheduler, body == null ? timeouts.head() : Duration.ZERO);
     } catch (IOException e) {
       Future<?> unused = request.abort(e);
       throw e;
     }
   }
 
-  private static void write(Request request, Upload body, Timeouts timeouts) {
+  private void write(Request request, Upload body, Timeouts timeouts) {
     try {
-      body.write(timeouts.head());
+      body.write(scheduler, timeouts.head());
     } catch (IOException e) {
       // Unless there is a response, this is the failure that the caller gets.
       Future<?> unused = request.abort(e);
@@ -198,7 +171,7 @@ public final class NodeHttp implements Closeable {
     CompletableFuture<T> answer = new CompletableFuture<>();
     Future<?> unused =
         new CompletableResponseListener(
-                prepare(request, Timeouts.within(deadline)), MAX_ANSWER_BYTES)
+                connections.prepare(request, Timeouts.within(deadline)), MAX_ANSWER_BYTES)
             .send()
             .handleAsync(
                 (response, failure) -> read(request, whole(request, response, failure), type),

@@ -57,7 +57,7 @@ final class SmallReadConnection extends AbstractConnection {
     this.buffers = connector.getByteBufferPool();
     this.whenIdle = whenIdle;
     this.whenClosed = whenClosed;
-    // As in NodeConnections.
+    // As in JettyConnections.
     parser.setHeaderCacheCaseSensitive(true);
     parser.setHeaderCacheSize(0);
   }

@@ -1,13 +1,13 @@
 package io.kittenfs.client;
 
+import io.kittenfs.tasks.Scheduler;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.client.OutputStreamRequestContent;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
@@ -18,7 +18,7 @@ public final class Upload extends OutputStreamRequestContent {
 
   private final long length;
   private final Writer writer;
-  private final CountDownLatch decided = new CountDownLatch(1);
+  private final CompletableFuture<Void> decided = new CompletableFuture<>();
   private volatile boolean isWanted;
 
   /** Writes a body. */
@@ -48,10 +48,10 @@ public final class Upload extends OutputStreamRequestContent {
     return length;
   }
 
-  /** Lets {@link #write} begin. */
-  void want() {
+  /** Lets {@link #write} begin; called when the other node accepts the body. */
+  public void want() {
     isWanted = true;
-    decided.countDown();
+    decided.complete(null);
   }
 
   /** Whether some of it may have left this node. */
@@ -67,8 +67,8 @@ public final class Upload extends OutputStreamRequestContent {
     if (!request.getHeaders().contains(HttpHeader.EXPECT)) {
       want();
     }
-    request.onResponseHeaders(response -> decided.countDown());
-    request.onComplete(result -> decided.countDown());
+    request.onResponseHeaders(response -> decided.complete(null));
+    request.onComplete(result -> decided.complete(null));
   }
 
   /**
@@ -76,8 +76,8 @@ public final class Upload extends OutputStreamRequestContent {
    *
    * @param atMost how long it may take to decide; zero for no limit
    */
-  void write(Duration atMost) throws IOException {
-    awaitDecision(atMost);
+  void write(Scheduler scheduler, Duration atMost) throws IOException {
+    awaitDecision(scheduler, atMost);
     if (isWanted) {
       OutputStream out = new BufferedOutputStream(getOutputStream(), BUFFER_BYTES);
       writer.writeTo(out);
@@ -86,11 +86,9 @@ public final class Upload extends OutputStreamRequestContent {
     }
   }
 
-  private void awaitDecision(Duration atMost) throws IOException {
+  private void awaitDecision(Scheduler scheduler, Duration atMost) throws IOException {
     try {
-      if (atMost.isZero()) {
-        decided.await();
-      } else if (!decided.await(atMost.toNanos(), TimeUnit.NANOSECONDS)) {
+      if (!scheduler.await(decided, atMost.isZero() ? Scheduler.FOREVER : atMost)) {
         throw new SocketTimeoutException("the node did not accept the body in time");
       }
     } catch (InterruptedException e) {

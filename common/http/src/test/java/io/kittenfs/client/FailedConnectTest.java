@@ -31,7 +31,7 @@ class FailedConnectTest {
   @Test
   void aWaitingRequestFailsUnsentEvenIfAConnectionBecomesFree() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-        NodeConnections connections = onlyOneConnection()) {
+        JettyConnections connections = onlyOneConnection()) {
       NodeUrl node = new NodeUrl(NodeUrl.Scheme.HTTP, "127.0.0.1", server.getLocalPort());
       CompletableFuture<Result> busy = send(connections.newRequest(node));
       try (Socket only = server.accept()) {
@@ -53,8 +53,8 @@ class FailedConnectTest {
     }
   }
 
-  private NodeConnections onlyOneConnection() {
-    return new NodeConnections(
+  private JettyConnections onlyOneConnection() {
+    return new JettyConnections(
         address -> {
           if (!connects.getAndSet(false)) {
             Uninterruptibles.awaitUninterruptibly(ended);

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.net.InetAddress;
@@ -40,8 +41,8 @@ class NodesShowTheirCredentialsTest {
         new NodeClient(
             Optional::empty,
             Optional.of(GuardedRoutes.CLUSTER),
-            UnaryOperator.identity(),
-            new NodeTls(TlsFiles.NONE))) {
+            new JettyConnections(UnaryOperator.identity(), new NodeTls(TlsFiles.NONE)),
+            new SystemScheduler())) {
       Request request = client.http().request(node, "GET", Target.of("/"));
       assertThat(client.http().call(request, Duration.ofMinutes(1))).isEmpty();
     } finally {

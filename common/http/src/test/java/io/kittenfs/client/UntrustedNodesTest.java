@@ -11,6 +11,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.nio.file.Path;
@@ -39,11 +40,13 @@ class UntrustedNodesTest {
         new NodeClient(
             Optional::empty,
             Optional.empty(),
-            address -> {
-              connections.incrementAndGet();
-              return address;
-            },
-            tls);
+            new JettyConnections(
+                address -> {
+                  connections.incrementAndGet();
+                  return address;
+                },
+                tls),
+            new SystemScheduler());
   }
 
   @AfterEach

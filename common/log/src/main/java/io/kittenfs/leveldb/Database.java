@@ -3,11 +3,11 @@ package io.kittenfs.leveldb;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.IoAction;
+import io.kittenfs.tasks.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.BooleanSupplier;
 
 /**
  * An open database that can be closed at any time. The native library crashes the process when a
@@ -176,16 +175,9 @@ public final class Database implements Closeable {
     return rows;
   }
 
-  /**
-   * Waits until a condition on the rows that are kept in memory holds; it is checked after each
-   * write.
-   *
-   * @return whether the condition holds; false after a timeout
-   * @throws KittenException when the condition does
-   */
-  public boolean awaitResident(BooleanSupplier condition, Duration atMost)
-      throws InterruptedException {
-    return resident.await(condition, atMost);
+  /** Is raised whenever the rows that are kept in memory may have changed. */
+  public Signal residentChanges() {
+    return resident.changes();
   }
 
   /** A new consistent view of the whole database, as of now. The caller closes it. */

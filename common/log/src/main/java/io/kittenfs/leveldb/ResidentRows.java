@@ -1,7 +1,7 @@
 package io.kittenfs.leveldb;
 
+import io.kittenfs.tasks.Signal;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 
 /**
  * The rows of a database that are also kept in memory, because they are few, small and needed by
@@ -28,8 +27,7 @@ final class ResidentRows {
   /** The keys of the rows that have changed since that copy. */
   private final Set<ByteBuffer> outdated = new HashSet<>();
 
-  /** The number of possible changes so far. */
-  private long changes;
+  private final Signal changes = new Signal();
 
   /**
    * @param families the first bytes of the keys whose rows are kept
@@ -58,8 +56,7 @@ final class ResidentRows {
   synchronized void takeOver(ResidentRows other) {
     rows = other.rows;
     copy = null;
-    changes++;
-    notifyAll();
+    changes.raise();
   }
 
   /** Whether a row with this key is kept in memory, if it exists. */
@@ -94,8 +91,7 @@ final class ResidentRows {
       copy = null;
       outdated.clear();
     }
-    changes++;
-    notifyAll();
+    changes.raise();
   }
 
   /**
@@ -117,38 +113,8 @@ final class ResidentRows {
     return copy;
   }
 
-  /**
-   * Waits until a condition on these rows holds. It is checked after each change, or once after
-   * several. No lock is held meanwhile, so the condition may read the whole database.
-   *
-   * @return whether the condition holds; false after a timeout
-   */
-  boolean await(BooleanSupplier condition, Duration atMost) throws InterruptedException {
-    long end = System.nanoTime() + atMost.toNanos();
-    long seen = changes();
-    while (!condition.getAsBoolean()) {
-      if (!awaitChange(seen, end)) {
-        return false;
-      }
-      seen = changes();
-    }
-    return true;
-  }
-
-  private synchronized long changes() {
+  /** Is raised after each possible change. */
+  Signal changes() {
     return changes;
-  }
-
-  /**
-   * Waits for a change after {@code since}; returns false when there is none until {@code
-   * endNanos}.
-   */
-  private synchronized boolean awaitChange(long since, long endNanos) throws InterruptedException {
-    long left = endNanos - System.nanoTime();
-    while (changes == since && left > 0) {
-      wait(left / 1_000_000 + 1);
-      left = endNanos - System.nanoTime();
-    }
-    return left > 0;
   }
 }

@@ -1,6 +1,7 @@
 package io.kittenfs.log;
 
 import io.kittenfs.error.KittenException;
+import io.kittenfs.tasks.Scheduler;
 import java.io.Closeable;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,18 +32,16 @@ public interface CommandLog extends Closeable {
    *
    * @throws KittenException as {@link #submit} completes
    */
-  default <R> R submitAndWait(Command<R> command) {
-    return await(submit(command));
-  }
+  <R> R submitAndWait(Command<R> command);
 
   /**
    * Waits for the result of a command.
    *
    * @throws KittenException as {@link #submit} completes
    */
-  static <R> R await(CompletableFuture<R> answer) {
+  static <R> R await(Scheduler scheduler, CompletableFuture<R> answer) {
     try {
-      return answer.join();
+      return scheduler.join(answer);
     } catch (CompletionException e) {
       if (e.getCause() instanceof KittenException refusal) {
         throw refusal;

@@ -1,9 +1,10 @@
 package io.kittenfs.log;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Database;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -15,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of a store with a single copy. LevelDB's own write-ahead log stores it. One thread
- * applies all waiting commands as one batch, writes it with one sync and then completes the callers
- * (group commit). Their continuations run on that thread, so they must not block.
+ * The log of a store with a single copy. LevelDB's own write-ahead log stores it. One task at a
+ * time applies all waiting commands as one batch, writes it with one sync and then completes the
+ * callers (group commit). Their continuations run in that task, so they must not block.
  */
 public final class LocalLog implements CommandLog {
   private static final Logger LOGGER = LoggerFactory.getLogger(LocalLog.class);
@@ -31,19 +32,20 @@ public final class LocalLog implements CommandLog {
   private final BatchApplier applier;
   private final Fsync fsync;
   private final CommitObserver observer;
-  private final Thread writer;
+  private final Scheduler scheduler;
+  private final TaskQueue writer;
   private final Deque<Pending<?>> waiting = new ArrayDeque<>();
   private long waitingBytes;
   private boolean closed;
 
-  /**
-   * Whether the log accepts nothing more until it is opened again; set only by the writer thread.
-   */
+  /** Whether the writer has a task that takes the waiting commands. */
+  private boolean isWriting;
+
+  /** Whether the log accepts nothing more until it is opened again; set only by the writer. */
   private volatile boolean broken;
 
-  // Only the writer thread touches these.
+  /** Used only by the writer. */
   private boolean unsynced;
-  private long firstUnsyncedNanos;
 
   private static final class Pending<R> {
     final Command<R> command;
@@ -52,7 +54,7 @@ public final class LocalLog implements CommandLog {
 
     Pending(Command<R> command) {
       this.command = command;
-      // Calculated here, because an exception on the writer thread would end it.
+      // Calculated here, so that an exception reaches the caller and not the writer.
       this.weight = command.weight();
     }
 
@@ -70,10 +72,11 @@ public final class LocalLog implements CommandLog {
    * Starts a log without an observer.
    *
    * @param database must stay open as long as the log; its owner closes it afterwards
-   * @param threadName the name of the writer thread
+   * @param name of its writer, in the log and in thread dumps
    */
-  public LocalLog(Database database, StateMachine machine, Fsync fsync, String threadName) {
-    this(database, machine, fsync, threadName, CommitObserver.NONE);
+  public LocalLog(
+      Database database, StateMachine machine, Fsync fsync, String name, Scheduler scheduler) {
+    this(database, machine, fsync, name, scheduler, CommitObserver.NONE);
   }
 
   /** Starts a log that reports its batches to this observer. */
@@ -81,15 +84,15 @@ public final class LocalLog implements CommandLog {
       Database database,
       StateMachine machine,
       Fsync fsync,
-      String threadName,
+      String name,
+      Scheduler scheduler,
       CommitObserver observer) {
     this.database = database;
     this.applier = new BatchApplier(database, machine);
     this.fsync = fsync;
     this.observer = observer;
-    this.writer = new Thread(this::run, threadName);
-    this.writer.setDaemon(true);
-    this.writer.start();
+    this.scheduler = scheduler;
+    this.writer = new TaskQueue(scheduler, name);
   }
 
   @Override
@@ -108,10 +111,15 @@ public final class LocalLog implements CommandLog {
       } else {
         waiting.add(pending);
         waitingBytes += pending.weight;
-        waiting.notifyAll();
+        writeSoon();
       }
     }
     return pending.future;
+  }
+
+  @Override
+  public <R> R submitAndWait(Command<R> command) {
+    return CommandLog.await(scheduler, submit(command));
   }
 
   /** Whether the queue is full. An empty queue accepts a command of any size. */
@@ -166,52 +174,41 @@ public final class LocalLog implements CommandLog {
   public void close() {
     synchronized (waiting) {
       closed = true;
-      waiting.notifyAll();
     }
-    Uninterruptibles.joinUninterruptibly(writer);
+    writer.execute(this::writeRest);
+    writer.close();
   }
 
-  private void run() {
+  /** Call this under the monitor of {@link #waiting}. */
+  private void writeSoon() {
+    if (!isWriting && !waiting.isEmpty()) {
+      isWriting = true;
+      writer.execute(this::writeBatch);
+    }
+  }
+
+  /** One batch for each task, so that a sync that is due gets its turn. */
+  private void writeBatch() {
     try {
-      while (true) {
-        List<Pending<?>> batch = takeBatch();
-        if (!batch.isEmpty()) {
-          commit(batch);
-        }
-        if (unsynced && (batch.isEmpty() || syncDueInMillis() <= 0)) {
-          sync();
-        } else if (batch.isEmpty()) {
-          return;
-        }
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("the writer thread was interrupted", e);
+      commit(takeBatch());
     } finally {
-      broken = true;
-      refuseWhatWaits();
-    }
-  }
-
-  /** Fails all waiting commands, however the writer thread ended. */
-  private void refuseWhatWaits() {
-    synchronized (waiting) {
-      closed = true;
-      fail(List.copyOf(waiting), brokenLog(ErrorCode.UNAVAILABLE));
-      waiting.clear();
-    }
-  }
-
-  /** Waits for commands. Returns an empty list when a sync is due or the log is closed. */
-  private List<Pending<?>> takeBatch() throws InterruptedException {
-    synchronized (waiting) {
-      while (waiting.isEmpty() && !closed) {
-        // Read only once, since time passes. With nothing to sync, there is no time limit.
-        long due = unsynced ? syncDueInMillis() : Integer.MAX_VALUE;
-        if (due <= 0) {
-          return List.of();
-        }
-        waiting.wait(due + 1);
+      synchronized (waiting) {
+        isWriting = false;
+        writeSoon();
       }
+    }
+  }
+
+  private void writeRest() {
+    for (List<Pending<?>> batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
+      commit(batch);
+    }
+    sync();
+    broken = true;
+  }
+
+  private List<Pending<?>> takeBatch() {
+    synchronized (waiting) {
       List<Pending<?>> batch = new ArrayList<>(Math.min(waiting.size(), BATCH_COMMANDS));
       long bytes = 0;
       while (!waiting.isEmpty() && batch.size() < BATCH_COMMANDS) {
@@ -226,16 +223,12 @@ public final class LocalLog implements CommandLog {
     }
   }
 
-  private long syncDueInMillis() {
-    return (firstUnsyncedNanos + SYNC_INTERVAL.toNanos() - System.nanoTime()) / 1_000_000;
-  }
-
   private void commit(List<Pending<?>> batch) {
     if (broken) {
       fail(batch, brokenLog(ErrorCode.UNAVAILABLE));
       return;
     }
-    long begun = System.nanoTime();
+    long begun = scheduler.nanoTime();
     BatchApplier.Batch applied;
     try {
       applied = applier.apply(batch.stream().map(pending -> pending.command).toList());
@@ -253,7 +246,7 @@ public final class LocalLog implements CommandLog {
       stop(batch, ErrorCode.OUTCOME_UNKNOWN, "Writing failed", e);
       return;
     }
-    observer.committed(batch.size(), System.nanoTime() - begun);
+    observer.committed(batch.size(), scheduler.nanoTime() - begun);
     for (int i = 0; i < batch.size(); i++) {
       batch.get(i).complete(applied.outcomes().get(i));
     }
@@ -294,11 +287,14 @@ public final class LocalLog implements CommandLog {
     applier.write(applied, fsync == Fsync.ALWAYS);
     if (fsync == Fsync.INTERVAL && !unsynced && !applied.writes().isEmpty()) {
       unsynced = true;
-      firstUnsyncedNanos = System.nanoTime();
+      scheduler.after(SYNC_INTERVAL, () -> writer.execute(this::sync));
     }
   }
 
   private void sync() {
+    if (!unsynced) {
+      return;
+    }
     unsynced = false;
     try {
       database.sync();

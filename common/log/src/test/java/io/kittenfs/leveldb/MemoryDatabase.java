@@ -17,6 +17,10 @@ final class MemoryDatabase implements EngineDatabase {
   private final MemoryEngine.Sizes sizes;
   private MemoryDisk disk = MemoryDisk.empty();
   private NavigableMap<byte[], byte[]> content = disk.content();
+
+  /** A copy of the content that iterators share; null after a change. */
+  private NavigableMap<byte[], byte[]> frozen;
+
   private boolean open;
   private boolean afterPowerLoss;
   private long newLogs;
@@ -34,6 +38,7 @@ final class MemoryDatabase implements EngineDatabase {
     void restart(RandomGenerator random, MemoryEngine.Loss loss) {
       disk = diskThen.afterLoss(sizes, random, loss);
       content = disk.content();
+      frozen = null;
       open = false;
       afterPowerLoss = openThen;
     }
@@ -70,6 +75,7 @@ final class MemoryDatabase implements EngineDatabase {
         disk.startLog();
       }
       disk.append(writes);
+      frozen = null;
       writes.forEach(
           (key, value) -> {
             if (value.isPresent()) {
@@ -100,7 +106,8 @@ final class MemoryDatabase implements EngineDatabase {
   @Override
   public EngineIterator iterator() {
     synchronized (engine) {
-      return new View(new TreeMap<>(content));
+      frozen = frozen == null ? new TreeMap<>(content) : frozen;
+      return new View(frozen);
     }
   }
 

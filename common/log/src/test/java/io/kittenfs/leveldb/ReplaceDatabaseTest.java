@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.IoAction;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -162,12 +163,15 @@ class ReplaceDatabaseTest {
       Future<Boolean> waiting =
           executor.submit(
               () ->
-                  database.awaitResident(
-                      () -> {
-                        asked.complete(null);
-                        return get(database, "m") != null;
-                      },
-                      Duration.ofMinutes(1)));
+                  database
+                      .residentChanges()
+                      .await(
+                          new SystemScheduler(),
+                          () -> {
+                            asked.complete(null);
+                            return get(database, "m") != null;
+                          },
+                          Duration.ofMinutes(1)));
       asked.join();
       database.replace(next, SWITCHED);
       assertThat(waiting.get()).isTrue();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Effort;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -108,8 +109,12 @@ class ResidentRowsTest {
           CompletableFuture.supplyAsync(
               () -> {
                 try {
-                  return database.awaitResident(
-                      () -> database.get(key) != null, Duration.ofMinutes(2));
+                  return database
+                      .residentChanges()
+                      .await(
+                          new SystemScheduler(),
+                          () -> database.get(key) != null,
+                          Duration.ofMinutes(2));
                 } catch (InterruptedException e) {
                   throw new IllegalStateException(e);
                 }
@@ -121,7 +126,9 @@ class ResidentRowsTest {
       writes.put(key, new byte[1]);
       database.write(writes, false);
       assertThat(waiting.join()).isTrue();
-      assertThat(database.awaitResident(() -> false, Duration.ZERO)).isFalse();
+      assertThat(
+              database.residentChanges().await(new SystemScheduler(), () -> false, Duration.ZERO))
+          .isFalse();
     }
   }
 
@@ -130,23 +137,29 @@ class ResidentRowsTest {
     try (Database database = open()) {
       byte[] key = {'s', 1};
       boolean holds =
-          database.awaitResident(
-              () -> {
-                CompletableFuture<Void> written =
-                    CompletableFuture.runAsync(
-                        () -> {
-                          Changes writes = new Changes();
-                          writes.put(key, new byte[1]);
-                          try {
-                            database.write(writes, false);
-                          } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                          }
-                        });
-                return written.orTimeout(10, TimeUnit.SECONDS).handle((done, e) -> e == null).join()
-                    && database.get(new byte[] {'x'}) == null;
-              },
-              Duration.ofMillis(1));
+          database
+              .residentChanges()
+              .await(
+                  new SystemScheduler(),
+                  () -> {
+                    CompletableFuture<Void> written =
+                        CompletableFuture.runAsync(
+                            () -> {
+                              Changes writes = new Changes();
+                              writes.put(key, new byte[1]);
+                              try {
+                                database.write(writes, false);
+                              } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                              }
+                            });
+                    return written
+                            .orTimeout(10, TimeUnit.SECONDS)
+                            .handle((done, e) -> e == null)
+                            .join()
+                        && database.get(new byte[] {'x'}) == null;
+                  },
+                  Duration.ofMillis(1));
       assertThat(holds).isTrue();
     }
   }

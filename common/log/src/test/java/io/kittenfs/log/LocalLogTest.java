@@ -9,6 +9,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestDatabases;
 import io.kittenfs.log.CounterMachine.Add;
 import io.kittenfs.log.CounterMachine.End;
+import io.kittenfs.tasks.SystemScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ class LocalLogTest {
   class WithEachWriteSynced extends CommandLogContract {
     @Override
     protected CommandLog open(Database opened, StateMachine machine) {
-      return new LocalLog(opened, machine, Fsync.ALWAYS, "log");
+      return new LocalLog(opened, machine, Fsync.ALWAYS, "log", new SystemScheduler());
     }
   }
 
@@ -34,7 +35,7 @@ class LocalLogTest {
   class SyncedEachSecond extends CommandLogContract {
     @Override
     protected CommandLog open(Database opened, StateMachine machine) {
-      return new LocalLog(opened, machine, Fsync.INTERVAL, "log");
+      return new LocalLog(opened, machine, Fsync.INTERVAL, "log", new SystemScheduler());
     }
   }
 
@@ -42,7 +43,7 @@ class LocalLogTest {
   class NeverSynced extends CommandLogContract {
     @Override
     protected CommandLog open(Database opened, StateMachine machine) {
-      return new LocalLog(opened, machine, Fsync.OFF, "log");
+      return new LocalLog(opened, machine, Fsync.OFF, "log", new SystemScheduler());
     }
 
     /** The first command blocks the writer, so that the others wait. */

@@ -1,6 +1,5 @@
 package io.kittenfs.store;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ThreadBudget;
@@ -8,6 +7,7 @@ import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +48,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
   private final BlobReaper reaper;
   private final Damage damage;
   private final InstantSource clock;
+  private final Scheduler scheduler;
   private final MissingBlobs missing = new MissingBlobs(MISSING_MAX);
   private final Job task;
 
@@ -91,6 +90,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
     this.scan = scan;
     this.damage = damage;
     this.clock = clock;
+    this.scheduler = upkeep.scheduler();
     this.task = upkeep.job("blob-keeper", this::run);
     this.readersTask = upkeep.job("blob-reader", this::fetchAwaited);
   }
@@ -196,11 +196,9 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
     awaiting.add(reader);
     try {
       readersTask.wake();
-      return !readersTask.isClosed() && Uninterruptibles.getUninterruptibly(reader.fetched(), WAIT);
-    } catch (TimeoutException itMayComeLater) {
-      return false;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a reader is never completed exceptionally", e);
+      return !readersTask.isClosed()
+          && scheduler.awaitUninterruptibly(reader.fetched(), WAIT)
+          && reader.fetched().getNow(false);
     } finally {
       // Otherwise other readers would wait for the fetch of a file that this one has given up on.
       awaiting.remove(reader);

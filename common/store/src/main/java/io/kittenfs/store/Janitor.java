@@ -19,6 +19,7 @@ import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Mutex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -61,10 +62,12 @@ final class Janitor implements Leadership, AutoCloseable {
   private volatile int pendingSweeps;
   private volatile long pinnedBlobs;
 
-  /** Null while this node does not lead; changed under this object's monitor. */
+  private final Mutex changing;
+
+  /** Null while this node does not lead; changed under {@link #changing}. */
   private volatile Job task;
 
-  /** Under this object's monitor. */
+  /** Under {@link #changing}. */
   private boolean closed;
 
   private record Dropped(int slot, int generation) {}
@@ -85,10 +88,15 @@ final class Janitor implements Leadership, AutoCloseable {
     this.slots = slots;
     this.clock = clock;
     this.space = space;
+    this.changing = new Mutex(clock.scheduler());
   }
 
   @Override
-  public synchronized void leading() {
+  public void leading() {
+    changing.run(this::start);
+  }
+
+  private void start() {
     if (closed) {
       return;
     }
@@ -101,7 +109,11 @@ final class Janitor implements Leadership, AutoCloseable {
 
   /** Waits for the current command. It ends soon, however the leadership was lost. */
   @Override
-  public synchronized void following() {
+  public void following() {
+    changing.run(this::stop);
+  }
+
+  private void stop() {
     if (task != null) {
       task.close();
       task = null;
@@ -113,9 +125,12 @@ final class Janitor implements Leadership, AutoCloseable {
    * Stops after the current step, and does not start again when the log leads later. Idempotent.
    */
   @Override
-  public synchronized void close() {
-    closed = true;
-    following();
+  public void close() {
+    changing.run(
+        () -> {
+          closed = true;
+          stop();
+        });
   }
 
   /** Looks for work now instead of at the next regular time. */

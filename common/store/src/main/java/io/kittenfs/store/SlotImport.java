@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.MoveInCommand;
+import io.kittenfs.tasks.Mutex;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,10 +21,12 @@ public final class SlotImport implements Closeable {
   private final SlotArrival arrival;
   private final RecordReceiver receiver;
   private final Runnable onClose;
+  private final Mutex writing;
   private boolean superseded;
 
   SlotImport(Submitter submitter, StagedValues values, SlotArrival arrival, Runnable onClose) {
     this.submitter = submitter;
+    this.writing = new Mutex(submitter.scheduler());
     this.arrival = arrival;
     this.onClose = onClose;
     this.receiver = new RecordReceiver(values, this::write);
@@ -42,18 +45,22 @@ public final class SlotImport implements Closeable {
     receiver.readFrom(stream);
   }
 
-  private synchronized void write(List<IncomingRecord> batch) {
-    if (superseded) {
-      throw new KittenException(
-          ErrorCode.CONFLICT, "A newer stream of this move has begun, which replaces this one.");
-    }
-    submitter.submit(
-        new MoveInCommand.Write(arrival.slot(), arrival.epoch(), arrival.move(), batch));
+  private void write(List<IncomingRecord> batch) {
+    writing.run(
+        () -> {
+          if (superseded) {
+            throw new KittenException(
+                ErrorCode.CONFLICT,
+                "A newer stream of this move has begun, which replaces this one.");
+          }
+          submitter.submit(
+              new MoveInCommand.Write(arrival.slot(), arrival.epoch(), arrival.move(), batch));
+        });
   }
 
   /** Stops this import. After this returns, it writes nothing more. */
-  synchronized void supersede() {
-    superseded = true;
+  void supersede() {
+    writing.run(() -> superseded = true);
   }
 
   /** Removes what was received but not stored. Idempotent. */

@@ -2,6 +2,7 @@ package io.kittenfs.store;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.SlotRange;
@@ -10,8 +11,10 @@ import io.kittenfs.store.command.DissolveCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The slots that a store owns, and their content. A slot moves between two stores by the steps of
@@ -46,6 +49,7 @@ public final class Slots {
   private final Submitter submitter;
   private final OutgoingMoves outgoing;
   private final IncomingMoves incoming;
+  private final Scheduler scheduler;
 
   Slots(
       Database database,
@@ -54,6 +58,7 @@ public final class Slots {
       Submitter submitter,
       OutgoingMoves outgoing,
       IncomingMoves incoming) {
+    this.scheduler = submitter.scheduler();
     this.database = database;
     this.reader = reader;
     this.view = view;
@@ -84,12 +89,32 @@ public final class Slots {
   }
 
   /**
-   * Waits until a frozen slot accepts writes again, or has left this store.
+   * Repeats a write that a frozen slot refused, once the slot accepts writes again or has left this
+   * store.
    *
-   * @return false after a timeout
+   * @throws SlotFrozenException the refusal, after a timeout or an interrupt
    */
-  public boolean awaitThaw(int slot, Duration atMost) throws InterruptedException {
-    return database.awaitResident(() -> view.slot(slot).role() != SlotRole.FROZEN, atMost);
+  public <R> R afterThaw(SlotFrozenException refusal, Supplier<R> write, Duration atMost) {
+    long end = scheduler.nanoTime() + atMost.toNanos();
+    while (awaitThaw(refusal.slot(), Duration.ofNanos(end - scheduler.nanoTime()))) {
+      try {
+        return write.get();
+      } catch (SlotFrozenException againFrozen) {
+        // By the next move.
+      }
+    }
+    throw refusal;
+  }
+
+  private boolean awaitThaw(int slot, Duration atMost) {
+    try {
+      return database
+          .residentChanges()
+          .await(scheduler, () -> view.slot(slot).role() != SlotRole.FROZEN, atMost);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   /**

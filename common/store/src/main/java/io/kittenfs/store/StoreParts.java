@@ -14,6 +14,7 @@ import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.tasks.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ final class StoreParts implements Closeable {
   final RecentCheckpoints checkpoints = new RecentCheckpoints();
   final RandomGenerator random;
   private final Verification verification;
+  private final Scheduler scheduler;
 
   /** The files of a store. */
   private record Files(StoreDatabases databases, Database database, BlobFiles blobs) {}
@@ -64,7 +66,8 @@ final class StoreParts implements Closeable {
     BlobFiles files = opened.blobs();
     this.database = opened.database();
     InstantSource time = clock.source();
-    Upkeep upkeep = new Upkeep(clock.scheduler(), options.pause());
+    this.scheduler = clock.scheduler();
+    Upkeep upkeep = new Upkeep(scheduler, options.pause());
     this.peers = peers;
     this.random = random;
     this.damage = new Damage(peers.hasOthers());
@@ -176,7 +179,7 @@ final class StoreParts implements Closeable {
         log.awaitReadable();
         return true;
       }
-      long acknowledged = CommandLog.await(peers.commandsAtLeader());
+      long acknowledged = CommandLog.await(scheduler, peers.commandsAtLeader());
       return log.commandIndex() >= acknowledged;
     } catch (KittenException nobodyKnows) {
       return false;

@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
+import io.kittenfs.tasks.Scheduler;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,6 +26,11 @@ final class Submitter {
     this.log = log;
     this.clock = clock;
     this.janitor = janitor;
+  }
+
+  /** The scheduler through which callers wait for commands. */
+  Scheduler scheduler() {
+    return clock.scheduler();
   }
 
   /** As {@link CommandLog#submitAndWait}. */
@@ -52,7 +58,7 @@ final class Submitter {
     submitted.forEach(
         (one, answer) -> {
           try {
-            answers.put(one, CommandLog.await(answer));
+            answers.put(one, CommandLog.await(scheduler(), answer));
           } catch (Refusal refused) {
             if (refused.code() != ErrorCode.CONFLICT) {
               throw refused;

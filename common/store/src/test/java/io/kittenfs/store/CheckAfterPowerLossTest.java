@@ -20,6 +20,7 @@ import io.kittenfs.log.LocalLog;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,7 +207,7 @@ class CheckAfterPowerLossTest {
   }
 
   private static CommandLog leader(Database database, StateMachine machine) {
-    return new LocalLog(database, machine, Fsync.OFF, "test-log");
+    return new LocalLog(database, machine, Fsync.OFF, "test-log", new SystemScheduler());
   }
 
   private static CommandLog follower(Database database, StateMachine machine) {

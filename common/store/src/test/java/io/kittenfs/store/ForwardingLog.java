@@ -4,10 +4,13 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.Leadership;
 import io.kittenfs.log.LogStatus;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
 import java.util.concurrent.CompletableFuture;
 
 /** A log that forwards every call to another one; tests override parts of it. */
 class ForwardingLog implements CommandLog {
+  private final Scheduler scheduler = new SystemScheduler();
   private final CommandLog log;
 
   ForwardingLog(CommandLog log) {
@@ -17,6 +20,11 @@ class ForwardingLog implements CommandLog {
   @Override
   public <R> CompletableFuture<R> submit(Command<R> command) {
     return log.submit(command);
+  }
+
+  @Override
+  public <R> R submitAndWait(Command<R> command) {
+    return CommandLog.await(scheduler, submit(command));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.kittenfs.log.LocalLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -68,7 +69,8 @@ public final class InlineThresholdBenchmark {
             directory.resolve("store"),
             TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
             new StoreOptions(1, true, inlineMax),
-            (database, machine) -> new LocalLog(database, machine, Fsync.ALWAYS, "log"),
+            (database, machine) ->
+                new LocalLog(database, machine, Fsync.ALWAYS, "log", new SystemScheduler()),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
             InstantSource.system(),
             new Random())) {

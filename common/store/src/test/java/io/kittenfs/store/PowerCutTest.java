@@ -13,6 +13,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -180,7 +181,8 @@ class PowerCutTest {
           directory.resolve("store"),
           engine,
           StoreOptions.ownStore(),
-          (database, machine) -> new LocalLog(database, machine, fsync, "test-log"),
+          (database, machine) ->
+              new LocalLog(database, machine, fsync, "test-log", new SystemScheduler()),
           new SpaceGuard(() -> Long.MAX_VALUE, 0),
           InstantSource.system(),
           random);

@@ -16,6 +16,7 @@ import io.kittenfs.store.blob.StagingWriter;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.Stored;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,7 +100,8 @@ public final class TestStores {
   /** The log of a single copy, without fsync, modified by a test. */
   public static LogFactory log(UnaryOperator<CommandLog> changed) {
     return (database, machine) ->
-        changed.apply(new LocalLog(database, machine, Fsync.OFF, "test-log"));
+        changed.apply(
+            new LocalLog(database, machine, Fsync.OFF, "test-log", new SystemScheduler()));
   }
 
   /** Puts text, whatever the key has. */

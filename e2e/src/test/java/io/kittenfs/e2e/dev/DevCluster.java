@@ -10,6 +10,7 @@ import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
@@ -296,7 +297,9 @@ public final class DevCluster implements AutoCloseable {
         port,
         mustStop ->
             MasterServer.start(
-                settings, () -> clock.instant().plus(ahead.get()), network.peersOf(() -> port)));
+                settings,
+                () -> clock.instant().plus(ahead.get()),
+                new SystemMachine(network.peersOf(() -> port))));
   }
 
   /** Starts another worker with an empty directory, and waits until it has the next index. */

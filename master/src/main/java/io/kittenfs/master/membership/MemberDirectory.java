@@ -4,6 +4,8 @@ import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.Heartbeat;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 public final class MemberDirectory {
   private final Registry registry;
   private final Liveness liveness;
+  private final Mutex changing;
   private final Supplier<UUID> newUuid;
   private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);
   private volatile Clocks recentClocks;
@@ -33,7 +36,9 @@ public final class MemberDirectory {
    * @param liveness their heartbeats
    * @param newUuid creates the ids of sessions
    */
-  public MemberDirectory(Registry registry, Liveness liveness, Supplier<UUID> newUuid) {
+  public MemberDirectory(
+      Registry registry, Liveness liveness, Supplier<UUID> newUuid, Scheduler scheduler) {
+    this.changing = new Mutex(scheduler);
     this.registry = registry;
     this.liveness = liveness;
     this.newUuid = newUuid;
@@ -73,8 +78,8 @@ public final class MemberDirectory {
    * Makes a change of several steps, which {@link #consistentFacts} show together or not at all.
    * Callers wait for each other, so the steps may wait for the log but for nothing slower.
    */
-  synchronized <R> R atOnce(Supplier<R> steps) {
-    return steps.get();
+  <R> R atOnce(Supplier<R> steps) {
+    return changing.call(steps);
   }
 
   /** Records a heartbeat of a worker, with its reports on slots and groups. */

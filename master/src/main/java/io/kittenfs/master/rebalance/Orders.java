@@ -7,6 +7,8 @@ import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.MoveOrder;
@@ -26,15 +28,17 @@ import java.util.stream.Stream;
 public final class Orders {
   private final Registry registry;
   private final Liveness liveness;
+  private final Mutex giving;
 
   /**
    * The groups to which the last orders of each worker send slots, by the index of the worker.
-   * Guarded by this.
+   * Guarded by {@link #giving}.
    */
   private final Map<Integer, Set<Integer>> given = new HashMap<>();
 
   /** Gives orders for the moves that a registry plans. */
-  public Orders(Registry registry, Liveness liveness) {
+  public Orders(Registry registry, Liveness liveness, Scheduler scheduler) {
+    this.giving = new Mutex(scheduler);
     this.registry = registry;
     this.liveness = liveness;
   }
@@ -50,7 +54,11 @@ public final class Orders {
   public record Given(RegistrySnapshot snapshot, Optional<Group> group, List<MoveOrder> orders) {}
 
   /** Gives the sender of a heartbeat its orders, which replace the earlier ones. */
-  public synchronized Given give(int worker, Heartbeat heartbeat) {
+  public Given give(int worker, Heartbeat heartbeat) {
+    return giving.call(() -> replaceOrders(worker, heartbeat));
+  }
+
+  private Given replaceOrders(int worker, Heartbeat heartbeat) {
     RegistrySnapshot now = registry.snapshot();
     Optional<Group> group = RegistrySnapshot.groupOf(worker, heartbeat);
     Stream<Integer> replicated =
@@ -66,8 +74,8 @@ public final class Orders {
   }
 
   /** Calls a function while no worker gets orders. */
-  synchronized <R> R whileNoneAreGiven(Supplier<R> what) {
-    return what.get();
+  <R> R whileNoneAreGiven(Supplier<R> what) {
+    return giving.call(what);
   }
 
   /** The order for a move; empty while the destination cannot take the slot. */
@@ -83,19 +91,21 @@ public final class Orders {
   }
 
   /** The workers from which slots may be moving to this group, by rising index. */
-  synchronized List<Integer> senders(RegistrySnapshot now, int group) {
-    return Stream.concat(
-            now.workers().stream()
-                .filter(worker -> !now.leads(worker.index(), group))
-                .filter(
-                    worker ->
-                        liveness.of(worker).maySend(group)
-                            || given.getOrDefault(worker.index(), Set.of()).contains(group))
-                .map(Member::index),
-            silentMembers(now))
-        .distinct()
-        .sorted()
-        .toList();
+  List<Integer> senders(RegistrySnapshot now, int group) {
+    return giving.call(
+        () ->
+            Stream.concat(
+                    now.workers().stream()
+                        .filter(worker -> !now.leads(worker.index(), group))
+                        .filter(
+                            worker ->
+                                liveness.of(worker).maySend(group)
+                                    || given.getOrDefault(worker.index(), Set.of()).contains(group))
+                        .map(Member::index),
+                    silentMembers(now))
+                .distinct()
+                .sorted()
+                .toList());
   }
 
   /** The members of groups whose leader does not report, so that their moves are unknown. */

@@ -22,6 +22,8 @@ import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.MoveProgress;
 import java.time.InstantSource;
@@ -49,9 +51,13 @@ public final class Rebalancer {
   private final WorkerRemoval removal;
   private final Settings settings;
   private final MemberPlan members;
+  private final Mutex deciding;
   private final RebalanceMeter meter = new RebalanceMeter();
 
-  /** The facts for which the last plan had nothing to move; null before that. Guarded by this. */
+  /**
+   * The facts for which the last plan had nothing to move; null before that. Guarded by {@link
+   * #deciding}.
+   */
   private Considered balanced;
 
   /**
@@ -72,7 +78,8 @@ public final class Rebalancer {
       InstantSource clock,
       RebalanceRules rules,
       Consumer<NodeAddress> requestHeartbeat,
-      Supplier<UUID> newUuid) {}
+      Supplier<UUID> newUuid,
+      Scheduler scheduler) {}
 
   /**
    * Creates the rebalancer of an open registry.
@@ -93,10 +100,15 @@ public final class Rebalancer {
     this.removal = new WorkerRemoval(registry, directory, orders);
     this.members = members;
     this.settings = settings;
+    this.deciding = new Mutex(settings.scheduler());
   }
 
   /** Takes the steps that are due. Called several times a second. */
-  public synchronized void step() {
+  public void step() {
+    deciding.run(this::takeSteps);
+  }
+
+  private void takeSteps() {
     ClusterFacts facts = directory.facts();
     Rebalance rebalance = facts.snapshot().rebalance();
     // Also when no rebalance is running: the last figures of one that ended may still arrive.
@@ -188,16 +200,20 @@ public final class Rebalancer {
    * @param acceptLoss whether slots that no group claims are first assigned, empty, to other groups
    * @throws KittenException CONFLICT when slots cannot move yet, or may still exist on a worker
    */
-  public synchronized void start(boolean acceptLoss) {
-    if (acceptLoss) {
-      acceptLoss();
-    } else {
-      refuseIf(Obstacles.toAnyMove(directory.facts()));
-    }
-    change(
-        rebalance ->
-            rebalance.requested(registry.snapshot().view().slots(), settings.clock().instant()));
-    step();
+  public void start(boolean acceptLoss) {
+    deciding.run(
+        () -> {
+          if (acceptLoss) {
+            acceptLoss();
+          } else {
+            refuseIf(Obstacles.toAnyMove(directory.facts()));
+          }
+          change(
+              rebalance ->
+                  rebalance.requested(
+                      registry.snapshot().view().slots(), settings.clock().instant()));
+          step();
+        });
   }
 
   private void acceptLoss() {
@@ -228,16 +244,22 @@ public final class Rebalancer {
    * @throws KittenException CONFLICT when too few workers are up, or when the cluster has no slots
    *     yet
    */
-  public synchronized void replicate(int copies) {
-    refuseIf(Obstacles.toCopies(directory.facts(), copies));
-    registry.change(new ChangeReplicas(copies, settings.clock().instant()));
-    step();
-    directory.facts().members().values().forEach(worker -> tell(Optional.of(worker)));
+  public void replicate(int copies) {
+    deciding.run(
+        () -> {
+          refuseIf(Obstacles.toCopies(directory.facts(), copies));
+          registry.change(new ChangeReplicas(copies, settings.clock().instant()));
+          step();
+          directory.facts().members().values().forEach(worker -> tell(Optional.of(worker)));
+        });
   }
 
   /** Stops the rebalance. Moves that have started are completed or given up by the workers. */
-  public synchronized void stop() {
-    change(rebalance -> rebalance.ended(Rebalance.State.STOPPED, settings.clock().instant()));
+  public void stop() {
+    deciding.run(
+        () ->
+            change(
+                rebalance -> rebalance.ended(Rebalance.State.STOPPED, settings.clock().instant())));
   }
 
   /**
@@ -246,13 +268,17 @@ public final class Rebalancer {
    * @throws KittenException NOT_FOUND when there is none; CONFLICT when no other worker can take
    *     its slots, or when the drain could never finish
    */
-  public synchronized void drain(int index, boolean draining) {
-    ClusterFacts facts = directory.facts();
-    if (draining) {
-      refuseIf(Obstacles.toDrainOf(facts, index));
-    }
-    registry.change(new Drain(index, draining, facts.available(), settings.clock().instant()));
-    step();
+  public void drain(int index, boolean draining) {
+    deciding.run(
+        () -> {
+          ClusterFacts facts = directory.facts();
+          if (draining) {
+            refuseIf(Obstacles.toDrainOf(facts, index));
+          }
+          registry.change(
+              new Drain(index, draining, facts.available(), settings.clock().instant()));
+          step();
+        });
   }
 
   /**
@@ -280,7 +306,12 @@ public final class Rebalancer {
    * @throws KittenException NOT_FOUND, INVALID_REQUEST or CONFLICT as {@link GroupRecovery#of}
    *     throws them
    */
-  public synchronized GroupRecovery recover(
+  public GroupRecovery recover(
+      int group, int worker, Optional<CopyContents> copy, boolean acceptLoss) {
+    return deciding.call(() -> recoverNow(group, worker, copy, acceptLoss));
+  }
+
+  private GroupRecovery recoverNow(
       int group, int worker, Optional<CopyContents> copy, boolean acceptLoss) {
     ClusterFacts facts = directory.consistentFacts();
     GroupRecovery recovery = GroupRecovery.of(facts, group, worker, copy);
@@ -303,10 +334,13 @@ public final class Rebalancer {
    * @throws KittenException NOT_FOUND when there is none; CONFLICT when it has slots, or may be
    *     sent some
    */
-  public synchronized Discarded remove(int index, boolean discard) {
-    Discarded given = removal.remove(index, discard, directory.facts().available());
-    step();
-    return given;
+  public Discarded remove(int index, boolean discard) {
+    return deciding.call(
+        () -> {
+          Discarded given = removal.remove(index, discard, directory.facts().available());
+          step();
+          return given;
+        });
   }
 
   /**

@@ -11,6 +11,7 @@ import io.kittenfs.log.LocalLog;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.UsageStats;
@@ -42,7 +43,8 @@ class HeartbeatWithoutNewsTest {
         Registry.openDatabase(
             directory.resolve("db"),
             Engine.choose(TestEngine.choice(), directory.resolve("native")));
-    log = new LocalLog(database, new RegistryStateMachine(), Fsync.OFF, "log");
+    log =
+        new LocalLog(database, new RegistryStateMachine(), Fsync.OFF, "log", new SystemScheduler());
     registry = new Registry(database, log, new SpaceGuard(() -> Long.MAX_VALUE, 0), () -> {});
     worker.report = SlotReport.of(List.of(new SlotRange(0, 9, 2)));
     assertThat(registry.change(worker.registration(null, true))).isEqualTo(FIRST);

@@ -4,10 +4,10 @@ import io.kittenfs.files.Directories;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
+import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.tls.NodeTls;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.ratis.conf.Parameters;
@@ -35,11 +34,8 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
-/**
- * This process as a member of replicated groups, with one port and one directory for all of them.
- * Each group is opened and closed separately. Thread-safe.
- */
-public final class RatisNode implements Closeable {
+/** A consensus node with Apache Ratis. */
+public final class RatisNode implements ConsensusNode {
   /** The scheme of the names in the logs. */
   private static final String SCHEME = "kitten";
 
@@ -47,7 +43,7 @@ public final class RatisNode implements Closeable {
   private final Logger grpcLog = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
   private final RatisSettings settings;
-  private final LongSupplier nanoTime;
+
   private final Scheduler scheduler;
   private final Map<UUID, StateMachine> machines = new ConcurrentHashMap<>();
   private final Map<UUID, RatisGroup> open = new ConcurrentHashMap<>();
@@ -64,14 +60,12 @@ public final class RatisNode implements Closeable {
   /**
    * Listens for the other members; takes part in no group yet.
    *
-   * @param nanoTime rises by a billion each second
    * @throws IOException when the directory or port cannot be used
    */
-  public RatisNode(
-      RatisSettings settings, PeerAddresses addresses, LongSupplier nanoTime, Scheduler scheduler)
+  public RatisNode(RatisSettings settings, PeerAddresses addresses, Scheduler scheduler)
       throws IOException {
     this.settings = settings;
-    this.nanoTime = nanoTime;
+
     this.scheduler = scheduler;
     grpcLog.setLevel(Level.WARNING);
     Directories.create(settings.directory());
@@ -158,20 +152,12 @@ public final class RatisNode implements Closeable {
     }
   }
 
-  /** The port on which the other members reach this one. */
+  @Override
   public int port() {
     return port;
   }
 
-  /**
-   * This node's part in a group of which it is, or will be, a member; not started.
-   *
-   * @param group the last members that this node knows, which are valid until the log has others.
-   *     If this node is not among them, it has no vote until the group has agreed on it
-   * @param create whether the group or this member is new, so that its log may be missing. An
-   *     existing log is continued. All members of a new group must begin with the same members
-   * @param led called whenever this node begins to lead the group; returns soon
-   */
+  @Override
   public Consensus group(Group group, boolean create, Runnable led) {
     GroupServer part =
         new GroupServer(server, client, calls::incrementAndGet, RaftGroupId.valueOf(group.uuid()));
@@ -179,12 +165,7 @@ public final class RatisNode implements Closeable {
         this, group, create, part, settings.directory().resolve(group.uuid().toString()), led);
   }
 
-  /**
-   * Removes the log of a group in which this node takes no part, so that it can begin there again.
-   * Its vote is kept, because it must not vote differently later.
-   *
-   * @throws IOException when the disk fails
-   */
+  @Override
   public void forget(UUID group) throws IOException {
     if (open.containsKey(group)) {
       throw new IllegalStateException("the log " + group + " is open");
@@ -192,18 +173,14 @@ public final class RatisNode implements Closeable {
     logOf(group).removeAllButVote();
   }
 
-  /**
-   * Lets this node vote, from this term on, in a group in which it has never voted.
-   *
-   * @throws IOException when the disk fails
-   */
+  @Override
   public void beginVoting(UUID group, long term) throws IOException {
     Path vote = logOf(group).metadata();
     Directories.create(vote.getParent());
     new VoteFile(vote).begin(term);
   }
 
-  /** The directory with the log of a group and this node's vote in it. */
+  @Override
   public Path directoryOf(UUID group) {
     return settings.directory().resolve(group.toString());
   }
@@ -231,7 +208,7 @@ public final class RatisNode implements Closeable {
   LogCompaction compaction(LogFiles files, Consensus.Events events, GroupServer part)
       throws IOException {
     return new LogCompaction(
-        settings.compaction(), nanoTime, files, events, part::commits, part::purge);
+        settings.compaction(), scheduler::nanoTime, files, events, part::commits, part::purge);
   }
 
   /**
@@ -267,10 +244,8 @@ public final class RatisNode implements Closeable {
     return peers.stream().map(peer -> GroupServer.peer(peer, names.nameOf(peer))).toList();
   }
 
-  /**
-   * Adds peers that logs are about to name, with the names that this node resolves. Ratis keeps the
-   * first name that it learns for a peer, so this must come first.
-   */
+  /** Ratis keeps the first name that it learns for a peer, so this must come first. */
+  @Override
   public void introduce(Collection<PeerId> peers) {
     server
         .getServerRpc()
@@ -281,7 +256,6 @@ public final class RatisNode implements Closeable {
                 .toList());
   }
 
-  /** Closes all groups and the port. Idempotent. */
   @Override
   public void close() throws IOException {
     endedLeaders.close();

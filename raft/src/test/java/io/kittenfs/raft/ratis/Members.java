@@ -143,10 +143,7 @@ final class Members implements Closeable {
             .withTls(tls);
     nodes[index] =
         new RatisNode(
-            settings,
-            peer -> Optional.ofNullable(address(index, peer)),
-            System::nanoTime,
-            new SystemScheduler());
+            settings, peer -> Optional.ofNullable(address(index, peer)), new SystemScheduler());
     addresses.put(
         peer(index), new InetSocketAddress(InetAddress.getLoopbackAddress(), nodes[index].port()));
   }

@@ -48,8 +48,7 @@ class OpenAndCloseTest {
               "127.0.0.1",
               other.getLocalPort(),
               PeerId.random(0, new Random(1)));
-      assertThatThrownBy(
-              () -> new RatisNode(settings, peer -> null, System::nanoTime, new SystemScheduler()))
+      assertThatThrownBy(() -> new RatisNode(settings, peer -> null, new SystemScheduler()))
           .isInstanceOf(BindException.class);
     }
   }

@@ -1,6 +1,5 @@
 package io.kittenfs.worker.groups;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.raft.CopySource;
@@ -10,10 +9,11 @@ import io.kittenfs.store.SnapshotInstall;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreRenewal;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -27,9 +27,12 @@ import org.slf4j.LoggerFactory;
 final class CopyOfLeader implements CopySource {
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyOfLeader.class);
 
+  private static final Duration TURN_PAUSE = Duration.ofMillis(100);
+
   private final int group;
   private final BlobPeers peers;
   private final Semaphore turn;
+  private final Scheduler scheduler;
 
   /** Null until it is open. */
   private volatile Store store;
@@ -38,7 +41,8 @@ final class CopyOfLeader implements CopySource {
    * @param turn semaphore with one permit, shared by the copies on one disk: each transfer needs
    *     space for a second copy
    */
-  CopyOfLeader(int group, BlobPeers peers, Semaphore turn) {
+  CopyOfLeader(int group, BlobPeers peers, Semaphore turn, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.group = group;
     this.peers = peers;
     this.turn = turn;
@@ -87,10 +91,11 @@ final class CopyOfLeader implements CopySource {
   }
 
   private void awaitTurn(BooleanSupplier isCancelled) {
-    while (!Uninterruptibles.tryAcquireUninterruptibly(turn, 1, TimeUnit.SECONDS)) {
+    while (!turn.tryAcquire()) {
       if (isCancelled.getAsBoolean()) {
         throw new CancellationException();
       }
+      scheduler.sleepUninterruptibly(TURN_PAUSE);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.kittenfs.worker.groups;
 
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class CopyRenewal {
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyRenewal.class);
 
-  private final Executor threads;
+  private final Scheduler scheduler;
   private volatile CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
   private volatile boolean isCancelled;
 
@@ -28,8 +28,8 @@ final class CopyRenewal {
     void run(BooleanSupplier isCancelled) throws IOException;
   }
 
-  CopyRenewal(Executor threads) {
-    this.threads = threads;
+  CopyRenewal(Scheduler scheduler) {
+    this.scheduler = scheduler;
   }
 
   /**
@@ -40,7 +40,9 @@ final class CopyRenewal {
    */
   void start(int group, Task task, Runnable done) {
     isCancelled = false;
-    running = CompletableFuture.runAsync(() -> run(group, task, done), threads);
+    running =
+        CompletableFuture.runAsync(
+            () -> run(group, task, done), scheduler.threads("renew-group-" + group));
   }
 
   private void run(int group, Task task, Runnable done) {
@@ -62,6 +64,6 @@ final class CopyRenewal {
   /** Cancels it, and waits until it has ended. */
   void end() {
     isCancelled = true;
-    running.join();
+    scheduler.join(running);
   }
 }

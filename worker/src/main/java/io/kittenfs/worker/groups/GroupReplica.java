@@ -78,10 +78,10 @@ public final class GroupReplica implements StoreAccess {
       Scheduler scheduler) {
     this.group = group;
     this.lackOfSpace = lackOfSpace;
-    this.renewal = new CopyRenewal(scheduler.threads("renew-group-" + group.id()));
+    this.renewal = new CopyRenewal(scheduler);
     this.closing = scheduler.threads("close-group-" + group.id());
     this.last = new GroupStatus(group.id(), GroupStatus.CLOSED, 0, null, 0, 0, 0, 0);
-    this.store = new OpenableStore(opener);
+    this.store = new OpenableStore(opener, scheduler);
     this.values = new ValueRoutes(this, bodies);
   }
 

@@ -1,11 +1,11 @@
 package io.kittenfs.worker.groups;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupOrder;
@@ -17,14 +17,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntFunction;
@@ -50,7 +48,7 @@ public final class GroupReplicas implements Closeable {
   private final CopyDirectories directories;
   private final WorkerIdentity identity;
   private final SpaceForCopies space;
-  private final RatisVotingNodes nodes;
+  private final VotingNodes nodes;
   private final BodyRules bodies;
   private final Runnable tellMaster;
   private final TaskQueue queue;
@@ -92,7 +90,7 @@ public final class GroupReplicas implements Closeable {
   public GroupReplicas(
       Path data,
       SpaceForCopies space,
-      RatisVotingNodes nodes,
+      VotingNodes nodes,
       BodyRules bodies,
       InstantSource clock,
       LongSupplier nanoTime) {
@@ -325,9 +323,10 @@ public final class GroupReplicas implements Closeable {
         led.add(replica);
       }
     }
-    Instant deadline = Instant.now().plus(nodes.times().handOver());
-    while (led.stream().anyMatch(GroupReplica::leads) && Instant.now().isBefore(deadline)) {
-      Uninterruptibles.sleepUninterruptibly(HAND_OVER_STEP);
+    Scheduler scheduler = nodes.scheduler();
+    long end = scheduler.nanoTime() + nodes.times().handOver().toNanos();
+    while (led.stream().anyMatch(GroupReplica::leads) && scheduler.nanoTime() - end < 0) {
+      scheduler.sleepUninterruptibly(HAND_OVER_STEP);
     }
   }
 
@@ -348,7 +347,7 @@ public final class GroupReplicas implements Closeable {
     replicas.values().stream()
         .map(GroupReplica::closeSoon)
         .toList()
-        .forEach(CompletableFuture::join);
+        .forEach(nodes.scheduler()::join);
   }
 
   /** Closes the copies and the Raft node. Idempotent. */

@@ -5,14 +5,15 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 
 /** A store of a worker, open or closed. Safe for use by many threads. */
 public final class OpenableStore extends Openable<Store> implements StoreAccess {
   /** Creates a closed store. */
-  public OpenableStore(Opener<Store> opener) {
-    super(opener);
+  public OpenableStore(Opener<Store> opener, Scheduler scheduler) {
+    super(opener, scheduler);
   }
 
   /** Whether it is open but refuses writes, because its disk failed. */

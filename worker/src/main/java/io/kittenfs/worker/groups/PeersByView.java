@@ -7,25 +7,20 @@ import io.kittenfs.raft.ratis.PeerAddresses;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Finds the other members of groups in this worker's view of its cluster. A member whose address
  * changed is found at the new one; a peer ID that its worker has replaced is not found. Safe for
  * use by many threads.
- *
- * @param network maps an address to the one to connect to
  */
-record PeersByView(WorkerIdentity identity, UnaryOperator<InetSocketAddress> network)
-    implements PeerAddresses {
+record PeersByView(WorkerIdentity identity) implements PeerAddresses {
   @Override
   public Optional<InetSocketAddress> find(PeerId peer) {
     return identity
         .view()
         .member(peer.worker())
         .filter(member -> !member.removed())
-        .flatMap(member -> address(member, peer))
-        .map(network);
+        .flatMap(member -> address(member, peer));
   }
 
   private static Optional<InetSocketAddress> address(Member member, PeerId peer) {

@@ -7,10 +7,10 @@ import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
+import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.raft.CopySource;
 import io.kittenfs.raft.LogRuntime;
 import io.kittenfs.raft.RaftLog;
-import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.store.BlobPeers;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.command.StoreCodec;
@@ -34,7 +34,7 @@ final class RaftVotingNode implements Closeable {
   /** More than the number of elections of a group between two recoveries. */
   private static final long TERMS = 1_000_000_000;
 
-  private final RatisNode node;
+  private final ConsensusNode node;
   private final CopyOpener stores;
   private final Function<Group, BlobPeers> peers;
   private final Runnable tellMaster;
@@ -53,7 +53,7 @@ final class RaftVotingNode implements Closeable {
    * @param runtime of the logs
    */
   RaftVotingNode(
-      RatisNode node,
+      ConsensusNode node,
       CopyOpener stores,
       Function<Group, BlobPeers> peers,
       Runnable tellMaster,
@@ -79,7 +79,7 @@ final class RaftVotingNode implements Closeable {
    */
   Store open(Group group, Path directory, boolean create) throws IOException {
     BlobPeers others = peers.apply(group);
-    CopyOfLeader copies = new CopyOfLeader(group.id(), others, copying);
+    CopyOfLeader copies = new CopyOfLeader(group.id(), others, copying, runtime.scheduler());
     Store store =
         stores.copy(
             directory,
@@ -97,7 +97,7 @@ final class RaftVotingNode implements Closeable {
    * @throws IOException when the transfer fails
    */
   void renew(Group group, Path directory, BooleanSupplier isCancelled) throws IOException {
-    new CopyOfLeader(group.id(), peers.apply(group), copying)
+    new CopyOfLeader(group.id(), peers.apply(group), copying, runtime.scheduler())
         .renew(stores.renewal(directory), isCancelled);
   }
 

@@ -70,10 +70,7 @@ public final class Rehearsal {
             .withElection(ELECTION, ELECTION.multipliedBy(2));
     RatisNode node =
         new RatisNode(
-            settings,
-            peer -> Optional.ofNullable(addresses.get(peer)),
-            System::nanoTime,
-            new SystemScheduler());
+            settings, peer -> Optional.ofNullable(addresses.get(peer)), new SystemScheduler());
     addresses.put(self, new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port()));
     return node;
   }

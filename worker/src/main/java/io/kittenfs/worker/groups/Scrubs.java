@@ -1,6 +1,5 @@
 package io.kittenfs.worker.groups;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
@@ -13,6 +12,7 @@ import io.kittenfs.wire.CopyDigest;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +48,7 @@ public final class Scrubs implements Closeable {
   private final WorkerIdentity identity;
   private final ScrubPeers peers;
   private final LongSupplier nanoTime;
+  private final Scheduler scheduler;
   private final TaskQueue queue;
 
   /** The groups to compare soon, and whether the members also verify their disks. */
@@ -81,6 +82,7 @@ public final class Scrubs implements Closeable {
     this.identity = identity;
     this.peers = peers;
     this.nanoTime = nanoTime;
+    this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
     queue.every(LOOKS, this::look);
   }
@@ -220,11 +222,11 @@ public final class Scrubs implements Closeable {
   private Map<Integer, CopyDigest> answers(GroupReplica replica, long checkpoint) {
     Map<Integer, CopyDigest> answers = new TreeMap<>();
     Set<Integer> missing = new TreeSet<>(replica.group().members());
-    long begun = System.nanoTime();
+    long begun = scheduler.nanoTime();
     while (!missing.isEmpty()
         && !queue.isStopped()
-        && System.nanoTime() - begun < ANSWERS.toNanos()) {
-      for (int worker : Set.copyOf(missing)) {
+        && scheduler.nanoTime() - begun < ANSWERS.toNanos()) {
+      for (int worker : List.copyOf(missing)) {
         try {
           answer(replica, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
           missing.remove(worker);
@@ -233,7 +235,7 @@ public final class Scrubs implements Closeable {
         }
       }
       if (!missing.isEmpty()) {
-        Uninterruptibles.sleepUninterruptibly(ANSWERS_PACE);
+        scheduler.sleepUninterruptibly(ANSWERS_PACE);
       }
     }
     return answers;

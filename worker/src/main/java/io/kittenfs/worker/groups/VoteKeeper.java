@@ -12,6 +12,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -152,6 +153,7 @@ final class VoteKeeper {
         }
       }
     }
+    copies.sort(Comparator.comparing(Copy::directory));
     return copies;
   }
 

@@ -9,6 +9,7 @@ import io.kittenfs.store.Slots;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.Signal;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.wire.MoveProgress;
@@ -62,6 +63,8 @@ public final class SlotMover implements Closeable {
 
   /** One for each move that may begin. */
   private final Semaphore places = new Semaphore(SLOTS_AT_ONCE);
+
+  private final Signal placeFreed = new Signal();
 
   /** The slots whose last move failed, each with a number that rises with every failure. */
   private final Map<Integer, Long> failures = new ConcurrentHashMap<>();
@@ -190,6 +193,7 @@ public final class SlotMover implements Closeable {
 
   private void freePlace() {
     places.release();
+    placeFreed.raise();
     starter.wake();
   }
 
@@ -292,7 +296,6 @@ public final class SlotMover implements Closeable {
     starter.close();
     groups.cancelAll();
     handOver.close();
-    places.acquireUninterruptibly(SLOTS_AT_ONCE);
-    places.release(SLOTS_AT_ONCE);
+    placeFreed.awaitUninterruptibly(scheduler, () -> places.availablePermits() == SLOTS_AT_ONCE);
   }
 }

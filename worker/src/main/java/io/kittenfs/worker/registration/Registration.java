@@ -1,6 +1,5 @@
 package io.kittenfs.worker.registration;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeRefusedException;
@@ -20,11 +19,7 @@ import io.kittenfs.worker.registration.RegistrationStatus.State;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +47,7 @@ public final class Registration implements Closeable {
   private final WorkerClock clock;
   private final TaskQueue queue;
   private final Job heartbeats;
-  private final Executor stopping;
+  private final Scheduler scheduler;
   private final CancellableCalls calls = new CancellableCalls();
 
   private volatile RegistrationStatus status = new RegistrationStatus(State.STARTING, null);
@@ -101,7 +96,7 @@ public final class Registration implements Closeable {
     this.failure = new RepeatedFailure(clock);
     this.queue = new TaskQueue(scheduler, "registration");
     this.heartbeats = queue.job(pace.interval(), this::run);
-    this.stopping = scheduler.threads("registration-refused");
+    this.scheduler = scheduler;
   }
 
   /** Starts the heartbeats; call once, when the worker already answers requests. */
@@ -120,13 +115,11 @@ public final class Registration implements Closeable {
    */
   public RegistrationStatus registerNow() {
     try {
-      return queue.submit(this::register).get(pace.patience().toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException | ExecutionException theStatusTells) {
-      return status;
+      boolean unused = scheduler.await(queue.submit(this::register), pace.patience());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return status;
     }
+    return status;
   }
 
   /** Sends a heartbeat shortly; calls in quick succession share one. */
@@ -229,7 +222,9 @@ public final class Registration implements Closeable {
       }
     } else if (stopped) {
       // On its own thread, because it closes this registration, which waits for the present one.
-      stopping.execute(() -> hooks.mustStop().accept(next.detail()));
+      scheduler
+          .threads("registration-refused")
+          .execute(() -> hooks.mustStop().accept(next.detail()));
     } else if (!queue.isStopped()) {
       failure.failed(next.detail()).ifPresent(times -> warn(times, next.detail()));
     }
@@ -248,11 +243,10 @@ public final class Registration implements Closeable {
     if (status.state() != State.REGISTERED) {
       return;
     }
-    try {
-      Future<?> goodbye = queue.submit(() -> send(heartbeat(hooks.report().get().stopping())));
-      Uninterruptibles.getUninterruptibly(goodbye, GOODBYE);
-    } catch (TimeoutException | ExecutionException e) {
-      LOGGER.debug("The master did not answer the last heartbeat", e);
+    CompletableFuture<?> goodbye =
+        queue.submit(() -> send(heartbeat(hooks.report().get().stopping())));
+    if (!scheduler.awaitUninterruptibly(goodbye, GOODBYE) || goodbye.isCompletedExceptionally()) {
+      LOGGER.debug("The master did not answer the last heartbeat");
     }
   }
 

@@ -31,35 +31,10 @@ final class FrozenSlots {
         throw frozen;
       }
       try {
-        return writeLater(slots, write, frozen);
+        return slots.afterThaw(frozen, write, TIMEOUT);
       } finally {
         places.release();
       }
-    }
-  }
-
-  private static <R> R writeLater(Slots slots, Supplier<R> write, SlotFrozenException refusal) {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (awaitThaw(slots, refusal.slot(), Duration.ofNanos(end - System.nanoTime()))) {
-      try {
-        return write.get();
-      } catch (SlotFrozenException againFrozen) {
-        // Frozen again, by the next move.
-      }
-    }
-    throw refusal;
-  }
-
-  /**
-   * Waits until the slot accepts writes. Returns false if it does not, or if this thread is
-   * interrupted.
-   */
-  private static boolean awaitThaw(Slots slots, int slot, Duration atMost) {
-    try {
-      return slots.awaitThaw(slot, atMost);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
     }
   }
 }

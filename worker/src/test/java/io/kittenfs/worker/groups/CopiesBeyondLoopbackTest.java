@@ -22,15 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 class CopiesBeyondLoopbackTest {
   @AutoClose private final NodeTls inClear = new NodeTls(TlsFiles.NONE);
 
-  private RatisVotingNodes nodes(boolean trustsNetwork) {
-    return new RatisVotingNodes(
+  private VotingNodes nodes(boolean trustsNetwork) {
+    return new VotingNodes(
         "0.0.0.0",
         0,
         trustsNetwork,
         null,
         1 << 30,
         CopyTimes.USUAL,
-        address -> address,
+        ConsensusLibrary.RATIS,
         inClear,
         null,
         group -> BlobPeers.NONE,

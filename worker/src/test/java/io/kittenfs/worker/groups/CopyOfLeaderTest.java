@@ -14,6 +14,7 @@ import io.kittenfs.store.StoreSnapshot;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.record.BlobId;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +40,8 @@ class CopyOfLeaderTest {
   private Store leader;
   private Store behind;
   private final FromLeader peers = new FromLeader();
-  private final CopyOfLeader copy = new CopyOfLeader(65_536, peers, new Semaphore(1));
+  private final CopyOfLeader copy =
+      new CopyOfLeader(65_536, peers, new Semaphore(1), new SystemScheduler());
   private final AtomicBoolean isCancelled = new AtomicBoolean();
 
   @BeforeEach

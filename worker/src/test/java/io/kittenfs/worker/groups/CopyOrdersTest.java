@@ -71,13 +71,11 @@ class CopyOrdersTest {
             new RatisNode(
                 new RatisSettings(data.resolve("raft"), "127.0.0.1", 0, SELF),
                 peer -> Optional.empty(),
-                System::nanoTime,
                 new SystemScheduler()),
             new ClosedCopies(),
             group -> BlobPeers.NONE,
             () -> {},
-            new LogRuntime(
-                System::nanoTime, new SystemScheduler(), new Random(1), CommitObserver.NONE));
+            new LogRuntime(new SystemScheduler(), new Random(1), CommitObserver.NONE));
     CopyDirectories directories =
         new CopyDirectories(data, group -> data.resolve("copy-" + group), InstantSource.system());
     orders =

@@ -2,8 +2,8 @@ package io.kittenfs.client.routed;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /** Limits how long something is tried again, with random pauses that grow. Used by one thread. */
 final class Backoff {
@@ -11,22 +11,25 @@ final class Backoff {
   private static final long LONGEST_PAUSE_MILLIS = 100;
 
   private final Jitter jitter;
-  private final long start = System.nanoTime();
+  private final Scheduler scheduler;
+  private final long start;
   private final long end;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
 
-  Backoff(Duration length, Jitter jitter) {
-    this.jitter = jitter;
-    this.end = start + length.toNanos();
+  Backoff(Patience patience) {
+    this.jitter = patience.jitter();
+    this.scheduler = patience.scheduler();
+    this.start = scheduler.nanoTime();
+    this.end = start + patience.length().toNanos();
   }
 
   boolean isOver() {
-    return System.nanoTime() - end >= 0;
+    return scheduler.nanoTime() - end >= 0;
   }
 
   /** Whether this much time has passed since the start. */
   boolean hasLasted(Duration time) {
-    return System.nanoTime() - start >= time.toNanos();
+    return scheduler.nanoTime() - start >= time.toNanos();
   }
 
   /** Whether the pauses have reached their full length: by then, waiting alone may not help. */
@@ -47,7 +50,7 @@ final class Backoff {
    * @throws KittenException UNAVAILABLE when this thread is interrupted
    */
   void pause() {
-    pause(left -> TimeUnit.NANOSECONDS.sleep(nextPause().toNanos()));
+    pause(left -> scheduler.sleep(nextPause()));
   }
 
   /**
@@ -57,7 +60,7 @@ final class Backoff {
    */
   void pause(Pause pause) {
     try {
-      pause.await(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+      pause.await(Duration.ofNanos(Math.max(0, end - scheduler.nanoTime())));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new KittenException(ErrorCode.UNAVAILABLE, "This node is stopping. Try another.", e);

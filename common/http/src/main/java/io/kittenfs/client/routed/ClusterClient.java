@@ -8,6 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.KeyReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,9 +35,8 @@ public final class ClusterClient {
   private final OwnerClient calls;
   private final FirstAttempt first;
   private final NodeClient client;
-  private final LeaderSearch search = new LeaderSearch();
-  private final Jitter jitter;
-  private final Duration patience;
+  private final LeaderSearch search;
+  private final Patience patience;
 
   /**
    * A client of one cluster.
@@ -67,9 +67,9 @@ public final class ClusterClient {
       Jitter jitter,
       Duration patience) {
     this.client = client;
-    this.jitter = jitter;
-    this.patience = patience;
-    MapRefresher refresher = new MapRefresher(maps, client, others, own);
+    this.patience = new Patience(patience, jitter, client.http().scheduler());
+    this.search = new LeaderSearch(scheduler());
+    MapRefresher refresher = new MapRefresher(maps, client, others, own, jitter);
     this.known =
         new KnownCluster(maps, refresher, own, down, new RecoveryProbe(down, client, refresher));
     this.calls = new OwnerClient(client.http());
@@ -125,6 +125,11 @@ public final class ClusterClient {
     return first.readSmall(key);
   }
 
+  /** The scheduler through which callers wait for other nodes. */
+  public Scheduler scheduler() {
+    return patience.scheduler();
+  }
+
   /** The known map of the cluster. */
   public MapCache maps() {
     return known.maps();
@@ -154,7 +159,7 @@ public final class ClusterClient {
   }
 
   private Optional<NodeStream> deliver(KvRequest request, Optional<Here> here) throws IOException {
-    return new RoutedCall(known, calls, search, request, here, new Backoff(patience, jitter)).run();
+    return new RoutedCall(known, calls, search, request, here, new Backoff(patience)).run();
   }
 
   /** Reads what this node's own copy has of a key. */
@@ -209,7 +214,6 @@ public final class ClusterClient {
    * @param atMost roughly how many keys are wanted, so that no more are fetched
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
-    return new ClusterListing(
-        new GroupPages(client, known, scope, atMost), after, jitter, patience);
+    return new ClusterListing(new GroupPages(client, known, scope, atMost), after, patience);
   }
 }

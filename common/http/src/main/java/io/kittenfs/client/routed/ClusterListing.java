@@ -1,6 +1,5 @@
 package io.kittenfs.client.routed;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -9,7 +8,6 @@ import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 
 /**
  * Returns the keys of all groups in order, one by one, with a page or two of each group in memory.
@@ -31,23 +29,14 @@ public final class ClusterListing {
   private static final int NOBODY = -1;
 
   private final PageSource source;
-  private final Jitter jitter;
-  private final Duration patience;
+  private final Patience patience;
   private PriorityQueue<GroupKeys> groups;
   private Optional<Key> last;
 
   /** Where to continue after the keys that are being merged; empty when they go to the end. */
   private Optional<Key> rest = Optional.empty();
 
-  ClusterListing(PageSource source, Optional<Key> after, Jitter jitter) {
-    this(source, after, jitter, ClusterClient.TIMEOUT);
-  }
-
-  /**
-   * @param patience how long to wait for moving slots and for workers that do not answer
-   */
-  ClusterListing(PageSource source, Optional<Key> after, Jitter jitter, Duration patience) {
-    this.jitter = jitter;
+  ClusterListing(PageSource source, Optional<Key> after, Patience patience) {
     this.patience = patience;
     this.source = source;
     this.last = after;
@@ -95,7 +84,7 @@ public final class ClusterListing {
   }
 
   private void fetchAll() {
-    Backoff deadline = new Backoff(patience, jitter);
+    Backoff deadline = new Backoff(patience);
     OverlappingPages rounds = new OverlappingPages();
     rest = Optional.empty();
     while (true) {
@@ -198,10 +187,10 @@ public final class ClusterListing {
    * @throws KittenException the reason that it is missing: INTERNAL for a failure of this node
    *     itself
    */
-  private static ListingPage await(CompletableFuture<ListingPage> page) {
+  private ListingPage await(CompletableFuture<ListingPage> page) {
     try {
-      return Uninterruptibles.getUninterruptibly(page);
-    } catch (ExecutionException e) {
+      return patience.scheduler().join(page);
+    } catch (CompletionException e) {
       if (e.getCause() instanceof KittenException known) {
         throw known;
       }

@@ -1,10 +1,11 @@
 package io.kittenfs.client.routed;
 
+import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Lets one of the requests that wait for a group's leader search for it, by asking the members
@@ -18,23 +19,30 @@ final class LeaderSearch {
    */
   private static final long LONGEST_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** One search. Guarded by the enclosing object. */
-  private static final class Search {
+  /** One search. Changed under the enclosing object's monitor. */
+  private final class Search {
     private final Object request;
-    private long lastRound = System.nanoTime();
+    private volatile long lastRound = scheduler.nanoTime();
     private boolean isOver;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     Search(Object request) {
       this.request = request;
     }
 
     long nanosUntilSilent() {
-      return lastRound + LONGEST_SILENCE_NANOS - System.nanoTime();
+      return lastRound + LONGEST_SILENCE_NANOS - scheduler.nanoTime();
     }
   }
 
+  private final Scheduler scheduler;
+
   /** By group. Guarded by this. */
   private final Map<Integer, Search> searches = new HashMap<>();
+
+  LeaderSearch(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
 
   /**
    * Whether this request, which no member answered, should go on asking. Otherwise another one
@@ -45,7 +53,7 @@ final class LeaderSearch {
     if (search.request != request) {
       return false;
     }
-    search.lastRound = System.nanoTime();
+    search.lastRound = scheduler.nanoTime();
     return true;
   }
 
@@ -55,24 +63,32 @@ final class LeaderSearch {
    *
    * @param atMost how long to wait
    */
-  synchronized void await(Object request, int group, Duration atMost) throws InterruptedException {
-    long end = System.nanoTime() + atMost.toNanos();
-    Search search = searches.get(group);
-    while (search != null && search.request != request && !search.isOver) {
-      long left = end - System.nanoTime();
-      if (left <= 0) {
-        return;
-      }
-      if (search.nanosUntilSilent() <= 0) {
-        searches.put(group, new Search(request));
-        return;
-      }
-      TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, search.nanosUntilSilent()));
-      if (!search.isOver) {
-        // If the search was given up or is silent, the first request to notice takes it over.
-        search = searches.computeIfAbsent(group, none -> new Search(request));
-      }
+  void await(Object request, int group, Duration atMost) throws InterruptedException {
+    long end = scheduler.nanoTime() + atMost.toNanos();
+    Search search = toAwait(request, group, null);
+    while (search != null && end - scheduler.nanoTime() > 0) {
+      long nanos = Math.min(end - scheduler.nanoTime(), search.nanosUntilSilent());
+      boolean unused = scheduler.await(search.ended, Duration.ofNanos(nanos));
+      search = toAwait(request, group, search);
     }
+  }
+
+  /**
+   * The search for which a request should wait; null if it should ask. The first request to notice
+   * that a search was given up, or is silent, takes it over.
+   *
+   * @param awaited the search for which it has waited; null at first
+   */
+  private synchronized Search toAwait(Object request, int group, Search awaited) {
+    Search search = searches.get(group);
+    if (awaited == null ? search == null : awaited.isOver) {
+      return null;
+    }
+    if (search == null || search.nanosUntilSilent() <= 0) {
+      searches.put(group, new Search(request));
+      return null;
+    }
+    return search.request == request ? null : search;
   }
 
   /**
@@ -86,7 +102,7 @@ final class LeaderSearch {
       if (search.request == request) {
         search.isOver = !gaveUp;
         searches.values().remove(search);
-        notifyAll();
+        search.ended.complete(null);
       }
     }
   }

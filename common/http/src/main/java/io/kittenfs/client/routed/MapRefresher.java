@@ -3,10 +3,10 @@ package io.kittenfs.client.routed;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ClusterMap;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,12 +25,18 @@ final class MapRefresher {
   private final List<NodeAddress> others;
   private final OwnSlots own;
   private final Lock lock = new ReentrantLock();
-  private long last = System.nanoTime() - INTERVAL_NANOS;
+  private final Jitter jitter;
+  private final Scheduler scheduler;
+  private long last;
 
   /**
    * @param others nodes to ask besides the other workers, such as the master
    */
-  MapRefresher(MapCache maps, NodeClient client, List<NodeAddress> others, OwnSlots own) {
+  MapRefresher(
+      MapCache maps, NodeClient client, List<NodeAddress> others, OwnSlots own, Jitter jitter) {
+    this.jitter = jitter;
+    this.scheduler = client.http().scheduler();
+    this.last = scheduler.nanoTime() - INTERVAL_NANOS;
     this.own = own;
     this.maps = maps;
     this.client = client;
@@ -46,9 +52,9 @@ final class MapRefresher {
       return;
     }
     try {
-      if (System.nanoTime() - last >= INTERVAL_NANOS) {
+      if (scheduler.nanoTime() - last >= INTERVAL_NANOS) {
         ask();
-        last = System.nanoTime();
+        last = scheduler.nanoTime();
       }
     } finally {
       lock.unlock();
@@ -64,7 +70,7 @@ final class MapRefresher {
                 nodes.add(address);
               }
             });
-    Collections.shuffle(nodes);
+    jitter.shuffle(nodes);
     nodes.addAll(0, others);
     for (NodeAddress node :
         nodes.subList(0, Math.min(nodes.size(), others.size() + ASKED_AT_MOST))) {

@@ -54,7 +54,7 @@ final class AwsRequests extends Handler.Wrapper {
     return MimeTypes.getBaseType(type) == MimeTypes.Type.MULTIPART_FORM_DATA
         && path != null
         && path.matches("/[a-z0-9.-]{3,63}/?")
-        && !hasRoutes.test(KeyHandler.firstSegments(path, 1));
+        && !hasRoutes.test(KeyRouter.firstSegments(path, 1));
   }
 
   private static boolean isSigned(Request request) {

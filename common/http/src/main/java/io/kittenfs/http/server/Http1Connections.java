@@ -16,10 +16,10 @@ final class Http1Connections extends HttpConnectionFactory {
   private static final String OFF = "kittenfs.http.no-repeated-reads";
 
   private final boolean isOff = Boolean.getBoolean(OFF);
-  private final KeyHandler keys;
+  private final KeyRouter keys;
   private final RequestMetrics metrics;
 
-  Http1Connections(HttpConfiguration http, KeyHandler keys, RequestMetrics metrics) {
+  Http1Connections(HttpConfiguration http, KeyRouter keys, RequestMetrics metrics) {
     super(http);
     this.keys = keys;
     this.metrics = metrics;

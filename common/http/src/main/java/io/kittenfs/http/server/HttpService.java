@@ -14,7 +14,6 @@ import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
-import java.io.Closeable;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * A node's HTTP service. It accepts requests as soon as it has started; closing lets those in
  * flight finish. Safe for use by many threads.
  */
-public final class HttpService implements Closeable {
+public final class HttpService implements Port.Service {
   private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
 
   private final ListeningPort port;
@@ -60,16 +59,7 @@ public final class HttpService implements Closeable {
         routes);
   }
 
-  /**
-   * Starts a service on a port that was taken before. The service closes the port and {@code tls},
-   * also when it does not start.
-   *
-   * @param tls its certificate, used if the settings ask for TLS
-   * @param self the identity of this node, which refuses requests that other nodes meant for
-   *     another one
-   * @param control decides who may use which route
-   * @param routes adds the routes
-   */
+  /** As {@link Port#serve}. */
   public static HttpService start(
       HttpSettings settings,
       ListeningPort port,
@@ -117,9 +107,16 @@ public final class HttpService implements Closeable {
     Failures failures = new Failures();
     RequestThreads threads = new RequestThreads();
     UnreadBody unread = new UnreadBody();
-    KeyHandler keys = new KeyHandler(guards, failures, threads, unread);
+    KeyRouter keys = new KeyRouter(guards, failures, threads);
     Metrics metrics = new Metrics();
-    JettySetup.apply(config, settings, port, tls, threads, keys, metrics.requests());
+    JettySetup.apply(
+        config,
+        settings,
+        port,
+        tls,
+        threads,
+        new KeyHandler(keys, threads, unread),
+        metrics.requests());
     config.routes.before(
         context -> {
           Exchange exchange = new JavalinExchange(context);
@@ -127,7 +124,13 @@ public final class HttpService implements Closeable {
           // Javalin fails on a segment that it cannot decode.
           String unused = PercentDecoding.decode(exchange.rawPath(), "path");
         });
-    routes.accept(new Routes(config.routes, keys, failures, metrics, control));
+    Routes.OtherRoutes others =
+        (method, path, handler) ->
+            config.routes.addHttpHandler(
+                method,
+                path,
+                context -> handler.accept(new JavalinExchange(context), context.res()::getStatus));
+    routes.accept(new Routes(others, keys, failures, metrics, control));
     config.routes.after(context -> JavalinExchange.finish(context, unread));
     config.routes.exception(
         HttpResponseException.class,
@@ -148,7 +151,7 @@ public final class HttpService implements Closeable {
     return port.url().toString();
   }
 
-  /** All routes in alphabetical order, as methods with paths such as {@code GET /kv/{key}}. */
+  @Override
   public List<String> routes() {
     Stream<String> others =
         javalin.unsafe.internalRouter.allHttpHandlers().stream()
@@ -156,7 +159,7 @@ public final class HttpService implements Closeable {
             .filter(endpoint -> endpoint.method.isHttpMethod())
             .map(endpoint -> endpoint.method.name() + " " + endpoint.path);
     KeyHandler keys = javalin.jettyServer().server().getDescendant(KeyHandler.class);
-    return Stream.concat(keys.all(), others).sorted().toList();
+    return Stream.concat(keys.router().all(), others).sorted().toList();
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.model.RequestId;
 import java.io.ByteArrayInputStream;
@@ -24,7 +23,7 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Invocable;
 
 /** An exchange directly on Jetty, for the routes that Javalin does not see. */
-final class JettyExchange implements AsyncExchange {
+final class JettyExchange implements ServedExchange {
   private static final byte[] NOTHING = {};
 
   /** The largest body that is read before a route asks for it. */
@@ -144,8 +143,8 @@ final class JettyExchange implements AsyncExchange {
     }
   }
 
-  /** Lets the connection answer reads with the same header fields itself, once this one is over. */
-  void mayBeRepeated() {
+  @Override
+  public void mayBeRepeated() {
     if (response.getStatus() == 200
         && request.getConnectionMetaData().getConnection()
             instanceof Http1Connections.ReadByOne connection) {
@@ -153,18 +152,13 @@ final class JettyExchange implements AsyncExchange {
     }
   }
 
-  /** Whether a small body is still arriving, and no thread waits for it. */
-  boolean isArriving() {
+  @Override
+  public boolean isArriving() {
     return isArriving;
   }
 
-  /**
-   * Calls back as soon as a small body is complete, or nothing more of it will arrive.
-   *
-   * @param then must not wait
-   * @return false when there are too many late bodies already
-   */
-  boolean awaitBody(Runnable then) {
+  @Override
+  public boolean awaitBody(Runnable then) {
     boolean hasMemory = memory.turnLate();
     if (hasMemory) {
       awaitMore(then);
@@ -209,8 +203,8 @@ final class JettyExchange implements AsyncExchange {
     return true;
   }
 
-  /** The whole body, if it has arrived. */
-  Optional<byte[]> arrivedBody() {
+  @Override
+  public Optional<byte[]> arrivedBody() {
     return isRead ? Optional.of(arrived) : Optional.empty();
   }
 
@@ -279,13 +273,8 @@ final class JettyExchange implements AsyncExchange {
     callback.failed(cause);
   }
 
-  /**
-   * Sends the rest of the response and ends the exchange, unless it was aborted. Does not wait when
-   * the response is small or a stream, and the request was read.
-   *
-   * @param brokenOff called when a stream, or the client that takes it, fails
-   */
-  void finish(Consumer<Throwable> brokenOff) throws IOException {
+  @Override
+  public void finish(Consumer<Throwable> brokenOff) throws IOException {
     if (aborted) {
       return;
     }

@@ -37,7 +37,7 @@ final class JettySetup {
         });
     config.jetty.addConnector(
         (server, http) -> {
-          Http1Connections http1 = new Http1Connections(http, keys, requests);
+          Http1Connections http1 = new Http1Connections(http, keys.router(), requests);
           ConnectionFactory[] connections =
               tls.isServed()
                   ? TlsConnections.of(tls, http, http1)

@@ -2,8 +2,10 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
-import java.io.Closeable;
+import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -12,24 +14,27 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * A port that this process holds before it answers there: clients that connect wait until an {@link
- * HttpService} takes over. A node takes its port first, so that it leaves no directory behind when
- * the port is not available. Immutable.
+ * A port of the system. Clients that connect wait until an {@link HttpService} takes over.
+ * Immutable.
  */
-public final class ListeningPort implements Closeable {
+public final class ListeningPort implements Port {
   private static final int FIRST_UNPRIVILEGED = 1024;
   private static final int CONNECT_MILLIS = 1000;
 
   /** How many clients may connect at once; the system may allow fewer. One more waits a second. */
   private static final int BACKLOG = 1024;
 
+  private final HttpSettings settings;
   private final NodeUrl url;
   private final ServerSocketChannel channel;
 
   private ListeningPort(HttpSettings settings, ServerSocketChannel channel) {
     this.url = new NodeUrl(settings.scheme(), settings.host(), channel.socket().getLocalPort());
+    this.settings = settings;
     this.channel = channel;
   }
 
@@ -107,7 +112,13 @@ public final class ListeningPort implements Closeable {
     return url.port();
   }
 
-  /** Its URL, such as {@code http://127.0.0.1:3000}. */
+  @Override
+  public HttpService serve(
+      NodeTls tls, Supplier<NodeIdentity> self, AccessControl control, Consumer<Routes> routes) {
+    return HttpService.start(settings, this, tls, self, control, routes);
+  }
+
+  @Override
   public NodeUrl url() {
     return url;
   }

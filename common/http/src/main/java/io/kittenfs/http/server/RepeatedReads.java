@@ -58,7 +58,7 @@ final class RepeatedReads {
   /** A route whose values are read, and how the first line of such a request begins. */
   private record Route(String path, byte[] start) {}
 
-  private final KeyHandler keys;
+  private final KeyRouter keys;
   private final RequestMetrics metrics;
   private final Http1Connections.ReadByOne connection;
 
@@ -77,7 +77,7 @@ final class RepeatedReads {
   /** Fields as they were sent, and as Jetty parsed them. */
   private record Known(byte[] sent, HttpFields fields) {}
 
-  RepeatedReads(KeyHandler keys, RequestMetrics metrics, Http1Connections.ReadByOne connection) {
+  RepeatedReads(KeyRouter keys, RequestMetrics metrics, Http1Connections.ReadByOne connection) {
     this.keys = keys;
     this.metrics = metrics;
     this.connection = connection;

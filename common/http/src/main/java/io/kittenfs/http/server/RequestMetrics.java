@@ -28,7 +28,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
 
   /** The routes by which clients read and write keys. */
   private static final List<String> KEYS =
-      List.of("/kv", "/get", "/put", "/delete", KeyHandler.firstSegments(Routes.AWS, 1));
+      List.of("/kv", "/get", "/put", "/delete", KeyRouter.firstSegments(Routes.AWS, 1));
 
   private static final List<String> METHODS =
       List.of("GET", "PUT", "HEAD", "POST", "DELETE", "PATCH", "OPTIONS", "LOCK", "UNLOCK");
@@ -56,7 +56,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
 
   /** Adds a path that has a route. */
   void add(String path) {
-    routes.putIfAbsent(KeyHandler.firstSegments(path, 1), new Route());
+    routes.putIfAbsent(KeyRouter.firstSegments(path, 1), new Route());
   }
 
   /** Whether the path of a route begins with this segment, such as {@code /kv}. */
@@ -68,7 +68,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
   public void log(Request request, Response response) {
     String path =
         AwsRequests.isOfS3(request, this::hasRoutes) ? Routes.AWS : request.getHttpURI().getPath();
-    Route route = path == null ? null : routes.get(KeyHandler.firstSegments(path, 1));
+    Route route = path == null ? null : routes.get(KeyRouter.firstSegments(path, 1));
     if (route == null) {
       route = routes.get(OTHER);
     }
@@ -88,7 +88,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
    * @param bytes the length of the value
    */
   void answered(String path, long begun, long bytes) {
-    routes.get(KeyHandler.firstSegments(path, 1)).add("GET", 200, begun, bytes);
+    routes.get(KeyRouter.firstSegments(path, 1)).add("GET", 200, begun, bytes);
   }
 
   /** The requests of clients for keys since the start. */

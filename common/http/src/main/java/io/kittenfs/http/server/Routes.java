@@ -1,7 +1,6 @@
 package io.kittenfs.http.server;
 
 import com.google.common.collect.Lists;
-import io.javalin.config.RoutesConfig;
 import io.javalin.http.HandlerType;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.Exchange;
@@ -18,6 +17,8 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -33,31 +34,42 @@ public final class Routes {
   /** The path below which the requests that are signed as AWS does arrive. */
   public static final String AWS = "/s3";
 
-  private final RoutesConfig javalin;
-  private final KeyHandler keys;
+  private final OtherRoutes others;
+  private final KeyRouter keys;
   private final Failures failures;
   private final Metrics metrics;
   private final AccessControl control;
   private final Access access;
 
+  /** Takes the routes whose paths do not end in a key. */
+  @FunctionalInterface
+  interface OtherRoutes {
+    /**
+     * Adds a route.
+     *
+     * @param handler gets each request, and a way to read the status of its response
+     */
+    void add(HandlerType method, String path, BiConsumer<Exchange, IntSupplier> handler);
+  }
+
   Routes(
-      RoutesConfig javalin,
-      KeyHandler keys,
+      OtherRoutes others,
+      KeyRouter keys,
       Failures failures,
       Metrics metrics,
       AccessControl control) {
-    this(javalin, keys, failures, metrics, control, Access.ADMINS);
+    this(others, keys, failures, metrics, control, Access.ADMINS);
   }
 
   private Routes(
-      RoutesConfig javalin,
-      KeyHandler keys,
+      OtherRoutes others,
+      KeyRouter keys,
       Failures failures,
       Metrics metrics,
       AccessControl control,
       Access access) {
     this.metrics = metrics;
-    this.javalin = javalin;
+    this.others = others;
     this.keys = keys;
     this.failures = failures;
     this.control = control;
@@ -66,7 +78,7 @@ public final class Routes {
 
   /** Declares routes that are open to these callers; routes declared elsewhere stay as they are. */
   public Routes openTo(Access callers) {
-    return new Routes(javalin, keys, failures, metrics, control, callers);
+    return new Routes(others, keys, failures, metrics, control, callers);
   }
 
   /** The access control, for a route that must know more of its caller. */
@@ -354,7 +366,7 @@ public final class Routes {
 
   private Routes add(HandlerType method, String path, Route route) {
     metrics.requests().add(path);
-    javalin.addHttpHandler(method, path, context -> answer(new JavalinExchange(context), route));
+    others.add(method, path, (exchange, status) -> answer(exchange, route));
     return this;
   }
 
@@ -366,14 +378,13 @@ public final class Routes {
       return add(method, path, route);
     }
     metrics.requests().add(path);
-    javalin.addHttpHandler(
+    others.add(
         method,
         path,
-        context -> {
-          Exchange exchange = new JavalinExchange(context);
+        (exchange, status) -> {
           Optional<String> admin = control.admin(exchange);
           answer(exchange, route);
-          admin.ifPresent(name -> control.log(exchange, name, context.res().getStatus()));
+          admin.ifPresent(name -> control.log(exchange, name, status.getAsInt()));
         });
     return this;
   }

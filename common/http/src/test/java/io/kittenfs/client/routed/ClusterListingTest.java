@@ -12,6 +12,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.tasks.VirtualScheduler;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
 import java.time.Duration;
@@ -169,12 +170,15 @@ class ClusterListingTest {
 
   /** A list that gives up soon. */
   private static ClusterListing listing(MovingSlots source) {
-    return new ClusterListing(
-        source, Optional.empty(), new Jitter(new Random(1)), Duration.ofMillis(100));
+    return new ClusterListing(source, Optional.empty(), patience(Duration.ofMillis(100)));
+  }
+
+  private static Patience patience(Duration length) {
+    return new Patience(length, new Jitter(new Random(1)), new VirtualScheduler());
   }
 
   private static void check(MovingSlots source, Optional<Key> after, List<String> expected) {
-    assertThat(listed(new ClusterListing(source, after, new Jitter(new Random(1)))))
+    assertThat(listed(new ClusterListing(source, after, patience(ClusterClient.TIMEOUT))))
         .isEqualTo(expected);
   }
 

@@ -2,6 +2,7 @@ package io.kittenfs.client.routed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.tasks.VirtualScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -11,7 +12,10 @@ import org.junit.jupiter.api.Test;
 /** Pauses between attempts differ, so that nodes that failed together do not try again together. */
 class JitterTest {
   private static List<Duration> pauses(long seed) {
-    Backoff deadline = new Backoff(Duration.ofSeconds(5), new Jitter(new Random(seed)));
+    Backoff deadline =
+        new Backoff(
+            new Patience(
+                Duration.ofSeconds(5), new Jitter(new Random(seed)), new VirtualScheduler()));
     return IntStream.range(0, 20).mapToObj(i -> deadline.nextPause()).toList();
   }
 

@@ -2,6 +2,7 @@ package io.kittenfs.client.routed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.tasks.SystemScheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class LeaderSearchTest {
   private static final int GROUP = 7;
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final LeaderSearch search = new LeaderSearch();
+  private final LeaderSearch search = new LeaderSearch(new SystemScheduler());
 
   private CompletableFuture<Void> await(String request) {
     return CompletableFuture.runAsync(

@@ -4,14 +4,16 @@ import com.google.common.base.Suppliers;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.RequestThread;
 import io.kittenfs.tls.NodeTls;
-import java.io.Closeable;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.eclipse.jetty.client.ContinueProtocolHandler;
@@ -19,18 +21,22 @@ import org.eclipse.jetty.client.Destination;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Origin;
 import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.client.Response;
+import org.eclipse.jetty.client.Result;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpCookieStore;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * The connections of this process to other nodes. They follow no redirect and use no proxy. Starts
- * with the first request. Safe for many threads.
+ * Connections by Jetty's client. They follow no redirect and use no proxy. Starts with the first
+ * request. Safe for many threads.
  */
-final class NodeConnections implements Closeable {
+public final class JettyConnections implements Connections {
   /**
    * One thread reads all responses; the others resolve addresses, and take its place when it is
    * busy.
@@ -57,7 +63,7 @@ final class NodeConnections implements Closeable {
    * @param network maps an address to the one to connect to
    * @param tls decides which certificates of other nodes to trust
    */
-  NodeConnections(UnaryOperator<InetSocketAddress> network, NodeTls tls) {
+  public JettyConnections(UnaryOperator<InetSocketAddress> network, NodeTls tls) {
     this.network = network;
     this.https = Suppliers.memoize(() -> start(connector(trusting(tls))));
   }
@@ -144,15 +150,48 @@ final class NodeConnections implements Closeable {
     }
   }
 
-  /** A request to a node, without header fields. */
-  Request newRequest(NodeUrl node) {
+  @Override
+  public Request newRequest(NodeUrl node) {
     String scheme = node.scheme().toString();
     // Named afterwards, because a URL of Java cannot have a host with an underscore.
     return client(scheme).newRequest("node", node.port()).scheme(scheme).host(node.host());
   }
 
-  /** The shortcut to a node without TLS. */
-  SmallReads smallReads(NodeUrl node) {
+  @Override
+  public Request prepare(Request request, Timeouts timeouts) {
+    return request
+        .timeout(timeouts.deadline().toMillis(), TimeUnit.MILLISECONDS)
+        .onRequestBegin(
+            begun ->
+                LiveConnections.setIdleTimeout(
+                    begun.getConnection(), timeouts.silence().toMillis()))
+        .onResponseHeaders(this::noticeClose)
+        .onComplete(this::noticeFailure);
+  }
+
+  /** A server that closes a connection with its response is stopping: it will close the others. */
+  private void noticeClose(Response response) {
+    if (response.getHeaders().contains(HttpHeader.CONNECTION, "close")) {
+      dropIdle(response.getRequest());
+    }
+  }
+
+  /** Where one connection has failed, others to the same node may fail, too. */
+  private void noticeFailure(Result result) {
+    if (result.getResponse().getStatus() == 0) {
+      dropIdle(result.getRequest());
+    }
+  }
+
+  @Override
+  public CompletableFuture<Optional<SmallValue>> readSmall(
+      NodeUrl node, Target target, HttpFields.Mutable fields) {
+    return node.scheme() == NodeUrl.Scheme.HTTP
+        ? smallReads(node).read(target, fields)
+        : CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  private SmallReads smallReads(NodeUrl node) {
     return smallReads.computeIfAbsent(
         node,
         url -> {
@@ -172,18 +211,17 @@ final class NodeConnections implements Closeable {
   }
 
   /** Closes the idle connections to the node that a request was for. */
-  void dropIdle(Request request) {
+  private void dropIdle(Request request) {
     if (destination(request).getConnectionPool() instanceof LiveConnections live) {
       live.dropIdle();
     }
   }
 
-  /** Runs what follows the response to a request and takes long, but does not wait. */
-  Executor executor(Request request) {
+  @Override
+  public Executor executor(Request request) {
     return client(request.getScheme()).getExecutor();
   }
 
-  /** Aborts running requests. Idempotent. */
   @Override
   public void close() {
     for (HttpClient client : started) {

@@ -3,8 +3,8 @@ package io.kittenfs.worker.groups;
 import io.kittenfs.log.CommitObserver;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.raft.LogRuntime;
-import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.store.BlobPeers;
 import io.kittenfs.tasks.Scheduler;
@@ -12,23 +12,20 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts this worker's Raft node, with Apache Ratis.
+ * Starts this worker's Raft node.
  *
  * @param host address to listen on for the other members
  * @param port port to listen on; 0 for that of the last start, or any free one
  * @param trustsNetwork whether the members may connect without TLS beyond loopback
  * @param logKept maximum bytes of each log that are kept for members that are away
  * @param times timeouts of the copies
- * @param network maps the address of another member to the one to connect to
  * @param tls for connections between the members, if it is turned on
  * @param stores opens the stores of copies
  * @param blobPeers returns the other copies of a group
@@ -36,14 +33,14 @@ import org.slf4j.LoggerFactory;
  * @param random safe for many threads
  * @param commits observes the commits of the logs
  */
-public record RatisVotingNodes(
+public record VotingNodes(
     String host,
     int port,
     boolean trustsNetwork,
     WorkerIdentity identity,
     long logKept,
     CopyTimes times,
-    UnaryOperator<InetSocketAddress> network,
+    ConsensusLibrary library,
     NodeTls tls,
     CopyOpener stores,
     Function<Group, BlobPeers> blobPeers,
@@ -51,7 +48,7 @@ public record RatisVotingNodes(
     RandomGenerator random,
     CommitObserver commits,
     Scheduler scheduler) {
-  private static final Logger LOGGER = LoggerFactory.getLogger(RatisVotingNodes.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(VotingNodes.class);
 
   /**
    * Listens for the other members.
@@ -75,11 +72,11 @@ public record RatisVotingNodes(
           "Anyone with a certificate that Java trusts can connect to the copies on this worker. Set"
               + " --tls-ca to an authority of your own.");
     }
-    LogRuntime runtime = new LogRuntime(System::nanoTime, scheduler, random, commits);
+    LogRuntime runtime = new LogRuntime(scheduler, random, commits);
     return new RaftVotingNode(listen(self, logs, lastPort), stores, blobPeers, tellMaster, runtime);
   }
 
-  private RatisNode listen(PeerId self, Path logs, int lastPort) throws IOException {
+  private ConsensusNode listen(PeerId self, Path logs, int lastPort) throws IOException {
     if (port != 0 || lastPort == 0) {
       return listenAt(self, logs, port);
     }
@@ -91,14 +88,13 @@ public record RatisVotingNodes(
     }
   }
 
-  private RatisNode listenAt(PeerId self, Path logs, int at) throws IOException {
-    return new RatisNode(
+  private ConsensusNode listenAt(PeerId self, Path logs, int at) throws IOException {
+    return library.listen(
         new RatisSettings(logs, host, at, self)
             .withElection(times.electionMin(), times.electionMax())
             .withCompaction(RatisSettings.Compaction.keeping(logKept))
             .withTls(tls),
-        new PeersByView(identity, network),
-        System::nanoTime,
+        new PeersByView(identity),
         scheduler);
   }
 }

@@ -1,0 +1,63 @@
+package io.kittenfs.tasks;
+
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * A lock whose holder may wait for other threads. Unlike a monitor, others wait for it through the
+ * scheduler. Its holder may take it again.
+ */
+public final class Mutex {
+  private final Scheduler scheduler;
+  private final AtomicReference<Thread> holder = new AtomicReference<>();
+  private final Signal released = new Signal();
+
+  /** What runs under the lock. */
+  @FunctionalInterface
+  public interface Section<E extends Exception> {
+    /** Does the work. */
+    void run() throws E;
+  }
+
+  /** A lock that is free. */
+  public Mutex(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** Runs a section as soon as no other one runs. */
+  public <E extends Exception> void run(Section<E> section) throws E {
+    boolean isTaken = take();
+    try {
+      section.run();
+    } finally {
+      release(isTaken);
+    }
+  }
+
+  /** The same for a section with a result. */
+  public <R> R call(Supplier<R> section) {
+    boolean isTaken = take();
+    try {
+      return section.get();
+    } finally {
+      release(isTaken);
+    }
+  }
+
+  /** Returns false if this thread holds the lock already. */
+  private boolean take() {
+    Thread self = Thread.currentThread();
+    if (self.equals(holder.get())) {
+      return false;
+    }
+    released.awaitUninterruptibly(scheduler, () -> holder.compareAndSet(null, self));
+    return true;
+  }
+
+  private void release(boolean isTaken) {
+    if (isTaken) {
+      holder.set(null);
+      released.raise();
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.kittenfs.tasks;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Lets threads wait for a condition, which they check again after each {@link #raise}. No lock is
+ * held meanwhile, so what the condition reads must be thread-safe. Thread-safe.
+ */
+public final class Signal {
+  /** Null while no thread waits. */
+  private final AtomicReference<CompletableFuture<Void>> next = new AtomicReference<>();
+
+  /** Call this after each change that may make a condition hold. Does not block. */
+  public void raise() {
+    CompletableFuture<Void> awaited = next.get() == null ? null : next.getAndSet(null);
+    if (awaited != null) {
+      awaited.complete(null);
+    }
+  }
+
+  /**
+   * Waits until a condition holds.
+   *
+   * @return false after a timeout
+   */
+  public boolean await(Scheduler scheduler, BooleanSupplier condition, Duration atMost)
+      throws InterruptedException {
+    long end = scheduler.nanoTime() + atMost.toNanos();
+    for (CompletableFuture<Void> raised = next(); !condition.getAsBoolean(); raised = next()) {
+      long left = end - scheduler.nanoTime();
+      if (left <= 0 || !scheduler.await(raised, Duration.ofNanos(left))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The same without a limit; an interrupt only stays set. */
+  public void awaitUninterruptibly(Scheduler scheduler, BooleanSupplier condition) {
+    for (CompletableFuture<Void> raised = next(); !condition.getAsBoolean(); raised = next()) {
+      scheduler.join(raised);
+    }
+  }
+
+  private CompletableFuture<Void> next() {
+    return next.updateAndGet(awaited -> awaited == null ? new CompletableFuture<>() : awaited);
+  }
+}

@@ -1,0 +1,42 @@
+package io.kittenfs.machine;
+
+import io.kittenfs.client.Connections;
+import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.ListeningPort;
+import io.kittenfs.http.server.Port;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tls.NodeTls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+
+/** The machine of one node: the real one, or a simulated one. Thread-safe. */
+public interface Machine {
+  /** Its steady clock and its threads. */
+  Scheduler scheduler();
+
+  /** For ids, names and pauses; not for secrets. */
+  RandomGenerator random();
+
+  /** A random UUID, of version 4. */
+  default UUID newUuid() {
+    return new UUID(
+        (random().nextLong() & ~0xf000L) | 0x4000L, (random().nextLong() >>> 2) | Long.MIN_VALUE);
+  }
+
+  /** Takes a port; throws as {@link ListeningPort#open} does. */
+  Port listen(HttpSettings settings);
+
+  /**
+   * New connections to other nodes.
+   *
+   * @param tls decides which certificates of other nodes to trust
+   */
+  Connections connect(NodeTls tls);
+
+  /** The engine for the databases in a data directory; throws as {@link Engine#choose} does. */
+  Engine engine(EngineChoice choice, Path data) throws IOException;
+}

@@ -1,0 +1,62 @@
+package io.kittenfs.machine;
+
+import io.kittenfs.client.Connections;
+import io.kittenfs.client.JettyConnections;
+import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.ListeningPort;
+import io.kittenfs.http.server.Port;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/** The real machine. */
+public final class SystemMachine implements Machine {
+  private final Scheduler scheduler = new SystemScheduler();
+  private final RandomGenerator random = new SecureRandom();
+  private final UnaryOperator<InetSocketAddress> network;
+
+  /** A machine that connects to other nodes directly. */
+  public SystemMachine() {
+    this(UnaryOperator.identity());
+  }
+
+  /**
+   * @param network maps the address of another node to the one to connect to
+   */
+  public SystemMachine(UnaryOperator<InetSocketAddress> network) {
+    this.network = network;
+  }
+
+  @Override
+  public Scheduler scheduler() {
+    return scheduler;
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return random;
+  }
+
+  @Override
+  public Port listen(HttpSettings settings) {
+    return ListeningPort.open(settings);
+  }
+
+  @Override
+  public Connections connect(NodeTls tls) {
+    return new JettyConnections(network, tls);
+  }
+
+  @Override
+  public Engine engine(EngineChoice choice, Path data) throws IOException {
+    return Engine.choose(choice, data.resolve("native"));
+  }
+}

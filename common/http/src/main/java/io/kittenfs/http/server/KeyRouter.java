@@ -1,0 +1,268 @@
+package io.kittenfs.http.server;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Failures;
+import io.kittenfs.http.KeyRoute;
+import io.kittenfs.http.Problem;
+import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.model.RequestThread;
+import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.tasks.ThreadShare;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+
+/**
+ * Answers the routes whose path ends in a key. The server calls this on a thread that reads for
+ * many connections. A {@link QuickRoute} answers there; everything else gets a thread that may
+ * wait. Add routes before the server starts; from then on safe for many threads.
+ */
+final class KeyRouter {
+  /**
+   * Routes by the start of their path, such as {@code /get} or {@code /local/kv}, and by method.
+   */
+  private final Map<String, Map<String, KeyRoute>> routes = new HashMap<>();
+
+  /** The same for the routes that are tried first. */
+  private final Map<String, Map<String, QuickRoute>> quickRoutes = new HashMap<>();
+
+  /** Reads of values that are on this node, by the start of their path. */
+  private final Map<String, QuickRoute> reads = new HashMap<>();
+
+  /** The same for requests that name no key. */
+  private final Map<String, Map<String, Route>> lists = new HashMap<>();
+
+  private final Guards guards;
+  private final Failures failures;
+  private final Executor threads;
+
+  /** For bodies from clients, which may be slow. */
+  private final Executor forClients;
+
+  /** For bodies that other nodes forward, which must not wait for those from clients. */
+  private final Executor forNodes;
+
+  KeyRouter(Guards guards, Failures failures, Executor threads) {
+    this.guards = guards;
+    this.failures = failures;
+    this.threads = threads;
+
+    this.forClients = new ThreadShare(threads, ThreadBudget.CLIENT_BODIES);
+    this.forNodes = new ThreadShare(threads, ThreadBudget.NODE_BODIES);
+  }
+
+  void add(String method, String path, KeyRoute route) {
+    routes.computeIfAbsent(path, wanted -> new TreeMap<>()).put(method, route);
+  }
+
+  void addQuick(String method, String path, QuickRoute route) {
+    quickRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
+  }
+
+  void addRead(String path, QuickRoute route) {
+    reads.put(path, route);
+  }
+
+  void addList(String method, String path, Route route) {
+    lists.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
+  }
+
+  /**
+   * The routes here, each as a method and a path such as {@code GET /kv/{key}}; not that of S3, for
+   * which any path is a bucket.
+   */
+  Stream<String> all() {
+    return Stream.concat(all(routes, "/{key}"), all(lists, ""));
+  }
+
+  private static <T> Stream<String> all(Map<String, Map<String, T>> byPath, String rest) {
+    return byPath.entrySet().stream()
+        .filter(path -> !path.getKey().equals(Routes.AWS))
+        .flatMap(
+            path -> path.getValue().keySet().stream().map(it -> it + " " + path.getKey() + rest));
+  }
+
+  /**
+   * Answers a request, now or later.
+   *
+   * @param prefix as {@link #prefix} found it
+   */
+  void answer(ServedExchange exchange, String prefix) {
+    QuickRoute quick = quickRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
+    Optional<byte[]> body = exchange.arrivedBody();
+    if (quick == null || body.isEmpty()) {
+      answerOnThread(exchange, prefix);
+    } else if (Thread.currentThread() instanceof RequestThread) {
+      answerQuickly(exchange, prefix, quick, body.get());
+    } else {
+      // A thread of others, such as that of a log, must not be held by a client that sends fast.
+      execute(threads, exchange, () -> answerQuickly(exchange, prefix, quick, body.get()));
+    }
+  }
+
+  /**
+   * Answers a read with a small value. Completes with whether the response is in the exchange; if
+   * not, nothing happened. Never fails: the usual way tells the client why.
+   */
+  CompletableFuture<Boolean> read(ReadExchange exchange, String prefix) {
+    QuickRoute route = reads.get(prefix);
+    if (route == null) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    try {
+      guards.check(exchange, prefix);
+      return route
+          .answer(exchange, KeyPath.of(exchange, prefix), new byte[0])
+          .handle((isAnswered, failure) -> failure == null && isAnswered && exchange.isValue());
+    } catch (IOException | RuntimeException | Error e) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+  }
+
+  /** The start of a path by which its routes are found; empty if it has none here. */
+  Optional<String> prefix(String path) {
+    String one = firstSegments(path, 1);
+    if (routes.containsKey(one)) {
+      return Optional.of(one);
+    }
+    return Optional.of(firstSegments(path, 2)).filter(routes::containsKey);
+  }
+
+  /** The first segments of a path, or all of it when it has fewer. */
+  static String firstSegments(String path, int count) {
+    int end = 0;
+    for (int i = 0; i < count && end >= 0; i++) {
+      end = path.indexOf('/', end + 1);
+    }
+    return end < 0 ? path : path.substring(0, end);
+  }
+
+  private void answerQuickly(
+      ServedExchange exchange, String prefix, QuickRoute quick, byte[] body) {
+    try {
+      if (isList(exchange, prefix)) {
+        answerOnThread(exchange, prefix);
+        return;
+      }
+      guards.check(exchange, prefix);
+      Future<?> unused =
+          quick
+              .answer(exchange, KeyPath.of(exchange, prefix), body)
+              .whenComplete(
+                  (isAnswered, failure) -> {
+                    if (failure != null) {
+                      refused(exchange, prefix, failure);
+                    } else if (isAnswered) {
+                      exchange.mayBeRepeated();
+                      finish(exchange);
+                    } else {
+                      answerOnThread(exchange, prefix);
+                    }
+                  });
+    } catch (IOException | RuntimeException | Error e) {
+      refused(exchange, prefix, e);
+    }
+  }
+
+  /**
+   * Tries again on a thread that may wait, since nothing happened before the refusal. A sender
+   * without valid credentials, or without the right, gets no thread.
+   */
+  private void refused(ServedExchange exchange, String prefix, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof KittenException refusal
+        && refusal.code() != ErrorCode.OUTCOME_UNKNOWN
+        && refusal.code() != ErrorCode.UNAUTHENTICATED
+        && refusal.code() != ErrorCode.FORBIDDEN
+        && !exchange.committed()) {
+      exchange.reset();
+      answerOnThread(exchange, prefix);
+    } else {
+      fail(exchange, cause);
+    }
+  }
+
+  private void answerOnThread(ServedExchange exchange, String prefix) {
+    execute(threadsFor(exchange, prefix), exchange, () -> answerWaiting(exchange, prefix));
+  }
+
+  private static void execute(Executor threads, ServedExchange exchange, Runnable answering) {
+    try {
+      threads.execute(answering);
+    } catch (RejectedExecutionException stopping) {
+      exchange.abort(stopping);
+    }
+  }
+
+  private Executor threadsFor(ServedExchange exchange, String prefix) {
+    // A route that needs a small body that is still arriving returns the thread at once.
+    if (exchange.arrivedBody().isPresent() || exchange.isArriving()) {
+      return threads;
+    }
+    return prefix.startsWith("/local/") ? forNodes : forClients;
+  }
+
+  private void answerWaiting(ServedExchange exchange, String prefix) {
+    try {
+      guards.check(exchange, prefix);
+      Map<String, KeyRoute> methods = routes.get(prefix);
+      KeyRoute route = methods.get(exchange.method());
+      if (route == null) {
+        refuseMethod(exchange, methods);
+      } else if (isList(exchange, prefix)) {
+        lists.get(prefix).get(exchange.method()).handle(exchange);
+      } else {
+        route.handle(exchange, KeyPath.of(exchange, prefix));
+      }
+      finish(exchange);
+    } catch (BodyAwaitedException e) {
+      exchange.reset();
+      if (!exchange.awaitBody(() -> answer(exchange, prefix))) {
+        fail(
+            exchange,
+            new KittenException(
+                ErrorCode.UNAVAILABLE, "Too many slow uploads. Nothing was stored; try again."));
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      fail(exchange, e);
+    }
+  }
+
+  /** Answers a failure. Errors too, so that running out of memory is answered and logged. */
+  private void fail(ServedExchange exchange, Throwable failure) {
+    failures.answer(exchange, failure);
+    finish(exchange);
+  }
+
+  private static void refuseMethod(Exchange exchange, Map<String, KeyRoute> methods)
+      throws IOException {
+    String allowed = String.join(", ", methods.keySet());
+    Problem.methodNotAllowed(exchange.method(), allowed).write(exchange);
+  }
+
+  private void finish(ServedExchange exchange) {
+    try {
+      exchange.finish(brokenOff -> fail(exchange, brokenOff));
+    } catch (IOException | RuntimeException | Error noAnswer) {
+      // The client is gone, or memory has run out.
+      exchange.abort(noAnswer);
+    }
+  }
+
+  private boolean isList(Exchange exchange, String prefix) {
+    return KeyPath.rawKey(exchange.rawPath(), prefix).isEmpty()
+        && lists.getOrDefault(prefix, Map.of()).containsKey(exchange.method())
+        && exchange.query().get("key").isEmpty();
+  }
+}

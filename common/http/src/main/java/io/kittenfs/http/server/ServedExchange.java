@@ -1,0 +1,34 @@
+package io.kittenfs.http.server;
+
+import io.kittenfs.http.AsyncExchange;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** An exchange as the {@link KeyRouter} gets it from a server: open until it is finished. */
+interface ServedExchange extends AsyncExchange {
+  /** The whole body, if it has arrived. */
+  Optional<byte[]> arrivedBody();
+
+  /** Whether a small body is still arriving, and no thread waits for it. */
+  boolean isArriving();
+
+  /**
+   * Calls back as soon as a small body is complete, or nothing more of it will arrive.
+   *
+   * @param then must not wait
+   * @return false when there are too many late bodies already
+   */
+  boolean awaitBody(Runnable then);
+
+  /** Lets the connection answer reads with the same header fields itself, once this one is over. */
+  void mayBeRepeated();
+
+  /**
+   * Sends the rest of the response and ends the exchange, unless it was aborted. Does not wait when
+   * the response is small or a stream, and the request was read.
+   *
+   * @param brokenOff called when a stream, or the client that takes it, fails
+   */
+  void finish(Consumer<Throwable> brokenOff) throws IOException;
+}
