@@ -81,6 +81,11 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-raft</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-tls</artifactId>
     </dependency>
@@ -97,7 +102,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For scripts/torture.sh, which runs a program that is among the tests. -->
+            <!-- For scripts/torture.sh and simulate.sh, which run programs that are among the tests. -->
             <id>class-path-of-tests</id>
             <phase>package</phase>
             <goals>

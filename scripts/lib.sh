@@ -131,6 +131,10 @@ check_number() { # NAME VALUE MAXIMUM
   [ "$2" -le "$3" ] || usage_error "$1 is a number from 0 to $3, not $2"
 }
 
+check_seed() {
+  case $1 in '' | *[!0-9]* | ???????????????????*) usage_error "a seed is a whole number, not \"$1\"" ;; esac
+}
+
 check_port() {
   check_number "a port" "$1" 65535
   [ "$1" -gt 0 ] || usage_error "port 0 is not allowed; choose a fixed port"
@@ -167,6 +171,31 @@ archive_of() { # JAVA
 is_stale() { # JAR: missing, or older than a source
   [ -f "$1" ] || return 0
   [ -n "$(find "$ROOT/pom.xml" "$ROOT"/{,common/}*/{pom.xml,src/main} -type f -newer "$1" 2>/dev/null)" ]
+}
+
+build_modules() { # JAVA LOG TREE MODULES
+  need_build_tools "$1"
+  # Maven would write into the files that running nodes read their classes from.
+  rm -f "$3"/{worker,master}/target/kittenfs-{worker,master}.jar
+  (cd "$3" && mvn -q -B -DskipTests -pl "$4" -am package) >"$2" 2>&1 </dev/null ||
+    fail_with_log "the build failed" "$2"
+  # Give the build output to the user who called sudo.
+  [ -z "${SUDO_UID:-}" ] || chown -R "$SUDO_UID" "$3"/{,common/}*/target
+}
+
+# Builds the programs that are among the tests, if they are missing or old.
+build_tests_if_needed() { # JAVA LOG
+  local built=$ROOT/e2e/target/classpath
+  if [ ! -f "$built" ] || is_stale "$(jar_of worker)" || is_stale "$(jar_of master)" ||
+    [ -n "$(find "$ROOT"/{,common/}*/src/test -type f -newer "$built" 2>/dev/null)" ]; then
+    say "building KittenFS and its tests, which takes some minutes the first time ..."
+    build_modules "$1" "$2" "$ROOT" e2e
+    touch "$built" "$(jar_of worker)" "$(jar_of master)"
+  fi
+}
+
+classpath_of_tests() {
+  echo "$ROOT/e2e/target/test-classes:$(cat "$ROOT/e2e/target/classpath")"
 }
 
 # Builds kittenfs.jar if it is missing or old, and prepares fast starts.

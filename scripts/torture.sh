@@ -29,7 +29,7 @@ while [ $# -gt 0 ]; do
       minutes=$2
       ;;
     --seed)
-      case $2 in '' | *[!0-9]* | ???????????????????*) usage_error "a seed is a whole number, not \"$2\"" ;; esac
+      check_seed "$2"
       seed=$2
       ;;
     --replicas)
@@ -49,30 +49,13 @@ java=$(find_java)
 KITTEN_HOME=$(make_home)
 report=$KITTEN_HOME/torture/$(date +%Y%m%d-%H%M%S)-seed-$seed
 mkdir -p "$report"
-classpath=$ROOT/e2e/target/classpath
 # Debian keeps the programs that make networks and disks fail outside the PATH of users.
 PATH=$PATH:/usr/sbin:/sbin
 
 # Removes the patched sources and the disk images, which are large, also after Ctrl-C.
 trap 'rm -rf "$report/patched" "$report"/*/*.disk "$report"/*/*.disk.left' EXIT
 
-# Builds the jars of a tree.
-build() { # TREE MODULES
-  need_build_tools "$java"
-  # Maven would write into the files that running nodes read their classes from.
-  rm -f "$1"/{worker,master}/target/kittenfs-{worker,master}.jar
-  (cd "$1" && mvn -q -B -DskipTests -pl "$2" -am package) >"$report/build.log" 2>&1 </dev/null ||
-    fail_with_log "the build failed" "$report/build.log"
-  # Give the build output to the user who called sudo.
-  [ -z "${SUDO_UID:-}" ] || chown -R "$SUDO_UID" "$1"/{,common/}*/target
-}
-
-if [ ! -f "$classpath" ] || is_stale "$(jar_of worker)" || is_stale "$(jar_of master)" ||
-  [ -n "$(find "$ROOT"/{,common/}*/src/test -type f -newer "$classpath" 2>/dev/null)" ]; then
-  say "building KittenFS and its tests, which takes some minutes the first time ..."
-  build "$ROOT" e2e
-  touch "$classpath" "$(jar_of worker)" "$(jar_of master)"
-fi
+build_tests_if_needed "$java" "$report/build.log"
 tree=$ROOT
 if [ -n "$patch" ]; then
   need git
@@ -81,7 +64,7 @@ if [ -n "$patch" ]; then
   mkdir "$tree"
   (cd "$ROOT" && tar --exclude=target --exclude=.git -cf - .) | tar -xf - -C "$tree"
   (cd "$tree" && GIT_CEILING_DIRECTORIES=$report git apply "$patch") || fail "the patch does not fit these sources"
-  build "$tree" worker,master
+  build_modules "$java" "$report/build.log" "$tree" worker,master
 fi
 
 # Runs in new namespaces for mounts, processes and, if the command ip is installed, the network. They end with it.
@@ -104,6 +87,6 @@ ${enter[@]+"${enter[@]}"} "$java" -XX:+UseSerialGC -Xmx512m \
   -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
   -Dkittenfs.worker.jar="$tree/worker/target/kittenfs-worker.jar" \
   -Dkittenfs.master.jar="$tree/master/target/kittenfs-master.jar" \
-  -cp "$ROOT/e2e/target/test-classes:$(cat "$classpath")" io.kittenfs.e2e.torture.Torture \
+  -cp "$(classpath_of_tests)" io.kittenfs.e2e.torture.Torture \
   --directory "$report" --seed "$seed" --minutes "$minutes" ${options[@]+"${options[@]}"} || status=$?
 exit "$status"

@@ -109,6 +109,36 @@ jobs:
           cache: maven
       - run: docker/test.sh
 
+  # The real nodes in virtual time, with other seeds each night.
+  simulation:
+    name: Simulation
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: scripts/simulate.sh --seed "$(date +%s)" --seeds 3000
+      - name: Find each planted fault
+        run: |
+          for patch in e2e/src/test/planted/*.patch; do
+            status=0
+            scripts/simulate.sh --patch "$patch" --seeds 1000 || status=$?
+            [ "$status" -eq 3 ] || { echo "error: $patch was not found" >&2; exit 1; }
+          done
+      - uses: actions/upload-artifact@330a01c490aca151604b8cf639adc76d48f6c5d4 # v5.0.0
+        if: failure()
+        with:
+          name: simulation
+          path: e2e/target/simulations/
+          if-no-files-found: ignore
+          retention-days: 14
+
   # An hour of faults of all kinds, on clusters with different seeds.
   torture:
     name: Torture

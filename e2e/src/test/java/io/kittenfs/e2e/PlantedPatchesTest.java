@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The patches with deliberate faults for {@code scripts/torture.sh --patch} apply to the sources.
- * When a change to the code breaks a patch, adapt the patch.
+ * The patches with deliberate faults for {@code torture.sh} and {@code simulate.sh} apply to the
+ * sources. When a change to the code breaks a patch, adapt the patch.
  */
 class PlantedPatchesTest {
   /** Surefire runs in the directory of the module; failsafe knows the root. */

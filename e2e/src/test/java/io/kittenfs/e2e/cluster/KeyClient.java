@@ -8,7 +8,6 @@ import java.net.ConnectException;
 import java.net.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
@@ -51,9 +50,8 @@ final class KeyClient implements KeySender, AutoCloseable {
   @Override
   public Answer send(String node, String key, Request request, int size) {
     try (Response response = http.newCall(http(node, key, request, size)).execute()) {
-      byte[] body = response.body().bytes();
-      return meaning(request, response, body)
-          .orElseThrow(() -> new UnexpectedAnswer(node, key, request, response.code(), body));
+      return KeyProtocol.meaning(
+          node, key, request, response.code(), response.header("ETag"), response.body().bytes());
     } catch (ConnectException e) {
       return new Answer.NothingDone(); // no connection was opened
     } catch (IOException e) {
@@ -99,36 +97,8 @@ final class KeyClient implements KeySender, AutoCloseable {
 
   private static okhttp3.Request.Builder conditional(
       okhttp3.Request.Builder http, Condition condition) {
-    if (condition instanceof Condition.Matches matches) {
-      return http.header("If-Match", matches.etag());
-    } else if (condition instanceof Condition.Absent) {
-      return http.header("If-None-Match", "*");
-    } else {
-      return http;
-    }
-  }
-
-  private static Optional<Answer> meaning(Request request, Response response, byte[] body) {
-    String etag = response.header("ETag");
-    boolean put = request instanceof Request.Put;
-    boolean get = request instanceof Request.Get;
-    return Optional.ofNullable(
-        switch (response.code()) {
-          case 200 ->
-              etag == null
-                  ? null
-                  : put
-                      ? new Answer.Stored(false, etag)
-                      : get ? new Answer.OpenValue(Payload.nameOf(body), etag) : null;
-          case 201 -> put && etag != null ? new Answer.Stored(true, etag) : null;
-          case 204 -> put || get ? null : new Answer.Deleted();
-          case 404 -> put ? null : new Answer.Missing();
-          case 412 -> get ? null : new Answer.ConditionFailed(Optional.ofNullable(etag));
-          // A node that was frozen may time out waiting for a body that had already arrived.
-          case 408, 503, 507 -> new Answer.NothingDone();
-          case 504 -> new Answer.Unknown();
-          default -> null;
-        });
+    KeyProtocol.fields(condition).forEach(http::header);
+    return http;
   }
 
   @Override

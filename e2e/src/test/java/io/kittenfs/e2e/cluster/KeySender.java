@@ -2,10 +2,12 @@ package io.kittenfs.e2e.cluster;
 
 import io.kittenfs.e2e.history.Answer;
 import io.kittenfs.e2e.history.Request;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /** Sends requests for keys to nodes and interprets the responses. Thread-safe. */
 @FunctionalInterface
-interface KeySender {
+public interface KeySender {
   /**
    * Sends one request.
    *
@@ -16,4 +18,9 @@ interface KeySender {
    * @throws UnexpectedAnswer if the response is not possible for this request
    */
   Answer send(String node, String key, Request request, int size);
+
+  /** Pauses the client that calls. */
+  default void pause(Duration length) {
+    LockSupport.parkNanos(length.toNanos());
+  }
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * Bodies that contain their own name: the name, a line feed, and bytes derived from the name, so
  * that damage can be detected.
  */
-final class Payload {
+public final class Payload {
   private Payload() {}
 
   /**
@@ -17,7 +17,7 @@ final class Payload {
    * @param name without a line feed
    * @param size number of bytes after the line feed
    */
-  static byte[] of(String name, int size) {
+  public static byte[] of(String name, int size) {
     byte[] head = (name + "/" + size + "\n").getBytes(StandardCharsets.UTF_8);
     byte[] body = Arrays.copyOf(head, head.length + size);
     System.arraycopy(Bytes.of(name.hashCode(), size), 0, body, head.length, size);

@@ -4,13 +4,12 @@ import io.kittenfs.e2e.history.Answer;
 import io.kittenfs.e2e.history.Condition;
 import io.kittenfs.e2e.history.History;
 import io.kittenfs.e2e.history.Request;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -19,18 +18,18 @@ import java.util.stream.IntStream;
  * keys, so that the history of each key stays short. {@link #readAll} reads every key once more.
  * Each client needs its own thread.
  */
-final class RandomRequests {
-  static final String PREFIX = "history/";
+public final class RandomRequests {
+  public static final String PREFIX = "history/";
 
   private static final int KEYS_AT_A_TIME = 4;
   private static final int REQUESTS_PER_KEY = 60;
   private static final int SMALL = 100;
 
   /** Large enough to be stored in a file. */
-  private static final int LARGE = 150_000;
+  private static final int LARGE = 70_000;
 
   /** Pause of a client after a refusal, so that refusals do not fill the history. */
-  private static final long BACK_OFF_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final Duration BACK_OFF = Duration.ofMillis(20);
 
   private final KeySender sender;
   private final Tolerance tolerance;
@@ -44,7 +43,7 @@ final class RandomRequests {
   /**
    * @param tolerance which requests may be refused
    */
-  RandomRequests(KeySender keys, Tolerance tolerance, History history) {
+  public RandomRequests(KeySender keys, Tolerance tolerance, History history) {
     this(keys, tolerance, history, LARGE, Cluster.SLOTS);
   }
 
@@ -72,7 +71,7 @@ final class RandomRequests {
   }
 
   /** The number of requests that are known to have been carried out. */
-  int answered() {
+  public int answered() {
     return answered.get();
   }
 
@@ -83,7 +82,7 @@ final class RandomRequests {
    * @param nodes that may be used
    * @param random chooses the request and the node
    */
-  void turn(int client, List<String> nodes, Random random) {
+  public void turn(int client, List<String> nodes, Random random) {
     int number = count.getAndIncrement();
     String key = key(number, random.nextInt(KEYS_AT_A_TIME));
     String node = nodes.get(random.nextInt(nodes.size()));
@@ -136,7 +135,7 @@ final class RandomRequests {
       // If the slot moves during an upload, the client must repeat it.
       tolerance.refused(
           request instanceof Request.Put && size == LARGE, request + " of " + key + " on " + node);
-      LockSupport.parkNanos(BACK_OFF_NANOS);
+      sender.pause(BACK_OFF);
     } else if (answer instanceof Answer.Unknown) {
       tolerance.unanswered(request + " of " + key + " on " + node);
     } else {
@@ -156,7 +155,7 @@ final class RandomRequests {
    * @param node URL of the node that is used
    * @return the keys that have a value, in order
    */
-  List<String> readAll(String node) {
+  public List<String> readAll(String node) {
     tolerance.nodesDie(false);
     return keys().stream()
         .filter(key -> send(-1, node, key, new Request.Get(), 0) instanceof Answer.OpenValue)

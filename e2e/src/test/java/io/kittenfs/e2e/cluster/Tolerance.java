@@ -3,12 +3,12 @@ package io.kittenfs.e2e.cluster;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Decides which failed requests are failures of the test. Thread-safe. */
-final class Tolerance {
+public final class Tolerance {
   private final AtomicInteger tolerated = new AtomicInteger();
   private volatile boolean nodesDie;
 
   /** Allows requests to fail from the start. */
-  static Tolerance whileNodesDie() {
+  public static Tolerance whileNodesDie() {
     Tolerance tolerance = new Tolerance();
     tolerance.nodesDie(true);
     return tolerance;

@@ -5,12 +5,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Records requests and their responses. Thread-safe. */
 public final class History {
-  private final long origin = System.nanoTime();
+  private final LongSupplier nanoTime;
+  private final long origin;
   private final Queue<Operation> operations = new ConcurrentLinkedQueue<>();
+
+  /** A history in real time. */
+  public History() {
+    this(System::nanoTime);
+  }
+
+  /** A history by this clock. */
+  public History(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.origin = nanoTime.getAsLong();
+  }
 
   /**
    * Sends a request and records it.
@@ -31,7 +44,7 @@ public final class History {
 
   /** Nanoseconds since the history began. */
   public long now() {
-    return System.nanoTime() - origin;
+    return nanoTime.getAsLong() - origin;
   }
 
   /** All operations recorded so far, in the order of their starts. */

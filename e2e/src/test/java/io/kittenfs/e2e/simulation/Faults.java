@@ -1,0 +1,200 @@
+package io.kittenfs.e2e.simulation;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Causes random faults in a cluster, several at a time, and ends each after some seconds. */
+final class Faults {
+  private static final int MOST_WORKERS = 5;
+  private static final Duration CONGESTION = Duration.ofSeconds(4);
+
+  private final SimulatedCluster cluster;
+  private final Simulator simulator;
+  private final Random random;
+  private final Consumer<String> happened;
+
+  /** Hosts that are down, or about to be. */
+  private final Set<Host> down = new HashSet<>();
+
+  /** When the last fault ends. */
+  private long end;
+
+  /** Whether every value has three copies, and no worker has lost its disk. */
+  private boolean mayLoseDisk;
+
+  private final int copies;
+  private boolean hasChangedCopies;
+
+  /** A new worker that reaches an empty master first would found another cluster. */
+  private boolean mayMasterBeEmpty;
+
+  /**
+   * @param happened receives the kind of each fault
+   */
+  Faults(SimulatedCluster cluster, int copies, Consumer<String> happened) {
+    this.happened = happened;
+    this.cluster = cluster;
+    this.simulator = cluster.simulator();
+    this.random = simulator.random();
+    this.copies = copies;
+    this.mayLoseDisk = copies == 3;
+  }
+
+  /** Causes one fault. */
+  void next() {
+    Host node = any(cluster.nodes());
+    Host worker = any(cluster.workers());
+    switch (random.nextInt(14)) {
+      case 0, 1 -> crash(node, false);
+      case 2 -> cutPowerDuringWrite(node);
+      case 3 -> cluster.nodes().forEach(host -> crash(host, true));
+      case 4 -> freeze(node);
+      case 5, 6 -> isolate(node);
+      case 7, 8 -> cutLink(node, worker);
+      case 9 -> join();
+      case 10 -> drain(random.nextInt(cluster.workers().size()));
+      case 11 -> changeCopies();
+      case 12 -> loseDisk(cluster.master());
+      default -> loseDisk(worker);
+    }
+  }
+
+  /** Waits until all faults have ended. */
+  void awaitEnd() {
+    while (!isOver()) {
+      cluster.client().pause(Duration.ofMillis(500));
+    }
+  }
+
+  private boolean isOver() {
+    return down.isEmpty() && simulator.now() > end;
+  }
+
+  private Host any(List<Host> hosts) {
+    return hosts.get(random.nextInt(hosts.size()));
+  }
+
+  /** Some faults last long enough that members are replaced. */
+  private Duration length() {
+    Duration length = simulator.between(100, random.nextInt(8) == 0 ? 30_000 : 6_000);
+    end = Math.max(end, simulator.now() + length.toNanos());
+    return length;
+  }
+
+  private void crash(Host host, boolean losesPower) {
+    if (down.add(host)) {
+      happened.accept(losesPower ? "power cuts" : "kills");
+      cluster.crash(host, losesPower);
+      restartLater(host);
+    }
+  }
+
+  private void restartLater(Host host) {
+    cluster
+        .test()
+        .after(
+            length(),
+            () -> {
+              cluster.note(host + " starts");
+              down.remove(host);
+              host.start();
+            });
+  }
+
+  private void cutPowerDuringWrite(Host host) {
+    if (down.add(host)) {
+      SimulatedProcess process = host.process();
+      Runnable cut =
+          () -> {
+            if (process.isAlive()) {
+              happened.accept("power cuts");
+              cluster.crash(host, true);
+              restartLater(host);
+            }
+          };
+      host.disk().cutPowerSoon(random, cut);
+      cluster.test().after(Duration.ofSeconds(2), cut);
+    }
+  }
+
+  private void freeze(Host host) {
+    Duration length = length();
+    cluster.note(host + " is frozen for " + length.toMillis() + " ms");
+    happened.accept("freezes");
+    host.process().freeze(length);
+  }
+
+  /** Clients still reach it. */
+  private void isolate(Host host) {
+    Duration length = length();
+    cluster.note(host + " is cut off for " + length.toMillis() + " ms");
+    happened.accept("partitions");
+    for (Host other : cluster.nodes()) {
+      if (!other.equals(host)) {
+        cluster.network().cut(host, other, length);
+        cluster.network().cut(other, host, length);
+      }
+    }
+  }
+
+  private void cutLink(Host one, Host other) {
+    if (!one.equals(other)) {
+      List<Host> ends = random.nextBoolean() ? List.of(one, other) : List.of(other, one);
+      Duration length = length();
+      cluster.note(
+          ends.get(0) + " cannot send to " + ends.get(1) + " for " + length.toMillis() + " ms");
+      happened.accept("partitions");
+      cluster.network().cut(ends.get(0), ends.get(1), length);
+    }
+  }
+
+  private void join() {
+    mayMasterBeEmpty = mayMasterBeEmpty && cluster.unrest().isPresent();
+    if (cluster.workers().size() < MOST_WORKERS && !mayMasterBeEmpty) {
+      happened.accept("joins");
+      cluster.note(cluster.addWorker() + " joins");
+    }
+  }
+
+  private void drain(int worker) {
+    String route = "/workers/" + worker + "/drain";
+    happened.accept("requests to drain");
+    order("POST", route);
+    cluster.client().pause(length());
+    cluster.test().threads("operator").execute(() -> order("DELETE", route));
+  }
+
+  private void changeCopies() {
+    if (!hasChangedCopies && cluster.workers().size() >= 3 && (copies == 1 || mayLoseDisk)) {
+      happened.accept("requests to change the number of copies");
+      hasChangedCopies = true;
+      order("PUT", "/replicas?n=" + (copies == 3 ? 1 : 3));
+      mayLoseDisk = false;
+    }
+  }
+
+  private void order(String method, String target) {
+    cluster.note(method + " " + target);
+    SimulatedClient.Reply unused = cluster.client().ask(cluster.master(), method, target);
+  }
+
+  /** Only while nothing else is wrong, so that others have all that it had. */
+  private void loseDisk(Host host) {
+    boolean isMaster = host.equals(cluster.master());
+    if ((isMaster || mayLoseDisk) && isOver() && cluster.unrest().isEmpty()) {
+      // Large values are then still on their way when the disk is lost.
+      cluster.network().congest(CONGESTION);
+      cluster.client().pause(CONGESTION);
+      crash(host, true);
+      cluster.note(host + " loses its disk");
+      happened.accept(isMaster ? "disks lost by the master" : "disks lost by a member");
+      host.replaceDisk(cluster.emptyDisk());
+      mayLoseDisk &= isMaster;
+      mayMasterBeEmpty |= isMaster;
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package io.kittenfs.e2e.simulation;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.client.Connections;
+import io.kittenfs.client.SmallValue;
+import io.kittenfs.client.Target;
+import io.kittenfs.client.Timeouts;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.ExchangeInMemory;
+import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.Port;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.server.RoutesInMemory;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.machine.Machine;
+import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tls.NodeTls;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.http.HttpFields;
+
+/** A simulated machine with a disk and a port, which runs one process at a time. */
+final class Host {
+  /** The wall clock at the start. In the past, so that no real file seems old. */
+  private static final Instant EPOCH = Instant.parse("2020-01-01T00:00:00Z");
+
+  private final String name;
+  private final int port;
+  private final SimulatedNetwork network;
+  private final Simulator simulator;
+  private final Program program;
+  private final Duration clockError;
+  private SimulatedDisk disk;
+  private SimulatedProcess process;
+  private RoutesInMemory routes;
+  private boolean hasPower = true;
+
+  /** Starts the node of a host. */
+  @FunctionalInterface
+  interface Program {
+    void start(Host host, Machine machine) throws IOException;
+  }
+
+  Host(String name, int port, SimulatedNetwork network, SimulatedDisk disk, Program program) {
+    this.name = name;
+    this.port = port;
+    this.network = network;
+    this.simulator = network.simulator();
+    this.disk = disk;
+    this.program = program;
+    this.clockError = simulator.between(-200, 200);
+    network.attach(port, this);
+    network.attach(raftPort(), this);
+  }
+
+  NodeUrl url() {
+    return new NodeUrl("127.0.0.1", port);
+  }
+
+  int raftPort() {
+    return port + 1000;
+  }
+
+  InstantSource clock() {
+    return () -> EPOCH.plus(clockError).plusNanos(simulator.now());
+  }
+
+  SimulatedDisk disk() {
+    return disk;
+  }
+
+  /** The present process, or the last one. */
+  SimulatedProcess process() {
+    return process;
+  }
+
+  boolean hasPower() {
+    return hasPower;
+  }
+
+  boolean isServing() {
+    return routes != null;
+  }
+
+  void answer(ExchangeInMemory exchange) {
+    routes.answer(exchange);
+  }
+
+  /** Starts a process, and returns its machine. */
+  @CanIgnoreReturnValue
+  Machine start() {
+    hasPower = true;
+    process = new SimulatedProcess(simulator, name);
+    Machine machine = new OfProcess(process);
+    process
+        .threads("start")
+        .execute(
+            () -> {
+              try {
+                program.start(this, machine);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+    return machine;
+  }
+
+  /**
+   * Ends the process at once. Without power, no connection is reset.
+   *
+   * @param survivor as for {@link SimulatedProcess#kill}
+   */
+  void crash(boolean losesPower, SimulatedProcess survivor) {
+    process.kill(survivor);
+    routes = null;
+    hasPower = !losesPower;
+    disk.afterCrash(losesPower, simulator.random());
+    if (hasPower) {
+      List.copyOf(network.openRequests()).forEach(request -> request.resetBy(process));
+    }
+  }
+
+  /** Gives the next process another disk. */
+  void replaceDisk(SimulatedDisk empty) {
+    disk = empty;
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  /** The host, as one process sees it. */
+  private final class OfProcess implements Machine, Port, Port.Service, Connections {
+    private final SimulatedProcess own;
+
+    OfProcess(SimulatedProcess own) {
+      this.own = own;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+      return own;
+    }
+
+    @Override
+    public RandomGenerator random() {
+      return simulator.random();
+    }
+
+    @Override
+    public Engine engine(EngineChoice choice, Path data) {
+      return disk.engineOf(own);
+    }
+
+    @Override
+    public Port listen(HttpSettings settings) {
+      return this;
+    }
+
+    @Override
+    public NodeUrl url() {
+      return Host.this.url();
+    }
+
+    @Override
+    public Service serve(
+        NodeTls tls, Supplier<NodeIdentity> self, AccessControl control, Consumer<Routes> adding) {
+      own.requireAlive();
+      routes = new RoutesInMemory(self, control, adding, own.threads("http"));
+      return this;
+    }
+
+    @Override
+    public List<String> routes() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Connections connect(NodeTls tls) {
+      return this;
+    }
+
+    @Override
+    public Request newRequest(NodeUrl node) {
+      return new SimulatedRequest(network, Host.this, own, node);
+    }
+
+    @Override
+    public Request prepare(Request request, Timeouts timeouts) {
+      ((SimulatedRequest) request).limit(timeouts);
+      return request;
+    }
+
+    @Override
+    public CompletableFuture<Optional<SmallValue>> readSmall(
+        NodeUrl node, Target target, HttpFields.Mutable fields) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public Executor executor(Request request) {
+      return own.threads("forwarding");
+    }
+
+    /** A simulated process ends only by a crash. */
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,141 @@
+package io.kittenfs.e2e.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.e2e.cluster.RandomRequests;
+import io.kittenfs.e2e.cluster.Tolerance;
+import io.kittenfs.e2e.history.Answer;
+import io.kittenfs.e2e.history.Condition;
+import io.kittenfs.e2e.history.History;
+import io.kittenfs.e2e.history.LinearizabilityChecker;
+import io.kittenfs.e2e.history.Operation;
+import io.kittenfs.e2e.history.Request;
+import io.kittenfs.e2e.history.Violation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
+
+/**
+ * Clients read and write while random faults happen. Afterwards the cluster must come to rest,
+ * every key must be readable and listed, and the history must be linearizable.
+ */
+final class RandomRun {
+  static final int REQUESTS = 1000;
+  private static final int CLIENTS = 12;
+  private static final int LARGE = 70_000;
+
+  private final Simulation simulation;
+  private final Simulator simulator;
+  private final History history;
+  private final int copies;
+  private final List<String> faults = new ArrayList<>();
+  private final List<String> archive = new ArrayList<>();
+  private int sent;
+  private int carriedOut;
+
+  RandomRun(long seed) {
+    this.simulation = new Simulation(seed);
+    this.simulator = simulation.simulator();
+    this.history = new History(simulator::now);
+    this.copies = simulator.random().nextInt(3) == 0 ? 1 : 3;
+  }
+
+  /** As {@link Simulation#run}. */
+  @CanIgnoreReturnValue
+  RandomRun run(Path parent) throws IOException {
+    simulation.run(parent, copies, this::play);
+    return this;
+  }
+
+  private void play(SimulatedCluster cluster) {
+    int workers = Math.max(copies, simulator.random().nextInt(2, 5));
+    IntStream.range(0, workers).forEach(worker -> cluster.addWorker());
+    cluster.awaitRest();
+    RandomRequests requests =
+        new RandomRequests(cluster.client(), Tolerance.whileNodesDie(), history);
+    Executor threads = cluster.test().threads("client");
+    List<CompletableFuture<Void>> clients =
+        IntStream.range(0, CLIENTS)
+            .mapToObj(
+                client -> CompletableFuture.runAsync(() -> use(cluster, requests, client), threads))
+            .toList();
+    CompletableFuture<Void> archiving = CompletableFuture.runAsync(() -> archive(cluster), threads);
+    Faults causes = new Faults(cluster, copies, faults::add);
+    while (clients.stream().noneMatch(CompletableFuture::isDone)) {
+      cluster.client().pause(simulator.between(0, 5000));
+      causes.next();
+    }
+    clients.forEach(cluster.test()::join);
+    cluster.test().join(archiving);
+    carriedOut = requests.answered();
+    causes.awaitEnd();
+    cluster.awaitRest();
+    check(cluster, requests);
+  }
+
+  private void use(SimulatedCluster cluster, RandomRequests requests, int client) {
+    while (sent < REQUESTS) {
+      sent++;
+      List<String> nodes = cluster.nodes().stream().map(host -> host.url().toString()).toList();
+      requests.turn(client, nodes, simulator.random());
+      cluster.client().pause(simulator.between(0, simulator.random().nextBoolean() ? 1000 : 2));
+    }
+  }
+
+  /** Writes large values that nothing replaces, so that their loss cannot go unnoticed. */
+  private void archive(SimulatedCluster cluster) {
+    while (sent < REQUESTS) {
+      String key = "archive/" + archive.size();
+      archive.add(key);
+      Host node = cluster.nodes().get(simulator.random().nextInt(cluster.nodes().size()));
+      Answer unused = send(cluster, node, key, new Request.Put("large", new Condition.Always()));
+      cluster.client().pause(simulator.between(0, 2000));
+    }
+  }
+
+  private Answer send(SimulatedCluster cluster, Host node, String key, Request request) {
+    String url = node.url().toString();
+    return history.record(
+        CLIENTS, url, key, request, () -> cluster.client().send(url, key, request, LARGE));
+  }
+
+  private void check(SimulatedCluster cluster, RandomRequests requests) {
+    Set<String> present = new TreeSet<>(requests.readAll(cluster.master().url().toString()));
+    for (String key : archive) {
+      Answer answer = send(cluster, cluster.master(), key, new Request.Get());
+      assertThat(answer).as(key).isInstanceOfAny(Answer.OpenValue.class, Answer.Missing.class);
+      if (answer instanceof Answer.OpenValue) {
+        present.add(key);
+      }
+    }
+    List<Violation> violations = new LinearizabilityChecker().check(history.operations());
+    if (!violations.isEmpty()) {
+      throw new AssertionError(violations.get(0));
+    }
+    assertThat(cluster.client().ask(cluster.master(), "GET", "/kv").json().findValuesAsText("key"))
+        .as("the list of keys")
+        .containsExactlyElementsOf(present);
+  }
+
+  /** The requests of the clients, with their answers and times. */
+  List<Operation> operations() {
+    return history.operations();
+  }
+
+  /** How many requests were neither refused nor left without an answer. */
+  int carriedOut() {
+    return carriedOut;
+  }
+
+  /** The kind of each fault that happened. */
+  List<String> faults() {
+    return faults;
+  }
+}

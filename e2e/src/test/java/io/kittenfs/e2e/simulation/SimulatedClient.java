@@ -1,0 +1,124 @@
+package io.kittenfs.e2e.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.client.Target;
+import io.kittenfs.client.Timeouts;
+import io.kittenfs.e2e.cluster.KeyProtocol;
+import io.kittenfs.e2e.cluster.KeySender;
+import io.kittenfs.e2e.cluster.Payload;
+import io.kittenfs.e2e.history.Answer;
+import io.kittenfs.e2e.history.Request;
+import io.kittenfs.machine.Machine;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeUrl;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import org.eclipse.jetty.client.BytesRequestContent;
+
+/** Sends the requests of users and operators. It runs on a host that never fails. */
+final class SimulatedClient implements KeySender {
+  /** Longer than any node takes to give up on a small request. */
+  private static final Timeouts PATIENCE = Timeouts.within(Duration.ofSeconds(15));
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final NodeHttp http;
+
+  SimulatedClient(Machine machine) {
+    this.http =
+        new NodeClient(
+                Optional::empty, Optional.empty(), machine.connect(null), machine.scheduler())
+            .http();
+  }
+
+  @Override
+  public Answer send(String node, String key, Request request, int size) {
+    org.eclipse.jetty.client.Request sent =
+        request(NodeUrl.parse(node), "/kv/" + key, request, size);
+    try (NodeStream response = http.send(sent, PATIENCE)) {
+      return KeyProtocol.meaning(
+          node,
+          key,
+          request,
+          response.status(),
+          response.header("ETag"),
+          response.body().readAllBytes());
+    } catch (IOException e) {
+      return NodeHttp.sent(sent, e) == NodeHttp.Sent.NOTHING
+          ? new Answer.NothingDone()
+          : new Answer.Unknown();
+    }
+  }
+
+  private org.eclipse.jetty.client.Request request(
+      NodeUrl node, String path, Request request, int size) {
+    if (request instanceof Request.Put put) {
+      return request(node, "PUT", path)
+          .headers(fields -> KeyProtocol.fields(put.condition()).forEach(fields::put))
+          .body(new BytesRequestContent(Payload.of(put.value(), size)));
+    }
+    if (request instanceof Request.Delete delete) {
+      return request(node, "DELETE", path)
+          .headers(fields -> KeyProtocol.fields(delete.condition()).forEach(fields::put));
+    }
+    return request(node, "GET", path);
+  }
+
+  private org.eclipse.jetty.client.Request request(NodeUrl node, String method, String target) {
+    return http.request(new NodeAddress(node, Optional.empty()), method, Target.of(target));
+  }
+
+  /**
+   * A response.
+   *
+   * @param status 0 if none arrived
+   */
+  record Reply(int status, String text) {
+    JsonNode json() {
+      try {
+        return JSON.readTree(text);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** Sends a request without a body. */
+  Reply ask(Host host, String method, String target) {
+    return ask(request(host.url(), method, target));
+  }
+
+  /** Stores a value. */
+  Reply put(Host host, String key, String value) {
+    return ask(
+        request(host.url(), "PUT", "/kv/" + key)
+            .body(new BytesRequestContent(value.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  private Reply ask(org.eclipse.jetty.client.Request request) {
+    try (NodeStream response = http.send(request, PATIENCE)) {
+      Reply reply =
+          new Reply(
+              response.status(),
+              new String(response.body().readAllBytes(), StandardCharsets.UTF_8));
+      assertThat(reply.status()).as(reply.text()).isNotEqualTo(500);
+      return reply;
+    } catch (IOException e) {
+      return new Reply(0, "{}");
+    }
+  }
+
+  @Override
+  public void pause(Duration length) {
+    http.scheduler().sleepUninterruptibly(length);
+  }
+}

@@ -1,0 +1,249 @@
+package io.kittenfs.http.server;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Query;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.util.BufferUtil;
+
+/**
+ * A request that arrived without a server. Its response leaves in one piece when it is finished.
+ */
+public final class ExchangeInMemory implements ServedExchange {
+  private static final int SMALL_BYTES = 64 << 10;
+
+  private final Head head;
+  private final Client client;
+  private final Query query;
+  private final HttpFields.Mutable fields = HttpFields.build();
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private Map<String, String> pathParameters = Map.of();
+  private ReadableByteChannel rest;
+  private int status = 200;
+  private boolean isOver;
+
+  /**
+   * The head of a request.
+   *
+   * @param query null if there is none
+   * @param length of the body; -1 if unknown
+   */
+  public record Head(String method, String path, String query, HttpFields fields, long length) {}
+
+  /** A whole response. */
+  public record Reply(int status, HttpFields fields, byte[] body) {}
+
+  /** The other end of an exchange. */
+  public interface Client {
+    /** The body, if all of it has arrived. */
+    Optional<byte[]> arrivedBody();
+
+    /** Asks for the body if the client expects that, and waits for it. */
+    byte[] awaitBody() throws IOException;
+
+    /** Sends the response. */
+    void reply(Reply reply);
+
+    /** Breaks the connection. */
+    void reset();
+  }
+
+  /** An exchange that has no response yet. */
+  public ExchangeInMemory(Head head, Client client) {
+    this.head = head;
+    this.client = client;
+    this.query = new Query(head.query());
+  }
+
+  /** Reads a source without waiting, and releases each chunk at once. */
+  public static CompletableFuture<byte[]> readAll(Content.Source source) {
+    CompletableFuture<byte[]> all = new CompletableFuture<>();
+    readRest(source, new ByteArrayOutputStream(), all);
+    return all;
+  }
+
+  private static void readRest(
+      Content.Source source, ByteArrayOutputStream read, CompletableFuture<byte[]> all) {
+    for (Content.Chunk chunk = source.read(); chunk != null; chunk = source.read()) {
+      if (Content.Chunk.isFailure(chunk)) {
+        all.completeExceptionally(chunk.getFailure());
+        return;
+      }
+      read.writeBytes(BufferUtil.toArray(chunk.getByteBuffer()));
+      chunk.release();
+      if (chunk.isLast()) {
+        all.complete(read.toByteArray());
+        return;
+      }
+    }
+    source.demand(() -> readRest(source, read, all));
+  }
+
+  void setPathParameters(Map<String, String> parameters) {
+    pathParameters = parameters;
+  }
+
+  @Override
+  public String method() {
+    return head.method();
+  }
+
+  @Override
+  public String rawPath() {
+    return head.path();
+  }
+
+  @Override
+  public Query query() {
+    return query;
+  }
+
+  @Override
+  public String pathParameter(String name) {
+    return pathParameters.get(name);
+  }
+
+  @Override
+  public List<String> headers(String name) {
+    return head.fields().getValuesList(name);
+  }
+
+  @Override
+  public List<String> headerNames() {
+    return List.copyOf(head.fields().getFieldNamesCollection());
+  }
+
+  @Override
+  public String remoteAddress() {
+    return "127.0.0.1";
+  }
+
+  @Override
+  public String requestId() {
+    return "simulated";
+  }
+
+  @Override
+  public long contentLength() {
+    return head.length();
+  }
+
+  @Override
+  public Optional<byte[]> arrivedBody() {
+    return client.arrivedBody().filter(body -> head.length() >= 0 && body.length <= SMALL_BYTES);
+  }
+
+  @Override
+  public InputStream body() {
+    try {
+      return new ByteArrayInputStream(client.awaitBody());
+    } catch (IOException brokenOff) {
+      return new ClientStream(
+          new InputStream() {
+            @Override
+            public int read() throws IOException {
+              throw brokenOff;
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+              throw brokenOff;
+            }
+          });
+    }
+  }
+
+  /** A small body arrives together with its head. */
+  @Override
+  public boolean isArriving() {
+    return false;
+  }
+
+  @Override
+  public boolean awaitBody(Runnable then) {
+    throw new IllegalStateException("no small body is arriving");
+  }
+
+  @Override
+  public void mayBeRepeated() {}
+
+  int status() {
+    return status;
+  }
+
+  @Override
+  public void status(int code) {
+    status = code;
+  }
+
+  @Override
+  public void header(String name, String value) {
+    fields.put(name, value);
+  }
+
+  @Override
+  public OutputStream output() {
+    return output;
+  }
+
+  @Override
+  public void send(ReadableByteChannel body) {
+    rest = body;
+  }
+
+  @Override
+  public CompletableFuture<Boolean> send(Content.Source body) {
+    return readAll(body).thenAccept(output::writeBytes).thenApply(nothing -> true);
+  }
+
+  @Override
+  public boolean committed() {
+    return false;
+  }
+
+  @Override
+  public void reset() {
+    List<HttpField> lasting = LastingFields.of(fields);
+    fields.clear();
+    lasting.forEach(fields::put);
+    status = 200;
+    output.reset();
+    rest = null;
+  }
+
+  @Override
+  public void abort(Throwable cause) {
+    isOver = true;
+    client.reset();
+  }
+
+  @Override
+  public void finish(Consumer<Throwable> brokenOff) {
+    if (rest != null) {
+      try (InputStream bytes = Channels.newInputStream(rest)) {
+        bytes.transferTo(output);
+      } catch (IOException | KittenException e) {
+        brokenOff.accept(e);
+        return;
+      }
+    }
+    if (!isOver) {
+      isOver = true;
+      client.reply(
+          new Reply(status, fields, method().equals("HEAD") ? new byte[0] : output.toByteArray()));
+    }
+  }
+}

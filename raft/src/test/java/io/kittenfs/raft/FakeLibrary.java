@@ -1,0 +1,150 @@
+package io.kittenfs.raft;
+
+import io.kittenfs.model.Group;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.ratis.PeerAddresses;
+import io.kittenfs.raft.ratis.RatisSettings;
+import io.kittenfs.tasks.Scheduler;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Takes the place of Ratis in all workers of one simulated cluster. It keeps their logs, which
+ * outlive their processes. Used by one thread at a time.
+ */
+public final class FakeLibrary {
+  private final Random random;
+
+  /** The number of a peer in a {@link FakeConsensus} is its position here. */
+  private final List<PeerId> peers = new ArrayList<>();
+
+  private final Map<PeerId, Map<UUID, FakeDisk>> logs = new HashMap<>();
+
+  /** The latest node at each port. */
+  private final Map<Integer, Node> nodes = new HashMap<>();
+
+  /** Carries the messages of one process. */
+  @FunctionalInterface
+  public interface Wire {
+    /** Runs a delivery later in the process that has this port, unless it is lost. */
+    void send(int port, Runnable delivery);
+  }
+
+  /** A library without logs. */
+  public FakeLibrary(Random random) {
+    this.random = random;
+  }
+
+  /** Starts the node of one process. */
+  public ConsensusNode listen(
+      RatisSettings settings, PeerAddresses addresses, Scheduler scheduler, Wire wire) {
+    Node node = new Node(settings, addresses, scheduler, wire);
+    nodes.put(settings.port(), node);
+    return node;
+  }
+
+  /** Removes what the node at this port has not synced. */
+  public void losePower(int port) {
+    Node node = nodes.remove(port);
+    if (node != null) {
+      node.disks().values().forEach(FakeDisk::losePower);
+    }
+  }
+
+  int numberOf(PeerId peer) {
+    if (!peers.contains(peer)) {
+      peers.add(peer);
+    }
+    return peers.indexOf(peer);
+  }
+
+  PeerId peerOf(int number) {
+    return peers.get(number);
+  }
+
+  Random random() {
+    return random;
+  }
+
+  /** The node of one process. */
+  final class Node implements ConsensusNode {
+    final RatisSettings settings;
+    final Scheduler scheduler;
+    final Map<UUID, TimedConsensus> open = new HashMap<>();
+    private final PeerAddresses addresses;
+    private final Wire wire;
+
+    /** Simulated hosts keep their ports. */
+    private final Map<PeerId, Integer> ports = new HashMap<>();
+
+    private Node(RatisSettings settings, PeerAddresses addresses, Scheduler scheduler, Wire wire) {
+      this.settings = settings;
+      this.addresses = addresses;
+      this.scheduler = scheduler;
+      this.wire = wire;
+    }
+
+    Map<UUID, FakeDisk> disks() {
+      return logs.computeIfAbsent(settings.self(), peer -> new HashMap<>());
+    }
+
+    /** Sends a message to another member of a group. */
+    void send(UUID group, PeerId to, Consumer<TimedConsensus> message) {
+      Optional.ofNullable(
+              ports.computeIfAbsent(
+                  to, peer -> addresses.find(peer).map(InetSocketAddress::getPort).orElse(null)))
+          .ifPresent(port -> wire.send(port, () -> find(port, to, group).ifPresent(message)));
+    }
+
+    private Optional<TimedConsensus> find(int port, PeerId peer, UUID group) {
+      return Optional.ofNullable(nodes.get(port))
+          .filter(node -> node.settings.self().equals(peer))
+          .map(node -> node.open.get(group));
+    }
+
+    @Override
+    public int port() {
+      return settings.port();
+    }
+
+    @Override
+    public Consensus group(Group group, boolean create, Runnable led) {
+      return new TimedConsensus(FakeLibrary.this, this, group, create, led);
+    }
+
+    @Override
+    public void forget(UUID group) {
+      if (open.containsKey(group)) {
+        throw new IllegalStateException("the log " + group + " is open");
+      }
+      Optional.ofNullable(disks().get(group)).ifPresent(disk -> disk.beginAnew(disk.founders));
+    }
+
+    @Override
+    public void beginVoting(UUID group, long term) {
+      disks().computeIfAbsent(group, none -> new FakeDisk()).raiseTerm(term);
+    }
+
+    @Override
+    public Path directoryOf(UUID group) {
+      return settings.directory().resolve(group.toString());
+    }
+
+    @Override
+    public void introduce(Collection<PeerId> others) {}
+
+    @Override
+    public void close() {
+      List.copyOf(open.values()).forEach(TimedConsensus::close);
+    }
+  }
+}

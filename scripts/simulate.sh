@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# Runs clusters in a simulation: the real master, workers and stores in virtual time, with 1,000 requests and random
+# faults for each seed. Checks every response, and ends at the first seed with an error.
+# usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE]
+# Runs 100 seeds from 1 on by default. A seed repeats its run exactly, as long as the sources are the same.
+# --patch tests the sources with a patch, such as those in e2e/src/test/planted. Exits with 3 if it found an error.
+set -euo pipefail
+self=$(readlink -f "${BASH_SOURCE[0]}")
+# shellcheck source=scripts/lib.sh
+. "${self%/*}/lib.sh"
+
+help_if_asked "$@"
+seeds=100
+seed=1
+patch=""
+while [ $# -gt 0 ]; do
+  case $1 in
+    --seeds | --seed | --patch) [ $# -ge 2 ] || usage_error "$1 needs a value" ;;
+    *) usage_error "there is no $1" ;;
+  esac
+  case $1 in
+    --seeds)
+      check_number "the number of seeds" "$2" 99999
+      [ "$2" -gt 0 ] || usage_error "the number of seeds is at least 1"
+      seeds=$2
+      ;;
+    --seed)
+      check_seed "$2"
+      seed=$2
+      ;;
+    --patch)
+      [ -f "$2" ] || usage_error "there is no file $2"
+      patch=$(readlink -f "$2")
+      ;;
+  esac
+  shift 2
+done
+
+java=$(find_java)
+mkdir -p "$ROOT/target"
+build_tests_if_needed "$java" "$ROOT/target/build.log"
+classpath=$(classpath_of_tests)
+
+# In memory where that is possible: the nodes sync many small files.
+parent=/dev/shm
+[ -w "$parent" ] || parent=${TMPDIR:-/tmp}
+scratch=$(mktemp -d "$parent/kittenfs-simulation.XXXXXX")
+trap 'rm -rf "$scratch"' EXIT
+
+# Compiles only the files that the patch changes, and puts their classes first.
+if [ -n "$patch" ]; then
+  need git
+  need_build_tools "$java"
+  mkdir "$scratch/patched"
+  sed -n 's|^--- a/||p' "$patch" | tr -d '\r' >"$scratch/files"
+  (cd "$ROOT" && tar -cf - -T "$scratch/files") | tar -xf - -C "$scratch/patched"
+  cd "$scratch/patched"
+  GIT_CEILING_DIRECTORIES=$scratch git apply "$patch" || fail "the patch does not fit these sources"
+  find . -name '*.java' -exec "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -proc:none -d "$scratch/classes" -cp "$classpath" {} + ||
+    fail "the patched sources do not compile"
+  classpath=$scratch/classes:$classpath
+fi
+
+# The journals of failed seeds go to e2e/target/simulations.
+cd "$ROOT/e2e"
+# A large young generation outlasts most of what a seed allocates; less inlining saves compile time.
+"$java" -XX:+UseParallelGC -Xmn700m -Xmx1500m -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
+  -cp "$classpath" io.kittenfs.e2e.simulation.ManyRuns "$scratch" "$seed" "$seeds"
