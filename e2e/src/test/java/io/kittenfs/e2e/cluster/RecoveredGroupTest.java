@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.cluster;
 
-import static io.kittenfs.e2e.dev.CopiesOnWorkers.TAKE_PART;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.roles;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.store;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.http.Reply;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A group that has permanently lost a majority of its members continues with the data of one
- * member, when an operator confirms the loss. It gets three copies again. The lost members' data is
- * ignored, even if they return together.
+ * member, when an operator confirms the loss. It gets three copies again. This runs with Ratis;
+ * {@code RecoveryTest} simulates more cases.
  */
 @Tag("nightly")
 class RecoveredGroupTest {
@@ -84,15 +82,6 @@ class RecoveredGroupTest {
     return true;
   }
 
-  private boolean hasCopies(int worker) {
-    for (int group = FIRST; group < FIRST + 3; group++) {
-      if (Files.exists(directory.resolve("worker-" + worker + "/cluster/" + group))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** Stops all workers except worker 2. Afterwards, worker 2 leads no group. */
   private static void stopTwo(DevCluster cluster) {
     cluster.worker(0).stop();
@@ -149,81 +138,6 @@ class RecoveredGroupTest {
       await().until(() -> haveThreeCopies(cluster));
       left.stop();
       assertFilled(cluster.worker(3), "after");
-    }
-  }
-
-  @Test
-  void thoseThatWereLostComeBackWithNothingThatCounts() {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      DevNode left = cluster.worker(2);
-      storeOnCopiesOf(cluster, 2);
-      stopTwo(cluster);
-      recoverAll(cluster, 2);
-      store(left, "after");
-
-      cluster.worker(0).start();
-      cluster.worker(1).start();
-      assertFilled(cluster.worker(0), "after");
-      assertFilled(cluster.worker(1), "after");
-      await().until(() -> haveThreeCopies(cluster));
-      await().until(() -> TAKE_PART.containsAll(roles(cluster.worker(0))) && hasCopies(0));
-      left.stop();
-      assertFilled(cluster.worker(1), "after");
-      assertThat(directory.resolve("worker-0/former-copies")).isNotEmptyDirectory();
-    }
-  }
-
-  /** The worker whose copy was used is lost, too, and one that was lost before returns. */
-  @Test
-  void itIsRecoveredAgainWithAFormerCopy() {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      DevNode back = cluster.worker(0);
-      storeOnCopiesOf(cluster, 0);
-      stopTwo(cluster);
-      recoverAll(cluster, 2);
-      store(cluster.worker(2), "lost");
-      cluster.worker(2).stop();
-      cluster.awaitDown(0, 1, 2);
-
-      back.start();
-      await().until(() -> recover(cluster, FIRST, "?worker=0").status() == 200);
-      assertThat(recover(cluster, FIRST, "?worker=0").json().get("lost").toString())
-          .isEqualTo("[2]");
-      recoverAll(cluster, 0);
-      assertFilled(back, "before");
-      assertThat(directory.resolve("worker-0/former-copies")).isNotEmptyDirectory();
-    }
-  }
-
-  @Test
-  void itSurvivesARestartInTheMiddle() {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      DevNode left = cluster.worker(2);
-      storeOnCopiesOf(cluster, 2);
-      stopTwo(cluster);
-      recoverAll(cluster, 2);
-      left.restart();
-      store(left, "after");
-      left.restart();
-      cluster.master().restart();
-      assertFilled(left, "after");
-    }
-  }
-
-  @Test
-  void badRequestsChangeNothing() {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      cluster.worker(0).stop();
-      cluster.awaitDown(0);
-      assertThat(recover(cluster, FIRST, "").status()).isEqualTo(400);
-      assertThat(recover(cluster, FIRST, "?worker=7").status()).isEqualTo(400);
-      assertThat(recover(cluster, 0, "?worker=2").status()).isEqualTo(404);
-      assertThat(recover(cluster, FIRST, "?worker=1&accept_loss=true").text())
-          .contains("recovers by itself");
-      cluster.worker(1).stop();
-      cluster.awaitDown(1);
-      assertThat(recover(cluster, FIRST, "?worker=1&accept_loss=true").text())
-          .contains("does not report a copy");
     }
   }
 }
