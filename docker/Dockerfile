@@ -32,6 +32,7 @@ COPY docker/node.sh docker/healthy.sh scripts/archive.sh /opt/kittenfs/
 # need the rest. scripts/java.options explains the others.
 ENV JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50 -XX:NewRatio=4 -XX:-UsePerfData \
 -XX:+IgnoreUnrecognizedVMOptions \
+-XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
 -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000 -XX:GuaranteedSafepointInterval=0"
 COPY --from=build /build/app/target/kittenfs.jar /opt/kittenfs/node.jar
 # "serve" runs a master and a worker, so the archive has the classes of both.
