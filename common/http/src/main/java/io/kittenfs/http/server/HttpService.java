@@ -124,7 +124,7 @@ public final class HttpService implements Port.Service {
           // Javalin fails on a segment that it cannot decode.
           String unused = PercentDecoding.decode(exchange.rawPath(), "path");
         });
-    Routes.OtherRoutes others =
+    OtherRoutes others =
         (method, path, handler) ->
             config.routes.addHttpHandler(
                 method,

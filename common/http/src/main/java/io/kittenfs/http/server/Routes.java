@@ -17,8 +17,6 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,17 +38,6 @@ public final class Routes {
   private final Metrics metrics;
   private final AccessControl control;
   private final Access access;
-
-  /** Takes the routes whose paths do not end in a key. */
-  @FunctionalInterface
-  interface OtherRoutes {
-    /**
-     * Adds a route.
-     *
-     * @param handler gets each request, and a way to read the status of its response
-     */
-    void add(HandlerType method, String path, BiConsumer<Exchange, IntSupplier> handler);
-  }
 
   Routes(
       OtherRoutes others,
