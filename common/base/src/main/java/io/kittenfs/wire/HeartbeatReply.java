@@ -29,7 +29,8 @@ import java.util.Map;
  * @param clock lets the worker compare its clock with those of the others; null, and not written,
  *     from masters that do not compare clocks
  * @param keepDeletedMs how long stores keep deleted and replaced values, in milliseconds; null, and
- *     not written, as long as there may be a worker that cannot
+ *     not written, as long as there may be a worker that cannot. A worker keeps the last time that
+ *     it received
  */
 public record HeartbeatReply(
     Integer index,

@@ -65,6 +65,32 @@ class NumberOfCopiesTest {
   }
 
   @Test
+  void withOneCopyAWorkerNeedsNoOther() throws IOException {
+    Scenario.play(
+        directory,
+        3,
+        3,
+        test -> {
+          test.fill("first");
+          test.order("PUT", "/replicas?n=1");
+          test.await("no replicated group", () -> test.members().isEmpty());
+
+          test.kill(0);
+          test.kill(2);
+
+          assertThat(
+                  IntStream.range(0, 25)
+                      .map(
+                          key ->
+                              test.cluster()
+                                  .client()
+                                  .ask(test.worker(1), "GET", "/kv/key" + key)
+                                  .status()))
+              .containsOnly(200, 503);
+        });
+  }
+
+  @Test
   void aFourthWorkerGetsItsShareOfSlotsAndCopies() throws IOException {
     Scenario.play(
         directory,

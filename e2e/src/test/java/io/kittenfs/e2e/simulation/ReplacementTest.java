@@ -6,6 +6,7 @@ import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +51,12 @@ class ReplacementTest {
           test.addWorker();
 
           test.order("POST", "/workers/0/drain");
-          test.awaitMembers(1, 2, 3);
+          test.await(
+              "the end of the events",
+              () ->
+                  test.cluster().client().follow(test.cluster().master(), "/rebalance").status()
+                      == 200);
+          assertThat(test.members()).containsOnly(Set.of(1, 2, 3));
           test.awaitRest();
           test.kill(0);
           test.order("DELETE", "/workers/0");

@@ -97,6 +97,13 @@ final class SimulatedClient implements KeySender {
     return ask(request(host.url(), method, target));
   }
 
+  /** Reads the events of a feed until it ends. */
+  Reply follow(Host host, String target) {
+    return ask(
+        request(host.url(), "GET", target)
+            .headers(fields -> fields.put("Accept", "text/event-stream")));
+  }
+
   /** Stores a value. */
   Reply put(Host host, String key, String value) {
     return ask(
