@@ -107,6 +107,8 @@ final class RandomRun {
   }
 
   private void check(SimulatedCluster cluster, RandomRequests requests) {
+    // A file that a lost connection was bringing cannot be fetched until that connection times out.
+    cluster.client().bePatient(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     Set<String> present = new TreeSet<>(requests.readAll(cluster.master().url().toString()));
     for (String key : archive) {
       Answer answer = send(cluster, cluster.master(), key, new Request.Get());

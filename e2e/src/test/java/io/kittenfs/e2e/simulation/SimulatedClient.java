@@ -33,6 +33,9 @@ final class SimulatedClient implements KeySender {
 
   private final NodeHttp http;
 
+  /** Until when refused requests for keys are repeated. */
+  private long patientUntil = Long.MIN_VALUE;
+
   SimulatedClient(Machine machine) {
     this.http =
         new NodeClient(
@@ -40,8 +43,22 @@ final class SimulatedClient implements KeySender {
             .http();
   }
 
+  /** Repeats refused requests for keys during this time. */
+  void bePatient(Duration length) {
+    patientUntil = http.scheduler().nanoTime() + length.toNanos();
+  }
+
   @Override
   public Answer send(String node, String key, Request request, int size) {
+    Answer answer = sendOnce(node, key, request, size);
+    while (answer instanceof Answer.NothingDone && http.scheduler().nanoTime() < patientUntil) {
+      pause(Duration.ofSeconds(1));
+      answer = sendOnce(node, key, request, size);
+    }
+    return answer;
+  }
+
+  private Answer sendOnce(String node, String key, Request request, int size) {
     org.eclipse.jetty.client.Request sent =
         request(NodeUrl.parse(node), "/kv/" + key, request, size);
     try (NodeStream response = http.send(sent, PATIENCE)) {

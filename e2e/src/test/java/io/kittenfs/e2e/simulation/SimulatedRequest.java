@@ -30,7 +30,7 @@ import org.eclipse.jetty.http.HttpHeader;
  */
 final class SimulatedRequest extends HttpRequest {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration SERVER_IDLE_TIMEOUT = Duration.ofSeconds(30);
+  static final Duration SERVER_IDLE_TIMEOUT = Duration.ofSeconds(30);
 
   private final SimulatedNetwork network;
   private final Host client;
