@@ -133,6 +133,8 @@ class PackageArrowsTest {
             "raft",
             "raft.ratis",
             "api",
+            "client",
+            "metrics",
             "store",
             "store.blob",
             "store.command",

@@ -208,7 +208,6 @@ public final class WorkerInProcess {
         settings,
         clock,
         mustStop,
-        observer,
         new WorkerMachine(
             new SystemMachine(network),
             (ratis, addresses, scheduler) ->
@@ -216,6 +215,7 @@ public final class WorkerInProcess {
                     ratis, peer -> addresses.find(peer).map(network), scheduler),
             directory -> usableBytes.getAsLong(),
             nanoTime,
-            TIMES));
+            TIMES,
+            observer));
   }
 }

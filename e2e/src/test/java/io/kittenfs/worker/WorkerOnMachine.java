@@ -24,12 +24,12 @@ public final class WorkerOnMachine {
         settings,
         clock,
         mustStop,
-        MoveObserver.NONE,
         new WorkerMachine(
             machine,
             consensus,
             directory -> Long.MAX_VALUE,
             machine.scheduler()::nanoTime,
-            CopyTimes.USUAL));
+            CopyTimes.USUAL,
+            MoveObserver.NONE));
   }
 }

@@ -1,6 +1,5 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.KeysHere;
 import io.kittenfs.api.KvRoutes;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.CancellableCalls;
@@ -9,9 +8,10 @@ import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.client.routed.MapCache;
 import io.kittenfs.client.routed.UnreachableWorkers;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
@@ -24,21 +24,22 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
-import io.kittenfs.worker.groups.GroupReplica;
-import io.kittenfs.worker.groups.GroupReplicas;
+import io.kittenfs.wire.UsageStats;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.CopyKeeper;
+import io.kittenfs.worker.groups.CopyState;
 import io.kittenfs.worker.groups.OpenableStore;
 import io.kittenfs.worker.groups.Scrubs;
 import io.kittenfs.worker.groups.SpaceForCopies;
+import io.kittenfs.worker.groups.StoreOpener;
 import io.kittenfs.worker.groups.VotingNodes;
-import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
 import io.kittenfs.worker.moves.SlotMover;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.registration.WorkerReport;
-import io.kittenfs.worker.values.BodyRules;
 import io.kittenfs.worker.values.StoreAccess;
-import io.kittenfs.worker.values.ValueRoutes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,6 +52,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The components that make a worker part of the cluster, wired together. */
@@ -61,10 +63,10 @@ final class ClusterParts implements Closeable {
   private final WorkerIdentity identity;
   private final InstantSource clock;
   private final MapCache maps;
-  private final SoloStore store;
-  private final GroupReplicas replicas;
+  private final Copies copies;
+  private final CopyKeeper keeper;
   private final Scrubs scrubs;
-  private final StoresBySlot stores;
+  private final KeysOfWorker keys;
   private final ClusterClient client;
   private final Runnable tellMaster;
   private final SlotMover mover;
@@ -85,7 +87,6 @@ final class ClusterParts implements Closeable {
   /**
    * @param nodes provides the connections to other nodes
    * @param tls for connections between members of replicated groups, if it is turned on
-   * @param observer receives the steps of moves from this worker
    * @param tellMaster called to send a heartbeat soon
    * @param machine its network, disk and clock
    */
@@ -94,27 +95,27 @@ final class ClusterParts implements Closeable {
       NodeClient nodes,
       NodeTls tls,
       StoreOpener stores,
-      MoveObserver observer,
+      WorkerSettings settings,
       Runnable tellMaster,
       WorkerMachine machine) {
+    LongSupplier usableBytes = () -> machine.usableBytes().applyAsLong(stores.data());
     this.identity = identity;
     this.tls = tls;
     this.scheduler = stores.scheduler();
     this.clock = stores.clock();
     this.keepDeleted = stores.keepDeleted();
-    WorkerSettings settings = stores.settings();
+
     this.startsWithoutMaster = settings.startWithoutMaster();
     this.disk =
-        new DiskWatch(
-            stores.usableBytes(), stores.data().toFile()::getTotalSpace, settings.minFree());
+        new DiskWatch(usableBytes, stores.data().toFile()::getTotalSpace, settings.minFree());
     this.maps = new MapCache(identity::view);
-    this.store = new SoloStore(stores, identity, maps);
-    BodyRules bodies = settings.bodies().withoutImports();
+    this.copies = new Copies(identity);
+
     Jitter jitter = new Jitter(stores.random());
-    this.replicas =
-        new GroupReplicas(
-            stores.data(),
-            new SpaceForCopies(stores.usableBytes(), settings.minFree()),
+    this.keeper =
+        new CopyKeeper(
+            copies,
+            new SpaceForCopies(usableBytes, settings.minFree()),
             new VotingNodes(
                 settings.http().host(),
                 settings.raftPort(),
@@ -129,29 +130,21 @@ final class ClusterParts implements Closeable {
                     new HttpBlobPeers(
                         nodes.http(),
                         group.id(),
-                        () -> copies(group),
-                        () -> leaderElsewhere(group),
+                        () -> addresses(group),
+                        () -> copies.leaderElsewhere(group.id()),
                         this::sendBlob,
                         ReplicationLimits.DEFAULT),
-                tellMaster,
-                stores.random(),
-                stores.commits().of("groups"),
-                scheduler),
-            bodies,
-            clock,
+                tellMaster),
+            settings.bodies().withoutImports(),
             machine.nanoTime());
-    this.scrubs =
-        new Scrubs(
-            replicas, identity, new HttpScrubPeers(nodes.http()), machine.nanoTime(), scheduler);
-    this.stores =
-        new StoresBySlot(
-            store, new ValueRoutes(store, bodies), replicas, identity, new LongAdder());
+    this.scrubs = new Scrubs(copies, keeper, identity, nodes.http(), machine.nanoTime(), scheduler);
+    this.keys = new KeysOfWorker(copies, identity, new LongAdder());
     this.client =
         new ClusterClient(
             nodes,
             maps,
             settings.master().stream().map(NodeAddress::ofMaster).toList(),
-            new StoredKeys(this.stores, identity),
+            keys,
             new UnreachableWorkers(
                 clock,
                 index -> Optional.ofNullable(saidToBeDown.get(index)),
@@ -160,10 +153,10 @@ final class ClusterParts implements Closeable {
     this.tellMaster = tellMaster;
     this.mover =
         new SlotMover(
-            new MovingGroups(store, replicas, identity, maps, nodes.http(), new CancellableCalls()),
+            new MovingGroups(copies, identity, maps, nodes.http(), new CancellableCalls()),
             settings.moveRate(),
             new MovePace(settings.movePause(), this::requestsThatSlowMoves, machine.nanoTime()),
-            observer,
+            machine.observer(),
             tellMaster,
             jitter,
             scheduler);
@@ -173,7 +166,7 @@ final class ClusterParts implements Closeable {
   private long requestsThatSlowMoves() {
     boolean isDraining =
         identity.index().flatMap(identity.view()::member).filter(Member::draining).isPresent();
-    return isDraining ? 0 : stores.requests().sum();
+    return isDraining ? 0 : keys.requests().sum();
   }
 
   /** Refuses more files at a time, because their requests would wait for each other. */
@@ -194,33 +187,12 @@ final class ClusterParts implements Closeable {
   }
 
   /** The present addresses of a group's other copies. */
-  private CopyAddresses copies(Group group) {
+  private CopyAddresses addresses(Group group) {
     ClusterView view = identity.view();
     Group known = view.group(group.id()).orElse(group);
     // The leader knows its members before the master reports them.
-    Group agreed = replicas.agreed(group.id()).map(known::agreed).orElse(known);
+    Group agreed = keeper.agreed(group.id()).map(known::agreed).orElse(known);
     return CopyAddresses.of(agreed, view, identity.index().orElse(null));
-  }
-
-  private Optional<NodeAddress> leaderElsewhere(Group group) {
-    return replicas
-        .find(group.id())
-        .flatMap(GroupReplica::status)
-        .filter(status -> status.role() == LogStatus.Role.FOLLOWER && status.leader().isPresent())
-        .map(status -> status.leader().getAsInt())
-        // A closed copy knows no leader; then the one that the master reported is used.
-        .or(() -> isClosed(group) ? toldLeader(group) : Optional.empty())
-        .filter(worker -> !identity.index().equals(Optional.of(worker)))
-        .flatMap(worker -> identity.view().member(worker))
-        .map(Member::address);
-  }
-
-  private boolean isClosed(Group group) {
-    return replicas.find(group.id()).filter(GroupReplica::isOpen).isEmpty();
-  }
-
-  private Optional<Integer> toldLeader(Group group) {
-    return identity.view().group(group.id()).flatMap(Group::leader);
   }
 
   /** The replicated groups that have this worker as a member, but no open copy here. */
@@ -228,52 +200,58 @@ final class ClusterParts implements Closeable {
     return identity.view().groups().stream()
         .filter(group -> identity.index().filter(group.members()::contains).isPresent())
         .map(Group::id)
-        .filter(group -> replicas.find(group).filter(GroupReplica::isOpen).isEmpty())
+        .filter(group -> copies.find(group).filter(Copy::isOpen).isEmpty())
         .toList();
   }
 
-  /** Opens this worker's stores of cluster keys. */
-  void open() throws IOException {
-    store.open();
-    replicas.open();
+  /** This worker's stores of cluster keys. */
+  Copies copies() {
+    return copies;
   }
 
-  /** Closes the stores of cluster keys; they can be opened again. */
-  void closeStores() throws IOException {
-    store.close();
-    replicas.closeCopies();
+  /** Opens and closes them. */
+  CopyKeeper keeper() {
+    return keeper;
   }
 
-  /** Hands the groups that this worker leads to other members. */
-  void handOver() {
-    replicas.handOver();
+  /** Whether a store without other copies refuses writes, because its disk failed. */
+  boolean hasFailed(OpenableStore own) {
+    return own.hasFailed()
+        || copies.solo().filter(solo -> solo.state() == CopyState.STOPPED).isPresent();
   }
 
-  /** The copies of replicated groups. */
-  GroupReplicas replicas() {
-    return replicas;
-  }
-
-  /** The store of this worker's solo group. */
-  SoloStore store() {
-    return store;
+  /**
+   * How much this worker holds.
+   *
+   * @throws KittenException UNAVAILABLE while its store of node-local keys is closed
+   */
+  UsageStats figures(OpenableStore own) {
+    UsageStats figures = own.ask(NodeLocalEntries::figures).orElseThrow(OpenableStore::closed);
+    for (Copy copy : copies.all()) {
+      UsageStats before = figures;
+      figures =
+          copy.ask(store -> NodeLocalEntries.withCluster(before, store, copy.leads()))
+              .orElse(before);
+    }
+    return figures;
   }
 
   /** How many values on the disk are damaged and have no other copy. */
   long corrupt(OpenableStore own) {
-    return own.ask(Store::damagedValues).orElse(0L) + store.ask(Store::damagedValues).orElse(0L);
+    return own.ask(Store::damagedValues).orElse(0L)
+        + copies.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L);
   }
 
   WorkerReport report(OpenableStore own) {
-    Optional<SlotReport> report = store.report(mover::destinations);
+    Optional<SlotReport> report = keeper.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
     return new WorkerReport(
         report.orElse(null),
         mover.progress().orElse(null),
-        replicas.vote().orElse(null),
-        replicas.reports(mover::destinations),
+        keeper.vote().orElse(null),
+        keeper.reports(mover::destinations),
         NodeVersion.text(),
-        disk.look().with(corrupt(own), own.hasFailed() || store.hasFailed()),
+        disk.look().with(corrupt(own), hasFailed(own)),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null));
   }
@@ -284,16 +262,16 @@ final class ClusterParts implements Closeable {
     if (reply.keepDeletedMs() != null) {
       keepDeleted.set(Duration.ofMillis(reply.keepDeletedMs()));
     }
-    store.replied(reply);
+    keeper.changeSolo(reply);
     mover.accept(reply.orders());
-    replicas.replied(reply);
+    keeper.replied(reply);
   }
 
   /** Starts to move slots; call once, after the worker listens. */
   void start() {
     mover.start();
     if (startsWithoutMaster) {
-      replicas.startWithoutMaster();
+      keeper.startWithoutMaster();
     }
   }
 
@@ -304,20 +282,13 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    PeerRoutes local = new PeerRoutes(stores, identity, maps);
-    KeysHere here =
-        new KeysHere(
-            stores::answersFor,
-            slot -> Optional.of(stores.values(slot)),
-            new KeysHere.StaleReads(stores::hasCopyOf, stores::readStale),
-            local::copy);
-    KvRoutes keys = new KvRoutes(client, Optional.of(here), clock, scheduler);
-    keys.addTo(routes);
-    S3Routes.addTo(routes, client, keys, clock);
-    local.addTo(routes);
-    new GroupBlobRoutes(group -> replicas.find(group).map(StoreAccess.class::cast)).addTo(routes);
-    new GroupScrubRoutes(replicas, scrubs).addTo(routes);
-    new MoveRoutes(stores::ofGroup, tellMaster).addTo(routes);
+    KvRoutes kv = new KvRoutes(client, Optional.of(keys), clock, scheduler);
+    kv.addTo(routes);
+    S3Routes.addTo(routes, client, kv, clock);
+    new PeerRoutes(keys, identity, maps).addTo(routes);
+    new GroupBlobRoutes(group -> copies.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
+    new GroupScrubRoutes(copies, keeper, scrubs).addTo(routes);
+    new MoveRoutes(copies::ofGroup, tellMaster).addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, client, clock)::adopt);
   }
@@ -329,8 +300,7 @@ final class ClusterParts implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (store;
-        replicas;
+    try (keeper;
         scrubs) {
       mover.close();
     }

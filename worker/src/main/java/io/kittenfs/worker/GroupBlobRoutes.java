@@ -15,7 +15,7 @@ import io.kittenfs.store.StoreSnapshot;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.wire.CommandCount;
-import io.kittenfs.worker.groups.GroupStatuses;
+import io.kittenfs.worker.groups.CopyReports;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -32,12 +32,12 @@ import java.util.function.IntFunction;
 final class GroupBlobRoutes {
   private static final int SHA256_DIGITS = 64;
 
-  private final IntFunction<Optional<StoreAccess>> copies;
+  private final IntFunction<StoreAccess> copies;
 
   /**
-   * @param copies returns this worker's copy of a group by the group's id, if it has one
+   * @param copies returns this worker's copy of a group by the group's id, or refuses
    */
-  GroupBlobRoutes(IntFunction<Optional<StoreAccess>> copies) {
+  GroupBlobRoutes(IntFunction<StoreAccess> copies) {
     this.copies = copies;
   }
 
@@ -131,17 +131,11 @@ final class GroupBlobRoutes {
 
   private void status(Exchange exchange) throws IOException {
     int group = group(exchange);
-    copy(exchange).with(store -> Json.write(exchange, 200, GroupStatuses.of(group, store)));
+    copy(exchange).with(store -> Json.write(exchange, 200, CopyReports.status(group, store)));
   }
 
   private StoreAccess copy(Exchange exchange) {
-    int group = group(exchange);
-    return copies
-        .apply(group)
-        .orElseThrow(
-            () ->
-                new KittenException(
-                    ErrorCode.NOT_FOUND, "This worker has no copy of group " + group + "."));
+    return copies.apply(group(exchange));
   }
 
   static int group(Exchange exchange) {

@@ -5,8 +5,9 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.worker.groups.GroupReplica;
-import io.kittenfs.worker.groups.GroupReplicas;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.CopyKeeper;
+import io.kittenfs.worker.groups.CopyReports;
 import io.kittenfs.worker.groups.Scrubs;
 import java.io.IOException;
 
@@ -15,11 +16,13 @@ import java.io.IOException;
  * copy and have it replaced. They never call another node. Safe for many threads.
  */
 final class GroupScrubRoutes {
-  private final GroupReplicas replicas;
+  private final Copies copies;
+  private final CopyKeeper keeper;
   private final Scrubs scrubs;
 
-  GroupScrubRoutes(GroupReplicas replicas, Scrubs scrubs) {
-    this.replicas = replicas;
+  GroupScrubRoutes(Copies copies, CopyKeeper keeper, Scrubs scrubs) {
+    this.copies = copies;
+    this.keeper = keeper;
     this.scrubs = scrubs;
   }
 
@@ -34,19 +37,10 @@ final class GroupScrubRoutes {
 
   private void contents(Exchange exchange) throws IOException {
     Json.write(
-        exchange, 200, copy(GroupBlobRoutes.group(exchange), ErrorCode.NOT_FOUND).contents());
-  }
-
-  /**
-   * This worker's copy of a group.
-   *
-   * @param none the error code when there is none
-   */
-  private GroupReplica copy(int group, ErrorCode none) {
-    return replicas
-        .find(group)
-        .orElseThrow(
-            () -> new KittenException(none, "This worker has no copy of group " + group + "."));
+        exchange,
+        200,
+        CopyReports.contents(
+            copies.ofReplicated(GroupBlobRoutes.group(exchange), ErrorCode.NOT_FOUND)));
   }
 
   /**
@@ -57,7 +51,10 @@ final class GroupScrubRoutes {
     int group = GroupBlobRoutes.group(exchange);
     long checkpoint = checkpoint(exchange);
     // Not NOT_FOUND, which means that the copy may still reach the checkpoint.
-    Json.write(exchange, 200, copy(group, ErrorCode.UNAVAILABLE).digest(checkpoint));
+    Json.write(
+        exchange,
+        200,
+        CopyReports.digest(copies.ofReplicated(group, ErrorCode.UNAVAILABLE), checkpoint));
   }
 
   /**
@@ -65,7 +62,7 @@ final class GroupScrubRoutes {
    * worker leads the group, or its copy has neither that checkpoint nor known damage.
    */
   private void quarantine(Exchange exchange) {
-    replicas.quarantine(GroupBlobRoutes.group(exchange), checkpoint(exchange));
+    keeper.quarantine(GroupBlobRoutes.group(exchange), checkpoint(exchange));
     exchange.status(202);
   }
 

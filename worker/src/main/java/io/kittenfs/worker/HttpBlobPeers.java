@@ -205,7 +205,7 @@ final class HttpBlobPeers implements BlobPeers {
   public void fetchRows(Receiver receiver) throws IOException {
     NodeAddress member =
         leader.get().orElseThrow(() -> new IOException("the leader of the group is not known"));
-    Request request = http.request(member, "GET", target("copy"));
+    Request request = http.request(member, "GET", Target.ofGroup(group, "copy"));
     try (NodeStream response = http.send(request, STREAM)) {
       if (response.status() != 200) {
         throw new IOException(member + " answered " + response.status());
@@ -227,15 +227,14 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   private CompletableFuture<Long> commandsAt(NodeAddress member) {
-    return http.ask(http.request(member, "GET", target("commands")), QUESTION, CommandCount.class)
+    return http.ask(
+            http.request(member, "GET", Target.ofGroup(group, "commands")),
+            QUESTION,
+            CommandCount.class)
         .thenApply(CommandCount::commands);
   }
 
   private Target target(BlobId id) {
-    return target("blobs/" + id.hex());
-  }
-
-  private Target target(String what) {
-    return Target.of("/local/groups/" + group + "/" + what);
+    return Target.ofGroup(group, "blobs/" + id.hex());
   }
 }

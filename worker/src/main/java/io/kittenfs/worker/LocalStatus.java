@@ -1,6 +1,5 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.EntryInfo;
 import java.time.Instant;
 import java.util.List;
@@ -29,20 +28,4 @@ record LocalStatus(
     Instant createdAt,
     Instant lastSeen,
     List<EntryInfo> entries,
-    String next) {
-
-  static LocalStatus of(
-      Integer index, String url, Instant createdAt, Instant now, EntriesPage page) {
-    return new LocalStatus(
-        index,
-        url,
-        "up",
-        page.figures().keys(),
-        page.figures().bytes(),
-        page.figures().workerSize(),
-        createdAt,
-        now,
-        page.entries(),
-        page.next());
-  }
-}
+    String next) {}

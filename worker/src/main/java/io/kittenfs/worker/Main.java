@@ -94,7 +94,7 @@ public final class Main implements Callable<Integer> {
               // The exit code of wrong flags, because a restart would not help either.
               end.complete(ExitCode.USAGE);
             },
-            observer);
+            WorkerMachine.ofSystem(observer));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, logger), "shutdown"));
     return end.join();
   }

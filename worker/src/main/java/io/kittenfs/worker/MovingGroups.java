@@ -7,8 +7,8 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.worker.groups.GroupReplica;
-import io.kittenfs.worker.groups.GroupReplicas;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.Copy;
 import io.kittenfs.worker.moves.Destination;
 import io.kittenfs.worker.moves.HttpDestination;
 import io.kittenfs.worker.moves.SlotMover;
@@ -23,22 +23,12 @@ import java.util.TreeMap;
  * threads.
  */
 record MovingGroups(
-    SoloStore solo,
-    GroupReplicas replicas,
-    WorkerIdentity identity,
-    MapCache maps,
-    NodeHttp http,
-    CancellableCalls running)
+    Copies copies, WorkerIdentity identity, MapCache maps, NodeHttp http, CancellableCalls running)
     implements SlotMover.Groups {
   @Override
   public SortedMap<Integer, StoreAccess> led() {
     SortedMap<Integer, StoreAccess> led = new TreeMap<>();
-    if (solo.isOpen()) {
-      solo.group().ifPresent(group -> led.put(group.id(), solo));
-    }
-    replicas.all().stream()
-        .filter(GroupReplica::leads)
-        .forEach(replica -> led.put(replica.group().id(), replica));
+    copies.all().stream().filter(Copy::leads).forEach(copy -> led.put(copy.group().id(), copy));
     return led;
   }
 

@@ -37,7 +37,7 @@ final class PeerDirectory {
    *     worker has
    */
   NodeAddress find(int index) {
-    if (identity.index().filter(own -> own == index).isPresent()) {
+    if (identity.hasIndex(index)) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST,
           "This worker itself has index " + index + ". Other workers: " + others() + ".");
@@ -70,7 +70,7 @@ final class PeerDirectory {
     String others =
         view.members().stream()
             .filter(member -> !member.removed())
-            .filter(member -> identity.index().filter(own -> own == member.index()).isEmpty())
+            .filter(member -> !identity.hasIndex(member.index()))
             .map(PeerDirectory::describe)
             .collect(Collectors.joining(", "));
     return others.isEmpty() ? "none" : others;

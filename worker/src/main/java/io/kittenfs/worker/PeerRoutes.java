@@ -16,23 +16,17 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.store.SlotStatus;
-import io.kittenfs.store.Store;
-import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -55,13 +49,13 @@ final class PeerRoutes {
   private static final long LARGEST_PAGE_BYTES = 128 << 10;
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);
 
-  private final StoresBySlot stores;
+  private final KeysOfWorker keys;
   private final WorkerIdentity identity;
   private final MapCache maps;
   private final Bulkhead pages = Bulkhead.forPages();
 
-  PeerRoutes(StoresBySlot stores, WorkerIdentity identity, MapCache maps) {
-    this.stores = stores;
+  PeerRoutes(KeysOfWorker keys, WorkerIdentity identity, MapCache maps) {
+    this.keys = keys;
     this.identity = identity;
     this.maps = maps;
   }
@@ -95,11 +89,7 @@ final class PeerRoutes {
   }
 
   private ValueRoutes values(Key key) {
-    return stores.values(slot(key));
-  }
-
-  private static int slot(Key key) {
-    return key.hash().slot(SlotTable.SLOTS);
+    return keys.values(key.hash().slot(SlotTable.SLOTS));
   }
 
   private interface Answer {
@@ -180,7 +170,7 @@ final class PeerRoutes {
   private void get(Exchange exchange, Key key) throws IOException {
     Optional<Duration> maxStale = ReadConsistency.of(exchange).maxStale();
     if (maxStale.isPresent()) {
-      stores.readStale(exchange, key, maxStale.get());
+      keys.readStale(exchange, key, maxStale.get());
     } else {
       values(key).get(exchange, key);
     }
@@ -208,14 +198,14 @@ final class PeerRoutes {
     ListQuery query = ListQuery.of(exchange);
     int limit = Math.min(LARGEST_PAGE, query.limit(LARGEST_PAGE));
     long bytes = pageBytes(exchange);
-    StoreAccess copy = stores.ofGroup(GroupParameter.of(exchange));
+    StoreAccess copy = keys.copies().ofGroup(GroupParameter.of(exchange));
     pages.run(
         () ->
             copy.with(
                 store ->
                     write(
                         exchange,
-                        StoredKeys.page(store, query.scope(), query.after(), limit, bytes))));
+                        KeysOfWorker.page(store, query.scope(), query.after(), limit, bytes))));
   }
 
   private static long pageBytes(Exchange exchange) {
@@ -228,58 +218,13 @@ final class PeerRoutes {
   }
 
   private void explain(Exchange exchange, Key key) throws IOException {
-    write(exchange, copy(key, GroupParameter.of(exchange)));
-  }
-
-  /**
-   * What this worker has of a key: in its copy of this group, or in the one that answers for the
-   * key.
-   */
-  KeyReplica copy(Key key, OptionalInt group) throws IOException {
-    StoreAccess access = group.isPresent() ? stores.ofGroup(group) : stores.store(slot(key));
-    boolean isReplica = access != stores.solo();
-    return access.call(
-        store -> isReplica ? replica(store, key, group.isPresent()) : copy(store, key));
-  }
-
-  /**
-   * The state of a key in a copy of a replicated group.
-   *
-   * @param asItIs whether to read the copy even if this worker does not lead the group
-   */
-  private KeyReplica replica(Store store, Key key, boolean asItIs) {
-    Optional<Metadata> metadata = asItIs ? store.copyOf(key) : store.metadata(key);
-    LogStatus status = store.logStatus();
-    return new KeyReplica(
-        identity.index().orElseThrow(),
-        WorkerFacts.wireName(status.role()),
-        store.slots().overview().epoch(slot(key)),
-        metadata.map(Metadata::etag).orElse(null),
-        metadata.map(found -> found.digest().toString()).orElse(null),
-        metadata.map(Metadata::size).orElse(null),
-        status.applied(),
-        null,
-        store
-            .blobs()
-            .has(key)
-            .map(there -> there ? KeyReplica.Blob.PRESENT : KeyReplica.Blob.MISSING)
-            .orElse(null));
-  }
-
-  private KeyReplica copy(Store store, Key key) {
-    Optional<Metadata> metadata = store.metadata(key);
-    SlotStatus status = store.slots().status(slot(key));
-    return new KeyReplica(
-        identity.index().orElseThrow(),
-        WorkerFacts.wireName(status.role()),
-        status.epoch(),
-        metadata.map(Metadata::etag).orElse(null),
-        metadata.map(found -> found.digest().toString()).orElse(null),
-        metadata.map(Metadata::size).orElse(null));
+    write(exchange, keys.explain(key, GroupParameter.of(exchange)));
   }
 
   private void slots(Exchange exchange) throws IOException {
-    stores.ofGroup(GroupParameter.of(exchange)).with(store -> write(exchange, store.slots().all()));
+    keys.copies()
+        .ofGroup(GroupParameter.of(exchange))
+        .with(store -> write(exchange, store.slots().all()));
   }
 
   private void write(Exchange exchange, Object document) throws IOException {

@@ -1,86 +1,88 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cli.NodeVersion;
-import io.kittenfs.log.Fsync;
 import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.EntriesPage;
+import io.kittenfs.wire.UsageStats;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.CopyKeeper;
 import io.kittenfs.worker.groups.OpenableStore;
-import io.kittenfs.worker.registration.WorkerClock;
+import io.kittenfs.worker.groups.StoreOpener;
+import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.WorkerIdentity;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
-/** The constant properties of a running worker, and the answers that contain them. Immutable. */
-final class WorkerFacts {
-  private final WorkerIdentity identity;
-  private final NodeContext context;
-  private final String engine;
-  private final Fsync fsync;
-  private final Path data;
-  private final WorkerClock clock;
-  private final Instant startedAt;
-
-  WorkerFacts(
-      WorkerIdentity identity,
-      NodeContext context,
-      String engine,
-      Fsync fsync,
-      Path data,
-      WorkerClock clock) {
-    this.data = data;
-    this.identity = identity;
-    this.context = context;
-    this.engine = engine;
-    this.fsync = fsync;
-    this.clock = clock;
-    this.startedAt = clock.instant();
-  }
-
+/**
+ * The constant properties of a running worker, and the answers that contain them.
+ *
+ * @param url under which other nodes reach the worker
+ * @param registration with its master, if it has one
+ */
+record WorkerFacts(
+    WorkerIdentity identity,
+    AdvertisedUrl url,
+    Optional<Registration> registration,
+    StoreOpener stores,
+    Instant startedAt) {
   static String wireName(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
-  /** The answer to {@code GET /stats}, with the figures of its stores. */
-  WorkerStats stats(
-      OpenableStore own,
-      long corrupt,
-      WorkerStats.NodeLocal nodeLocal,
-      WorkerStats.Cluster cluster,
-      List<WorkerStats.Copy> groups) {
+  /** The URL of its master, if it has one. */
+  Optional<NodeUrl> master() {
+    return registration.map(Registration::master);
+  }
+
+  /** The answer to {@code GET /stats}. */
+  WorkerStats stats(OpenableStore own, ClusterParts cluster) {
     return new WorkerStats(
         identity.index().orElse(null),
         own.isOpen() ? "open" : "closed",
-        context.url().last().toString(),
-        context
-            .master()
-            .map(master -> wireName(master.registration().status().state()))
-            .orElse(null),
+        url.last().toString(),
+        registration.map(it -> wireName(it.status().state())).orElse(null),
         NodeVersion.text(),
-        engine,
-        wireName(fsync),
+        stores.engine().name(),
+        wireName(stores.fsync()),
         startedAt,
-        Duration.between(startedAt, clock.instant()).toSeconds(),
-        data.toFile().getUsableSpace(),
-        data.toFile().getTotalSpace(),
-        corrupt,
+        Duration.between(startedAt, stores.clock().instant()).toSeconds(),
+        stores.data().toFile().getUsableSpace(),
+        stores.data().toFile().getTotalSpace(),
+        cluster.corrupt(own),
         own.uses(),
-        nodeLocal,
-        cluster,
+        own.ask(store -> WorkerStats.NodeLocal.of(store.stats()))
+            .orElse(WorkerStats.NodeLocal.CLOSED),
+        cluster
+            .copies()
+            .solo()
+            .flatMap(solo -> solo.ask(store -> WorkerStats.Cluster.of(store.slots().all())))
+            .orElse(WorkerStats.Cluster.CLOSED),
         identity.view().copies(),
-        clock.skew().map(ClockSkew::millis).orElse(null),
-        groups);
+        stores.clock().skew().map(ClockSkew::millis).orElse(null),
+        cluster.copies().replicated().stream().map(copy -> stats(copy, cluster.keeper())).toList());
+  }
+
+  private static WorkerStats.Copy stats(Copy copy, CopyKeeper keeper) {
+    return new WorkerStats.Copy(
+        copy.describe(), keeper.logBytes(copy.group().id()), copy.divergentSlots());
   }
 
   /** The worker's entry in {@code GET /gets}, in the same form as from a master. */
   LocalStatus status(EntriesPage page) {
-    return LocalStatus.of(
+    UsageStats held = page.figures();
+    return new LocalStatus(
         identity.index().orElse(null),
-        context.url().last().toString(),
+        url.last().toString(),
+        "up",
+        held.keys(),
+        held.bytes(),
+        held.workerSize(),
         identity.createdAt(),
-        clock.instant(),
-        page);
+        stores.clock().instant(),
+        page.entries(),
+        page.next());
   }
 }

@@ -1,6 +1,7 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cli.NodeVersion;
+import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -8,16 +9,18 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.store.Store;
 import io.kittenfs.wire.ClusterMap;
-import io.kittenfs.worker.groups.GroupReplica;
+import io.kittenfs.worker.groups.Copy;
 import io.kittenfs.worker.groups.OpenableStore;
 import io.kittenfs.worker.registration.RegistrationStatus;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.BodyRules;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,31 +29,26 @@ import java.util.Optional;
 
 /** The routes of a worker. Safe for use by many threads. */
 final class WorkerRoutes {
+  private static final Duration MASTER_DEADLINE = Duration.ofSeconds(10);
+
   private final OpenableStore own;
   private final ClusterParts cluster;
   private final WorkerIdentity identity;
   private final WorkerFacts facts;
-  private final NodeContext context;
+  private final NodeClient client;
 
-  WorkerRoutes(
-      OpenableStore own,
-      ClusterParts cluster,
-      WorkerIdentity identity,
-      WorkerFacts facts,
-      NodeContext context) {
+  WorkerRoutes(OpenableStore own, ClusterParts cluster, WorkerFacts facts, NodeClient client) {
     this.own = own;
     this.cluster = cluster;
-    this.identity = identity;
+    this.identity = facts.identity();
     this.facts = facts;
-    this.context = context;
+    this.client = client;
   }
 
-  /**
-   * Adds every route of a worker.
-   *
-   * @param commits the metrics of its logs
-   */
-  void addTo(Routes routes, BodyRules bodies, CloneRoutes clones, LogMetrics commits) {
+  /** Adds the routes. */
+  void addTo(Routes routes, BodyRules bodies) {
+    CloneRoutes clones =
+        new CloneRoutes(own, new PeerDirectory(identity, client, facts.master()), client);
     ValueRoutes values = new ValueRoutes(own, bodies);
     routes
         .delete("/clear", this::clear)
@@ -72,8 +70,8 @@ final class WorkerRoutes {
         .get("/", this::self)
         .get("/getindex", exchange -> answer(exchange, identity.index().orElse(null)))
         .get("/map", exchange -> answer(exchange, ClusterMap.of(identity.view())))
-        .get("/stats", exchange -> answer(exchange, stats()))
-        .getMetrics("/metrics", this::stats, commits);
+        .get("/stats", exchange -> answer(exchange, facts.stats(own, cluster)))
+        .getMetrics("/metrics", () -> facts.stats(own, cluster), facts.stores().commits());
     routes
         .openTo(Access.EVERYBODY)
         .get("/health", exchange -> answer(exchange, identity.health()))
@@ -99,18 +97,18 @@ final class WorkerRoutes {
     if (!own.isOpen()) {
       return "This worker's store is closed. Open it with POST /worker/INDEX on this worker.";
     }
-    if (own.hasFailed() || cluster.store().hasFailed()) {
+    if (cluster.hasFailed(own)) {
       return "This worker's disk failed, so it refuses writes. See its log for the cause, repair"
           + " the disk, then restart the worker.";
     }
-    if (context.master().isEmpty()) {
+    if (facts.master().isEmpty()) {
       return null;
     }
     if (identity.index().isEmpty()) {
       return "This worker has no index from its master yet. GET /stats shows the state of its"
           + " registration.";
     }
-    if (!cluster.store().isOpen()) {
+    if (cluster.copies().solo().filter(Copy::isOpen).isEmpty()) {
       return "This worker's store of cluster keys is not open. If this lasts, see the worker's log"
           + " for the cause.";
     }
@@ -126,10 +124,7 @@ final class WorkerRoutes {
   /** Answers a worker whose {@code --master} is the URL of this worker. */
   private void refuseHeartbeat(Exchange exchange) {
     String own =
-        context
-            .master()
-            .map(link -> " The master of this worker is at " + link.url() + ".")
-            .orElse("");
+        facts.master().map(url -> " The master of this worker is at " + url + ".").orElse("");
     throw new KittenException(
         ErrorCode.NOT_FOUND,
         "This is a worker, not a master. Set --master to the URL of the master." + own);
@@ -141,7 +136,7 @@ final class WorkerRoutes {
    */
   private void self(Exchange exchange) throws IOException {
     if (Accept.of(exchange).asksFor("text/html")) {
-      exchange.header("Location", context.master().map(link -> link.url() + "/").orElse("/kv/"));
+      exchange.header("Location", facts.master().map(url -> url + "/").orElse("/kv/"));
       exchange.header("Vary", "Accept");
       exchange.status(302);
       return;
@@ -164,11 +159,11 @@ final class WorkerRoutes {
   private void open(Exchange exchange) throws IOException {
     identity.claim(WorkerIndex.parse(exchange.pathParameter("index")));
     own.open();
-    cluster.open();
+    cluster.keeper().open();
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("index", identity.index().orElseThrow());
     document.put("state", "open");
-    context.master().ifPresent(link -> describe(link.registration().registerNow(), document));
+    facts.registration().ifPresent(it -> describe(it.registerNow(), document));
     answer(exchange, document);
   }
 
@@ -181,7 +176,7 @@ final class WorkerRoutes {
 
   private void close(Exchange exchange) throws IOException {
     own.close();
-    cluster.closeStores();
+    cluster.keeper().closeCopies();
     Map<String, Object> document = new HashMap<>();
     document.put("index", identity.index().orElse(null));
     document.put("state", "closed");
@@ -203,9 +198,9 @@ final class WorkerRoutes {
 
   private void gets(Exchange exchange) throws IOException {
     int limit = NodeLocalEntries.limit(exchange);
-    Optional<MasterLink> master = context.master();
+    Optional<NodeAddress> master = facts.master().map(NodeAddress::ofMaster);
     if (master.isPresent()) {
-      Json.writeBytes(exchange, 200, master.get().gets(limit));
+      Json.writeBytes(exchange, 200, client.gets(master.get(), limit, MASTER_DEADLINE));
     } else {
       own.with(store -> answer(exchange, ownEntry(exchange, store)));
     }
@@ -214,25 +209,5 @@ final class WorkerRoutes {
   private Map<String, LocalStatus> ownEntry(Exchange exchange, Store store) {
     LocalStatus status = facts.status(NodeLocalEntries.page(store, exchange));
     return Map.of(identity.index().map(String::valueOf).orElse("none"), status);
-  }
-
-  private WorkerStats stats() {
-    return facts.stats(
-        own,
-        cluster.corrupt(own),
-        own.ask(store -> WorkerStats.NodeLocal.of(store.stats()))
-            .orElse(WorkerStats.NodeLocal.CLOSED),
-        cluster
-            .store()
-            .ask(store -> WorkerStats.Cluster.of(store.slots().all()))
-            .orElse(WorkerStats.Cluster.CLOSED),
-        cluster.replicas().all().stream().map(this::copy).toList());
-  }
-
-  private WorkerStats.Copy copy(GroupReplica replica) {
-    return new WorkerStats.Copy(
-        replica.describe(),
-        cluster.replicas().logBytes(replica.group().id()),
-        replica.divergentSlots());
   }
 }

@@ -6,14 +6,16 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
-import io.kittenfs.wire.UsageStats;
-import io.kittenfs.worker.groups.GroupReplica;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.LogMetrics;
 import io.kittenfs.worker.groups.OpenableStore;
+import io.kittenfs.worker.groups.StoreOpener;
 import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.RegistrationHooks;
@@ -21,7 +23,6 @@ import io.kittenfs.worker.registration.WorkerClock;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -57,25 +58,7 @@ public final class WorkerServer implements Closeable {
    */
   public static WorkerServer start(
       WorkerSettings settings, InstantSource clock, Consumer<String> mustStop) throws IOException {
-    return start(settings, clock, mustStop, MoveObserver.NONE);
-  }
-
-  /**
-   * As above, with an observer of moves.
-   *
-   * @param mustStop called on its own thread, with a message for the operator, when the master says
-   *     that this worker must stop
-   * @param observer receives the steps of moves from this worker
-   * @throws IOException when the data directory cannot be used
-   * @throws KittenException when another process uses the directory or the port
-   */
-  static WorkerServer start(
-      WorkerSettings settings,
-      InstantSource clock,
-      Consumer<String> mustStop,
-      MoveObserver observer)
-      throws IOException {
-    return start(settings, clock, mustStop, observer, WorkerMachine.ofSystem());
+    return start(settings, clock, mustStop, WorkerMachine.ofSystem(MoveObserver.NONE));
   }
 
   /** As above, with the given network, disk and clock. */
@@ -83,12 +66,11 @@ public final class WorkerServer implements Closeable {
       WorkerSettings settings,
       InstantSource clock,
       Consumer<String> mustStop,
-      MoveObserver observer,
       WorkerMachine machine)
       throws IOException {
     Closer parts = Closer.create();
     try {
-      return start(settings, clock, mustStop, observer, machine, parts);
+      return start(settings, clock, mustStop, machine, parts);
     } catch (IOException | RuntimeException e) {
       try (parts) {
         throw e;
@@ -100,7 +82,6 @@ public final class WorkerServer implements Closeable {
       WorkerSettings settings,
       InstantSource wall,
       Consumer<String> mustStop,
-      MoveObserver observer,
       WorkerMachine machine,
       Closer parts)
       throws IOException {
@@ -134,9 +115,10 @@ public final class WorkerServer implements Closeable {
         new StoreOpener(
             data,
             engine,
-            settings,
+            settings.fsync(),
+            settings.verifyRate(),
             clock,
-            () -> machine.usableBytes().applyAsLong(data),
+            new SpaceGuard(() -> machine.usableBytes().applyAsLong(data), settings.minFree()),
             new AtomicReference<>(),
             new LogMetrics(),
             scheduler,
@@ -144,44 +126,28 @@ public final class WorkerServer implements Closeable {
     OpenableStore own = parts.register(new OpenableStore(stores::own, scheduler));
     own.open();
     // The two need each other; nothing uses this before it is set.
-    AtomicReference<MasterLink> link = new AtomicReference<>();
-    Runnable tellMaster =
-        () ->
-            Optional.ofNullable(link.get())
-                .ifPresent(master -> master.registration().heartbeatSoon());
+    AtomicReference<Optional<Registration>> registration = new AtomicReference<>(Optional.empty());
+    Runnable tellMaster = () -> registration.get().ifPresent(Registration::heartbeatSoon);
     ClusterParts cluster =
         parts.register(
-            new ClusterParts(identity, client, tls, stores, observer, tellMaster, machine));
-    cluster.open();
-    settings
-        .master()
-        .map(
-            master ->
-                new MasterLink(
-                    master,
-                    client,
-                    new Registration(
-                        identity,
-                        client,
-                        master,
-                        new RegistrationHooks(
-                            url::findAgain,
-                            () -> figures(own, cluster),
-                            () -> cluster.report(own),
-                            cluster::replied,
-                            mustStop),
-                        Registration.Pace.every(
-                            settings.heartbeat(), new Jitter(machine.base().random())),
-                        clock,
-                        scheduler)))
-        .ifPresent(link::set);
-
-    NodeContext context = new NodeContext(url, Optional.ofNullable(link.get()));
-    WorkerFacts facts =
-        new WorkerFacts(identity, context, engine.name(), settings.fsync(), data, clock);
-    CloneRoutes clones =
-        new CloneRoutes(own, new PeerDirectory(identity, client, settings.master()), client);
-    WorkerRoutes worker = new WorkerRoutes(own, cluster, identity, facts, context);
+            new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine));
+    cluster.keeper().open();
+    RegistrationHooks hooks =
+        new RegistrationHooks(
+            url::findAgain,
+            () -> cluster.figures(own),
+            () -> cluster.report(own),
+            cluster::replied,
+            mustStop);
+    Registration.Pace pace =
+        Registration.Pace.every(settings.heartbeat(), new Jitter(machine.base().random()));
+    registration.set(
+        settings
+            .master()
+            .map(
+                master ->
+                    new Registration(identity, client, master, hooks, pace, clock, scheduler)));
+    WorkerFacts facts = new WorkerFacts(identity, url, registration.get(), stores, clock.instant());
     Port.Service http =
         parts.register(
             port.serve(
@@ -190,11 +156,11 @@ public final class WorkerServer implements Closeable {
                 new AccessControl(settings.http().secret(), identity::tokens, clock),
                 routes -> {
                   ApiDescription.addTo(routes);
-                  worker.addTo(routes, settings.bodies(), clones, stores.commits());
+                  new WorkerRoutes(own, cluster, facts, client).addTo(routes, settings.bodies());
                   cluster.addTo(routes, own);
                 }));
     // Closed first, so that others lead while the requests in flight finish.
-    parts.register(cluster::handOver);
+    parts.register(cluster.keeper()::handOver);
     LoggerFactory.getLogger(WorkerServer.class)
         .info(
             "KittenFS worker {} listens on {}, {}, data in {}, {} LevelDB, fsync {}",
@@ -204,35 +170,9 @@ public final class WorkerServer implements Closeable {
             data,
             engine.name(),
             WorkerFacts.wireName(settings.fsync()));
-    context
-        .master()
-        .map(MasterLink::registration)
-        .map(parts::register)
-        .ifPresent(Registration::start);
+    registration.get().map(parts::register).ifPresent(Registration::start);
     cluster.start();
     return new WorkerServer(parts, url, cluster, http, port.url().port());
-  }
-
-  private static UsageStats figures(OpenableStore own, ClusterParts cluster) {
-    AtomicReference<UsageStats> figures = new AtomicReference<>();
-    try {
-      own.with(store -> figures.set(NodeLocalEntries.figures(store)));
-      if (cluster.store().isOpen()) {
-        cluster
-            .store()
-            .with(store -> figures.set(NodeLocalEntries.withCluster(figures.get(), store, true)));
-      }
-      for (GroupReplica replica : cluster.replicas().all()) {
-        if (replica.isOpen()) {
-          replica.with(
-              store ->
-                  figures.set(NodeLocalEntries.withCluster(figures.get(), store, replica.leads())));
-        }
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return figures.get();
   }
 
   /** The URL under which other nodes reach it. */
@@ -240,9 +180,9 @@ public final class WorkerServer implements Closeable {
     return url.last().toString();
   }
 
-  /** The store of its solo group. */
-  SoloStore cluster() {
-    return cluster.store();
+  /** Its stores of cluster keys. */
+  Copies copies() {
+    return cluster.copies();
   }
 
   /** The port on which it listens. */

@@ -1,6 +1,8 @@
 package io.kittenfs.worker;
 
 import com.google.common.hash.Hashing;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.http.RawClient;
@@ -55,7 +57,15 @@ final class GroupMember implements AutoCloseable {
         HttpService.start(
             LoopbackSettings.anyPort(),
             () -> NodeIdentity.ofWorker(uuid, Optional.empty()),
-            new GroupBlobRoutes(group -> group == GROUP ? Optional.of(access) : Optional.empty())
+            new GroupBlobRoutes(
+                    group ->
+                        Optional.of(access)
+                            .filter(it -> group == GROUP)
+                            .orElseThrow(
+                                () ->
+                                    new KittenException(
+                                        ErrorCode.NOT_FOUND,
+                                        "This worker has no copy of group " + group + ".")))
                 ::addTo);
   }
 

@@ -10,7 +10,6 @@ import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.BlobPeers;
 import io.kittenfs.store.blob.BlobContent;
-import io.kittenfs.worker.groups.ScrubPeers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -80,19 +79,6 @@ class MembersNameWhomTheyAskTest {
                 () -> Optional.of(node),
                 MoreExecutors.directExecutor(),
                 ReplicationLimits.DEFAULT));
-  }
-
-  @Test
-  void thoseAboutWholeCopiesDo() {
-    ScrubPeers peers = new HttpScrubPeers(client.http());
-    Map<String, NamedRecipients.Call> calls = new TreeMap<>();
-    calls.put("digest", node -> peers.digest(node, GroupMember.GROUP, 1));
-    calls.put("quarantine", node -> peers.quarantine(node, GroupMember.GROUP, 1));
-    calls.put("scrub", node -> peers.scrub(node, GroupMember.GROUP));
-    assertThat(calls).hasSameSizeAs(ScrubPeers.class.getDeclaredMethods());
-    assertThat(server.named(calls, NodeAddress.of(server.url(), WORKER)))
-        .hasSameSizeAs(calls.keySet())
-        .containsOnly(CLUSTER + " " + WORKER);
   }
 
   @Test

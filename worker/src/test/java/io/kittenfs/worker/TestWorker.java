@@ -11,7 +11,6 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.record.SlotRole;
-import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** A real worker on a free port. */
 final class TestWorker implements AutoCloseable {
@@ -67,8 +67,7 @@ final class TestWorker implements AutoCloseable {
               InstantSource.system(),
               reason -> {
                 throw new IllegalStateException(reason);
-              },
-              MoveObserver.NONE));
+              }));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -111,7 +110,7 @@ final class TestWorker implements AutoCloseable {
   /** Uses the store of its solo group directly, without HTTP. */
   void withCluster(Openable.Use<Store> use) {
     try {
-      server.cluster().with(use);
+      server.copies().ofGroup(OptionalInt.empty()).with(use);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -119,7 +118,7 @@ final class TestWorker implements AutoCloseable {
 
   /** How many slots its solo group owns; 0 until it is open. */
   long ownedSlots() {
-    return server.cluster().ask(store -> store.slots().all()).stream()
+    return server.copies().solo().flatMap(solo -> solo.ask(store -> store.slots().all())).stream()
         .flatMap(List::stream)
         .filter(slot -> slot.role() == SlotRole.OWNED)
         .count();

@@ -94,7 +94,7 @@ final class Explanation {
   }
 
   private KeyReplica copyHere(Key key, OptionalInt group) throws IOException {
-    return local.orElseThrow().explain().copy(key, group);
+    return local.orElseThrow().explain(key, group);
   }
 
   /** What each member of a replicated group has of the key, or why it cannot be asked. */

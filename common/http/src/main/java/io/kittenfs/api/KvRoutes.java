@@ -146,11 +146,11 @@ public final class KvRoutes {
 
   /** Whether this node answers for a key, as far as it knows without waiting. */
   public boolean isHere(Key key) {
-    return local.isPresent() && local.get().owned().test(slot(key));
+    return local.isPresent() && local.get().answersFor(slot(key));
   }
 
   private boolean hasCopy(int slot) {
-    return local.isPresent() && local.get().stale().copied().test(slot);
+    return local.isPresent() && local.get().hasCopyOf(slot);
   }
 
   private void list(Exchange exchange) throws IOException {
@@ -191,7 +191,7 @@ public final class KvRoutes {
           key,
           Optional.empty(),
           this::hasCopy,
-          () -> local.orElseThrow().stale().read().answer(exchange, key, maxStale.get()));
+          () -> local.orElseThrow().readStale(exchange, key, maxStale.get()));
     } else {
       answer(exchange, key, Optional.empty(), () -> values(key).get(exchange, key));
     }
@@ -227,7 +227,7 @@ public final class KvRoutes {
   public Values values(Key key) {
     int slot = slot(key);
     return local
-        .flatMap(here -> here.values().apply(slot))
+        .map(here -> here.values(slot))
         .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
   }
 
@@ -237,7 +237,7 @@ public final class KvRoutes {
 
   private void answer(Exchange exchange, Key key, Optional<ClientBody> body, Here answering)
       throws IOException {
-    answer(exchange, key, body, slot -> local.orElseThrow().owned().test(slot), answering);
+    answer(exchange, key, body, slot -> local.orElseThrow().answersFor(slot), answering);
   }
 
   /**

@@ -236,7 +236,7 @@ public final class NodeClient implements Closeable {
    * /local/groups/{group}/scrub}.
    */
   public void scrub(NodeAddress leader, int group, Duration deadline) {
-    Target url = Target.of("/local/groups/" + group + "/scrub").with("verify", "true");
+    Target url = Target.ofGroup(group, "scrub").with("verify", "true");
     byte[] unused = http.call(http.command(leader, url), deadline);
   }
 
@@ -245,7 +245,7 @@ public final class NodeClient implements Closeable {
    * /local/groups/{group}/contents}.
    */
   public CopyContents contents(NodeAddress worker, int group, Duration deadline) {
-    Target url = Target.of("/local/groups/" + group + "/contents");
+    Target url = Target.ofGroup(group, "contents");
     return http.call(get(worker, url), deadline, CopyContents.class);
   }
 

@@ -21,6 +21,11 @@ public final class Target {
     return new Target(path);
   }
 
+  /** A route of a worker's copy of a replicated group. */
+  public static Target ofGroup(int group, String what) {
+    return of("/local/groups/" + group + "/" + what);
+  }
+
   /** Adds a parameter. */
   public Target with(String name, Object value) {
     text.append(hasQuery ? '&' : '?').append(name).append('=');

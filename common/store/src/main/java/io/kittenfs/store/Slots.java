@@ -163,6 +163,16 @@ public final class Slots {
     submitter.wakeJanitor();
   }
 
+  /** Revokes slots, then assigns slots: one order of the master may do both to a slot. */
+  public void change(List<SlotRange> revoked, List<SlotRange> assigned) {
+    if (!revoked.isEmpty()) {
+      revokeAll(revoked);
+    }
+    if (!assigned.isEmpty()) {
+      assignAll(assigned);
+    }
+  }
+
   /**
    * Refuses all slots from now on, permanently. First abandons those that are arriving: their
    * sources keep them, or take them back when they learn that the move was abandoned or the group

@@ -41,7 +41,7 @@ final class CopyDirectories {
   }
 
   /** The directory of a group's copy. */
-  Path place(int group) {
+  private Path place(int group) {
     return places.apply(group);
   }
 
@@ -73,11 +73,6 @@ final class CopyDirectories {
   void begin(Group group, PeerId self, long incarnation) throws IOException {
     giveUp(group.id());
     save(new CopyFile(group, self, incarnation, false));
-  }
-
-  /** Notes that a copy has a log, which must exist from now on when the copy is opened. */
-  void noteBegun(CopyFile file) throws IOException {
-    save(file.whenBegun());
   }
 
   /** Saves the members of a group, because its log may no longer have the entry that names them. */

@@ -2,16 +2,18 @@ package io.kittenfs.worker.groups;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Group;
-import io.kittenfs.store.Slots;
+import io.kittenfs.raft.Consensus;
 import io.kittenfs.tasks.TaskFailures;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,37 +26,42 @@ import org.slf4j.LoggerFactory;
 final class CopyOrders {
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyOrders.class);
 
+  /**
+   * A group accepts no writes during a hand-over, so failed ones are repeated less and less often.
+   */
+  static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
   private final WorkerIdentity identity;
-  private final LocalCopies copies;
-  private final RaftVotingNode node;
-  private final Map<Integer, GroupReplica> replicas;
-  private final Function<Group, GroupReplica> opener;
+  private final LocalCopies files;
+
+  private final Map<Integer, Copy> copies;
+  private final Function<Group, Copy> opener;
   private final SpaceForCopies space;
-  private final HandOverPauses handOvers;
+  private final GrowingPauses handOvers;
   private final Runnable tellMaster;
 
   /**
    * @param identity has the groups as the master reported them
-   * @param replicas the copies that are here, by group id; changed by this class
+   * @param copies the copies that are here, by group id; changed by this class
    * @param opener opens a new copy, if it can be opened now
    * @param space new copies are begun only while there is enough
    * @param tellMaster called to send a heartbeat soon
    */
   CopyOrders(
       WorkerIdentity identity,
-      LocalCopies copies,
-      Map<Integer, GroupReplica> replicas,
-      Function<Group, GroupReplica> opener,
+      LocalCopies files,
+      Map<Integer, Copy> copies,
+      Function<Group, Copy> opener,
       SpaceForCopies space,
-      HandOverPauses handOvers,
+      LongSupplier nanoTime,
       Runnable tellMaster) {
     this.identity = identity;
+    this.files = files;
+
     this.copies = copies;
-    this.node = copies.node();
-    this.replicas = replicas;
     this.opener = opener;
     this.space = space;
-    this.handOvers = handOvers;
+    this.handOvers = new GrowingPauses(LONGEST_PAUSE, nanoTime);
     this.tellMaster = tellMaster;
   }
 
@@ -68,39 +75,34 @@ final class CopyOrders {
             .filter(GroupOrder::leave)
             .map(order -> order.group().id())
             .collect(Collectors.toSet());
-    replicas.values().stream()
-        .filter(replica -> !leaving.contains(replica.group().id()) && !isReplaced(replica))
-        .forEach(GroupReplica::stay);
+    copies.values().stream()
+        .filter(copy -> !leaving.contains(copy.group().id()) && !isReplaced(copy.group()))
+        .forEach(Copy::stay);
     // An order that fails does not stop the others.
     orders.forEach(order -> TaskFailures.logging(() -> follow(order)));
-    replicas.values().stream()
-        .filter(this::isReplaced)
-        .forEach(replica -> TaskFailures.logging(() -> end(replica)));
+    copies.values().stream()
+        .filter(copy -> isReplaced(copy.group()))
+        .forEach(copy -> TaskFailures.logging(() -> end(copy)));
   }
 
-  /** Whether the group of this copy was recovered without it. */
-  private boolean isReplaced(GroupReplica replica) {
-    return isReplaced(replica.group());
-  }
-
-  /** Whether this group was recovered under another uuid. */
+  /** Whether this group was recovered under another uuid; never a solo group. */
   boolean isReplaced(Group group) {
     return identity
         .view()
         .group(group.id())
-        .filter(known -> !known.uuid().equals(group.uuid()))
+        .filter(known -> group.isReplicated() && !known.uuid().equals(group.uuid()))
         .isPresent();
   }
 
-  private void end(GroupReplica replica) {
-    Group former = replica.group();
+  private void end(Copy copy) {
+    Group former = copy.group();
     Group present = identity.view().group(former.id()).orElseThrow();
-    if (replica.state() != CopyState.LEFT || !isOfNoUse(present)) {
+    if (copy.state() != CopyState.LEFT || !isOfNoUse(present)) {
       return;
     }
     try {
-      copies.giveUp(former);
-      replicas.remove(former.id());
+      files.giveUp(former);
+      copies.remove(former.id());
       LOGGER.warn("Group {} was recovered without this worker's copy", former.id());
       tellMaster.run();
     } catch (IOException e) {
@@ -117,17 +119,17 @@ final class CopyOrders {
     boolean hasCopies =
         present.isDissolved()
             || (present.peers().size() >= present.copies() && present.change() == null);
-    return !copies.isMember(present) && (hasCopies || copies.isToJoin(present));
+    return !files.isMember(present) && (hasCopies || files.isToJoin(present));
   }
 
-  private void recover(GroupReplica replica, Group group) {
-    replica.leave();
-    if (replica.state() != CopyState.LEFT) {
+  private void recover(Copy copy, Group group) {
+    copy.leave();
+    if (copy.state() != CopyState.LEFT) {
       return;
     }
     try {
-      copies.recover(replica.group(), group);
-      replicas.put(group.id(), opener.apply(group));
+      files.recover(copy.group(), group);
+      copies.put(group.id(), opener.apply(group));
       LOGGER.warn("Group {} was recovered and continues with this worker's copy", group.id());
       tellMaster.run();
     } catch (IOException e) {
@@ -137,85 +139,66 @@ final class CopyOrders {
 
   private void follow(GroupOrder order) {
     Group group = order.group();
-    Optional<GroupReplica> known = Optional.ofNullable(replicas.get(group.id()));
-    if (known.filter(replica -> !replica.isOf(group)).isPresent()) {
+    Optional<Copy> known = Optional.ofNullable(copies.get(group.id()));
+    if (known.filter(copy -> !copy.isOf(group)).isPresent()) {
       boolean isLater = group.recoveries() > known.get().group().recoveries();
-      if (order.create() && isLater && copies.isWanted(group)) {
+      if (order.create() && isLater && files.isWanted(group)) {
         recover(known.get(), group);
       }
       return;
     }
     if (order.leave()) {
-      known.ifPresent(replica -> leave(replica, order));
+      known.ifPresent(copy -> leave(copy, order));
       return;
     }
     if (known.isEmpty() && space.isEnough()) {
       begin(order);
     }
-    known
-        .filter(GroupReplica::leads)
-        .ifPresent(
-            replica -> {
-              Optional<Boolean> unused = replica.ask(store -> changeSlots(store.slots(), order));
-              handOver(order);
-              if (order.dissolve()) {
-                LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
-                tellMaster.run();
-              }
-              if (order.term() > 0) {
-                LOGGER.info(
-                    "Group {} holds an election, so that its members can change", group.id());
-                node.raiseTerm(group.id(), order.term());
-              } else if (group.change() != null) {
-                node.changeMembers(group);
-              }
-            });
+    known.filter(Copy::leads).ifPresent(leader -> lead(leader, order));
   }
 
   /**
-   * Adds the slots that were assigned to the group, and removes those that were revoked.
+   * Carries out the order for a group that this worker leads.
    *
-   * @return always true
-   * @throws KittenException when the group does not accept the commands now, or still has slots
-   *     when it should be dissolved
+   * @throws KittenException when the group does not accept commands now, or still has slots when it
+   *     should be dissolved
    */
-  private static boolean changeSlots(Slots slots, GroupOrder order) {
-    // First the revocations: a slot may be revoked and assigned in one reply.
-    if (!order.revoked().isEmpty()) {
-      slots.revokeAll(order.revoked());
+  private void lead(Copy leader, GroupOrder order) {
+    Group group = order.group();
+    Consensus log = files.log(group.id()).orElseThrow();
+    leader.run(store -> store.slots().change(order.revoked(), order.assignments()));
+    if (order.dissolve() && leader.run(store -> store.slots().dissolve())) {
+      LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
+      tellMaster.run();
     }
-    if (!order.assignments().isEmpty()) {
-      slots.assignAll(order.assignments());
+    if (order.lead() != null && handOvers.mayTry(group.id())) {
+      LOGGER.info("Asking worker {} to lead group {}", order.lead(), group.id());
+      log.transferLeadership(order.lead());
     }
-    if (order.dissolve()) {
-      slots.dissolve();
-    }
-    return true;
-  }
-
-  private void handOver(GroupOrder order) {
-    int group = order.group().id();
-    if (order.lead() != null && handOvers.mayTry(group)) {
-      LOGGER.info("Asking worker {} to lead group {}", order.lead(), group);
-      node.transferLeadership(group, order.lead());
+    if (order.term() > 0) {
+      LOGGER.info("Group {} holds an election, so that its members can change", group.id());
+      log.raiseTerm(order.term());
+    } else if (group.change() != null
+        && log.state().agreed().filter(now -> now.isOf(group.peers())).isPresent()) {
+      log.changeMembers(group.peers(), group.wanted());
     }
   }
 
   private void begin(GroupOrder order) {
     Group group = order.group();
-    if (copies.isToJoin(group)) {
+    if (files.isToJoin(group)) {
       LOGGER.info("This worker joins group {}", group.id());
     } else if (!order.create() || group.recoveries() > 0) {
       // A recovered group continues with an existing copy, and never with an empty one.
       return;
-    } else if (!copies.isWanted(group)) {
+    } else if (!files.isWanted(group)) {
       LOGGER.warn("Group {} names another peer ID of this worker than its present one", group.id());
       return;
     }
     try {
-      copies.begin(group);
+      files.begin(group);
       // Also when it does not open: that is tried again, as for any other copy.
-      replicas.put(group.id(), opener.apply(group));
+      copies.put(group.id(), opener.apply(group));
       tellMaster.run();
     } catch (IOException e) {
       LOGGER.error("The copy of group {} could not be created", group.id(), e);
@@ -226,7 +209,7 @@ final class CopyOrders {
    * Closes a copy first; a later order gives it up, when no request uses it any more. Its log is
    * checked each time, because it may change until it is closed.
    */
-  private void leave(GroupReplica replica, GroupOrder order) {
+  private void leave(Copy copy, GroupOrder order) {
     Group group = order.group();
     Group known =
         identity
@@ -235,14 +218,14 @@ final class CopyOrders {
             .filter(told -> told.configuration() >= group.configuration())
             .orElse(group);
     try {
-      if (copies.isWanted(known) || !copies.mayBeGivenUp(group, order.term())) {
-        replica.stay();
+      if (files.isWanted(known) || !files.mayBeGivenUp(group, order.term())) {
+        copy.stay();
         return;
       }
-      replica.leave();
-      if (replica.state() == CopyState.LEFT) {
-        copies.giveUp(group);
-        replicas.remove(group.id());
+      copy.leave();
+      if (copy.state() == CopyState.LEFT) {
+        files.giveUp(group);
+        copies.remove(group.id());
         LOGGER.info("This worker has left group {}", group.id());
         tellMaster.run();
       }

@@ -1,10 +1,10 @@
 package io.kittenfs.worker.groups;
 
 /**
- * The states of a {@link GroupReplica}, each with what follows it. {@link CopyUpkeep} takes the
- * steps.
+ * The states of a {@link Copy}, each with what follows it. {@link CopyUpkeep} takes the steps. It
+ * never closes the copy of a solo group, because no other copy could answer instead.
  */
-enum CopyState {
+public enum CopyState {
   /** Is opened while copies are wanted and the disk has space. */
   CLOSED,
   /** Takes part in its group. */

@@ -1,13 +1,14 @@
 package io.kittenfs.worker.groups;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.Group;
 import io.kittenfs.wire.CopyDigest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,55 +19,56 @@ import org.slf4j.LoggerFactory;
  */
 final class CopyUpkeep {
   /** How long former copies are kept while there is space for them. */
-  private static final Duration FORMER_KEPT = Duration.ofDays(1);
+  static final Duration FORMER_KEPT = Duration.ofDays(1);
+
+  /** The longest pause before a failed copy is opened again. */
+  static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyUpkeep.class);
 
-  private final Collection<GroupReplica> replicas;
-  private final LocalCopies copies;
+  private final Collection<Copy> copies;
+  private final LocalCopies files;
   private final SpaceForCopies space;
-  private final ReopeningPauses reopenings;
+  private final GrowingPauses reopenings;
   private final BooleanSupplier wanted;
   private final Runnable handOver;
   private final Runnable tellMaster;
 
   /**
-   * @param replicas the copies that are here, which may change
-   * @param copies their files
+   * @param copies the copies that are here, which may change
    * @param wanted whether copies should be open
    * @param handOver called before copies close, to hand over the groups that this worker leads
    * @param tellMaster called to send a heartbeat soon
    */
   CopyUpkeep(
-      Collection<GroupReplica> replicas,
-      LocalCopies copies,
+      Collection<Copy> copies,
+      LocalCopies files,
       SpaceForCopies space,
-      ReopeningPauses reopenings,
+      LongSupplier nanoTime,
       BooleanSupplier wanted,
       Runnable handOver,
       Runnable tellMaster) {
-    this.replicas = replicas;
     this.copies = copies;
+    this.files = files;
     this.space = space;
-    this.reopenings = reopenings;
+    this.reopenings = new GrowingPauses(LONGEST_PAUSE, nanoTime);
     this.wanted = wanted;
     this.handOver = handOver;
     this.tellMaster = tellMaster;
   }
 
   /** Opens a copy, or begins to replace its database, unless it should be closed. */
-  void open(GroupReplica replica) {
+  void open(Copy copy) {
     if (!wanted.getAsBoolean() || !space.isEnough()) {
       return;
     }
-    replica.open();
-    if (replica.state() == CopyState.QUARANTINED) {
-      Group group = replica.group();
-      replica.renewSoon(isCancelled -> copies.renew(group, isCancelled));
+    copy.tryToOpen();
+    if (copy.state() == CopyState.QUARANTINED) {
+      copy.renewSoon(files);
     }
     if (!wanted.getAsBoolean()) {
       // The copies may have been closed meanwhile, before this one was open.
-      replica.closeSoon();
+      copy.closeSoon(null);
     }
   }
 
@@ -85,37 +87,37 @@ final class CopyUpkeep {
       tellMaster.run();
     }
     if (space.isEnough()) {
-      replicas.forEach(this::keepOpen);
+      copies.forEach(this::keepOpen);
     } else if (closable().findAny().isPresent()) {
       handOver.run();
       // Each on its own thread: a copy with a slow reader must not keep the others open.
-      closable().forEach(GroupReplica::closeSoon);
+      closable().forEach(copy -> copy.closeSoon(null));
     }
   }
 
-  private Stream<GroupReplica> closable() {
-    return replicas.stream().filter(replica -> replica.state().canBeClosed());
+  private Stream<Copy> closable() {
+    return copies.stream().filter(copy -> copy.state().canBeClosed());
   }
 
   /** Opens a copy; a failed one after a pause, because the problem may have been repaired. */
-  private void keepOpen(GroupReplica replica) {
-    if (replica.state() == CopyState.CLOSED) {
-      open(replica);
+  private void keepOpen(Copy copy) {
+    if (copy.state() == CopyState.CLOSED) {
+      open(copy);
     }
-    int group = replica.group().id();
-    switch (replica.state()) {
+    int group = copy.group().id();
+    switch (copy.state()) {
       case FAILED, QUARANTINED -> {
         if (isDue(group)) {
-          open(replica);
+          open(copy);
         }
       }
       case STOPPED -> {
         if (isDue(group)) {
           // The next check opens it; this thread does not wait for requests that use it.
-          replica.closeStopped();
+          copy.closeSoon(Copy.LOG_STOPPED);
         }
       }
-      case CLOSED, OPEN, CLOSING, RENEWING, LEAVING, LEFT -> reopenings.takesPart(group);
+      case CLOSED, OPEN, CLOSING, RENEWING, LEAVING, LEFT -> reopenings.isWell(group);
     }
   }
 
@@ -130,13 +132,13 @@ final class CopyUpkeep {
    * @throws KittenException CONFLICT when this copy has neither that checkpoint nor known damage,
    *     as after a restart, or when it leads
    */
-  static String whyQuarantined(GroupReplica replica, long checkpoint) {
-    if (replica.leads()) {
+  static String whyQuarantined(Copy copy, long checkpoint) {
+    if (copy.leads()) {
       throw new KittenException(ErrorCode.CONFLICT, "This worker leads the group.");
     }
     CopyDigest present;
     try {
-      present = replica.digest(checkpoint);
+      present = CopyReports.digest(copy, checkpoint);
     } catch (KittenException unknown) {
       throw new KittenException(ErrorCode.CONFLICT, unknown.getMessage(), unknown);
     }
@@ -148,30 +150,26 @@ final class CopyUpkeep {
   }
 
   /** Closes a copy, which opens again with the database of the leader. */
-  void quarantine(GroupReplica replica, long checkpoint, String why) {
+  void quarantine(Copy copy, long checkpoint, String why) {
     // Checked again, because the database may have been replaced meanwhile.
-    String unused = whyQuarantined(replica, checkpoint);
-    int group = replica.group().id();
+    String unused = whyQuarantined(copy, checkpoint);
+    int group = copy.group().id();
     try {
-      copies.quarantine(group, why);
+      files.quarantine(group, why);
     } catch (IOException e) {
       LOGGER.error("The copy of group {} could not be put into quarantine", group, e);
       return;
     }
     LOGGER.error("Group {}: {}", group, why);
-    replica.closeSoon(why);
+    copy.closeSoon(why);
     tellMaster.run();
   }
 
-  /** Deletes former copies that were kept for long enough. */
-  void removeFormer() {
-    boolean unused = removeFormer(FORMER_KEPT);
-  }
-
   /** Deletes former copies that were kept for this long; returns whether there were any. */
-  private boolean removeFormer(Duration kept) {
+  @CanIgnoreReturnValue
+  boolean removeFormer(Duration kept) {
     try {
-      return copies.removeFormer(kept);
+      return files.removeFormer(kept);
     } catch (IOException e) {
       LOGGER.warn("Former copies could not be deleted: {}", e.toString());
       return false;

@@ -1,41 +1,75 @@
 package io.kittenfs.worker.groups;
 
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.log.StateMachine;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.Consensus;
+import io.kittenfs.raft.ConsensusNode;
+import io.kittenfs.raft.CopySource;
+import io.kittenfs.raft.LogRuntime;
+import io.kittenfs.raft.RaftLog;
+import io.kittenfs.store.BlobPeers;
 import io.kittenfs.store.Store;
+import io.kittenfs.store.command.StoreCodec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /**
- * This worker's copies of replicated groups on its disk: a store and a log for each, which are
- * created, opened and given up together. Used by one thread, except where noted.
+ * The files of this worker's copies of replicated groups: a store and a Raft log for each, which
+ * are created, opened and given up together. One thread changes them; many may ask.
  */
 final class LocalCopies {
+
+  /** More than the number of elections of a group between two recoveries. */
+  private static final long TERMS = 1_000_000_000;
+
   private final CopyDirectories directories;
-  private final RaftVotingNode node;
+  private final ConsensusNode node;
+  private final VotingNodes nodes;
   private final PeerId self;
   private final long incarnation;
+  private final Semaphore copying = new Semaphore(1);
+  private final Map<Integer, Consensus> logs = new ConcurrentHashMap<>();
+
+  /** The members according to logs that were open before, in case they do not open again. */
+  private final Map<Integer, Configuration> lastWords = new ConcurrentHashMap<>();
 
   /**
-   * @param directories of the stores
    * @param node has the logs
-   * @param self the peer ID that votes with the copies
-   * @param incarnation number of this worker's present start
+   * @param vote the peer ID that votes with the copies, and the number of this start
    */
-  LocalCopies(CopyDirectories directories, RaftVotingNode node, PeerId self, long incarnation) {
+  LocalCopies(
+      CopyDirectories directories, ConsensusNode node, VotingNodes nodes, Member.Vote vote) {
     this.directories = directories;
     this.node = node;
-    this.self = self;
-    this.incarnation = incarnation;
+    this.nodes = nodes;
+    this.self = vote.peer();
+    this.incarnation = vote.incarnation();
   }
 
-  /** Votes with the copies. */
-  RaftVotingNode node() {
-    return node;
+  /** The log of a group; empty before its copy is first opened. */
+  Optional<Consensus> log(int group) {
+    return Optional.ofNullable(logs.get(group));
+  }
+
+  /**
+   * The members of a group, committed or not, according to its log here, or to the last one that
+   * was open.
+   */
+  private Optional<Configuration> configuration(int group) {
+    return log(group)
+        .map(log -> log.state().configuration())
+        .or(() -> Optional.ofNullable(lastWords.get(group)));
   }
 
   /** Whether this worker's peer ID is a member of a group. */
@@ -57,7 +91,7 @@ final class LocalCopies {
    * @throws IOException when that file cannot be read
    */
   boolean mayBeGivenUp(Group group, long agreed) throws IOException {
-    Optional<Configuration> own = node.configuration(group.id());
+    Optional<Configuration> own = configuration(group.id());
     if (own.isEmpty()) {
       own = directories.find(group.id()).map(file -> file.group().configured());
     }
@@ -78,7 +112,8 @@ final class LocalCopies {
    */
   void begin(Group group) throws IOException {
     if (isToJoin(group)) {
-      node.forget(group);
+      node.forget(group.uuid());
+      forget(group.id());
     }
     directories.begin(group, self, incarnation);
   }
@@ -86,10 +121,16 @@ final class LocalCopies {
   /** Opens the copy of a group. Its log may be missing only before the first opening. */
   Store open(int group) throws IOException {
     CopyFile file = directories.file(group);
-    Store store = node.open(file.group(), directories.place(group), !file.begun());
+    BlobPeers others = nodes.blobPeers().apply(file.group());
+    CopyOfLeader source = copyOfLeader(group, others);
+    Store store =
+        nodes
+            .stores()
+            .copy(group, (database, machine) -> log(file, database, machine, source), others);
+    source.begin(store);
     if (!file.begun()) {
       try {
-        directories.noteBegun(file);
+        directories.save(file.whenBegun());
       } catch (IOException e) {
         try (store) {
           throw e;
@@ -99,17 +140,34 @@ final class LocalCopies {
     return store;
   }
 
+  private CommandLog log(
+      CopyFile file, Database database, StateMachine machine, CopySource source) {
+    int group = file.group().id();
+    configuration(group).ifPresent(known -> lastWords.put(group, known));
+    Consensus consensus = node.group(file.group(), !file.begun(), nodes.tellMaster());
+    logs.put(group, consensus);
+    StoreOpener stores = nodes.stores();
+    LogRuntime runtime =
+        new LogRuntime(stores.scheduler(), stores.random(), stores.commits().of("groups"));
+    return RaftLog.open(group, database, machine, new StoreCodec(), consensus, source, runtime);
+  }
+
+  private CopyOfLeader copyOfLeader(int group, BlobPeers others) {
+    return new CopyOfLeader(group, others, copying, nodes.stores().scheduler());
+  }
+
   /** Prevents a copy from being opened until its database was replaced. */
   void quarantine(int group, String why) throws IOException {
-    node.quarantine(directories.place(group), why);
+    nodes.stores().renewal(group).quarantine(why);
   }
 
   /**
-   * Replaces the database of a copy that is not open by that of the leader. Called by any thread,
-   * one at a time for each group.
+   * Replaces the database of a copy that is not open by that of the leader; its log and this
+   * worker's votes are kept. Called by any thread, one at a time for each group.
    */
   void renew(Group group, BooleanSupplier isCancelled) throws IOException {
-    node.renew(group, directories.place(group.id()), isCancelled);
+    copyOfLeader(group.id(), nodes.blobPeers().apply(group))
+        .renew(nodes.stores().renewal(group.id()), isCancelled);
   }
 
   /**
@@ -120,8 +178,10 @@ final class LocalCopies {
    * @param successor the group after the recovery
    */
   void recover(Group former, Group successor) throws IOException {
-    directories.keepAside(former.id(), node.directoryOf(former));
-    node.beginAnew(successor);
+    directories.keepAside(former.id(), node.directoryOf(former.uuid()));
+    // Later terms than any before, so that an earlier leader is never taken for the present one.
+    node.beginVoting(successor.uuid(), successor.recoveries() * TERMS);
+    forget(successor.id());
     directories.save(new CopyFile(successor, self, incarnation, false));
   }
 
@@ -138,11 +198,17 @@ final class LocalCopies {
    */
   void giveUp(Group group) throws IOException {
     directories.giveUp(group.id());
-    node.forget(group);
+    node.forget(group.uuid());
+    forget(group.id());
   }
 
   /** Deletes former copies that were kept for this long; returns whether there were any. */
   boolean removeFormer(Duration kept) throws IOException {
     return directories.removeFormer(kept);
+  }
+
+  private void forget(int group) {
+    logs.remove(group);
+    lastWords.remove(group);
   }
 }

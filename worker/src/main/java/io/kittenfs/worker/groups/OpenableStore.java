@@ -24,10 +24,15 @@ public final class OpenableStore extends Openable<Store> implements StoreAccess 
   @Override
   public void with(Use<Store> use) throws IOException {
     if (!use(use)) {
-      throw new KittenException(
-          ErrorCode.UNAVAILABLE,
-          "This worker's store is closed. Open it with POST /worker/INDEX on this worker; GET"
-              + " /getindex returns the index.");
+      throw closed();
     }
+  }
+
+  /** The refusal of a store that is not open. */
+  public static KittenException closed() {
+    return new KittenException(
+        ErrorCode.UNAVAILABLE,
+        "This worker's store is closed. Open it with POST /worker/INDEX on this worker; GET"
+            + " /getindex returns the index.");
   }
 }

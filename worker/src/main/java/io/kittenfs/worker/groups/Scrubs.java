@@ -1,8 +1,9 @@
 package io.kittenfs.worker.groups;
 
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.Target;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.record.Checkpoint;
@@ -40,13 +41,15 @@ public final class Scrubs implements Closeable {
   private static final Duration PACE_WHILE_WRONG = Duration.ofSeconds(15);
 
   private static final Duration LOOKS = Duration.ofSeconds(1);
+  private static final Duration QUESTION = Duration.ofSeconds(2);
   private static final Duration ANSWERS = Duration.ofSeconds(10);
   private static final Duration ANSWERS_PACE = Duration.ofMillis(200);
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrubs.class);
 
-  private final GroupReplicas replicas;
+  private final Copies copies;
+  private final CopyKeeper keeper;
   private final WorkerIdentity identity;
-  private final ScrubPeers peers;
+  private final NodeHttp http;
   private final LongSupplier nanoTime;
   private final Scheduler scheduler;
   private final TaskQueue queue;
@@ -54,9 +57,8 @@ public final class Scrubs implements Closeable {
   /** The groups to compare soon, and whether the members also verify their disks. */
   private final Map<Integer, Boolean> asked = new ConcurrentHashMap<>();
 
-  // Only the queue uses these.
+  // Only the queue uses this.
   private final Map<Integer, Last> lasts = new TreeMap<>();
-  private final Map<Integer, Long> reported = new TreeMap<>();
 
   /**
    * The result of the last comparison.
@@ -73,18 +75,20 @@ public final class Scrubs implements Closeable {
    * @param nanoTime clock for the pauses, as {@link System#nanoTime}
    */
   public Scrubs(
-      GroupReplicas replicas,
+      Copies copies,
+      CopyKeeper keeper,
       WorkerIdentity identity,
-      ScrubPeers peers,
+      NodeHttp http,
       LongSupplier nanoTime,
       Scheduler scheduler) {
-    this.replicas = replicas;
+    this.copies = copies;
+    this.keeper = keeper;
     this.identity = identity;
-    this.peers = peers;
+    this.http = http;
     this.nanoTime = nanoTime;
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
-    queue.every(LOOKS, this::look);
+    queue.every(LOOKS, () -> copies.replicated().forEach(this::tryToLook));
   }
 
   /**
@@ -95,107 +99,74 @@ public final class Scrubs implements Closeable {
    *     the group
    */
   public void begin(int group, boolean verify) {
-    GroupReplica replica =
-        replicas
-            .find(group)
-            .orElseThrow(
-                () ->
-                    new KittenException(
-                        ErrorCode.NOT_FOUND, "This worker has no copy of group " + group + "."));
-    if (!replica.leads()) {
+    Copy copy = copies.ofReplicated(group, ErrorCode.NOT_FOUND);
+    if (!copy.leads()) {
       throw new KittenException(
           ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
     }
     asked.merge(group, verify, Boolean::logicalOr);
-    queue.execute(this::look);
+    queue.execute(() -> tryToLook(copy));
   }
 
-  private void look() {
-    for (GroupReplica replica : replicas.all()) {
-      if (queue.isStopped()) {
-        return;
+  private void tryToLook(Copy copy) {
+    try {
+      if (!queue.isStopped()) {
+        look(copy);
       }
-      try {
-        look(replica);
-      } catch (KittenException e) {
-        // Leadership was lost, or no majority answers: the next check tries again.
-        LOGGER.debug("Group {} is compared later", replica.group().id(), e);
-      } catch (RuntimeException | Error e) {
-        LOGGER.error("The copies of group {} could not be compared", replica.group().id(), e);
-      }
+    } catch (KittenException e) {
+      // Leadership was lost, or no majority answers: the next check tries again.
+      LOGGER.debug("Group {} is compared later", copy.group().id(), e);
+    } catch (RuntimeException | Error e) {
+      LOGGER.error("The copies of group {} could not be compared", copy.group().id(), e);
     }
   }
 
-  private void look(GroupReplica replica) {
-    int group = replica.group().id();
-    if (replica.leads()) {
+  private void look(Copy copy) {
+    int group = copy.group().id();
+    if (copy.leads()) {
       Last last =
           lasts.computeIfAbsent(group, begun -> new Last(nanoTime.getAsLong(), Map.of(), PACE));
-      if (asked.containsKey(group) || isDue(last, replica)) {
+      if (asked.containsKey(group) || isDue(last, copy)) {
         Boolean verify = asked.remove(group);
         // Set first, so that a comparison that fails is not repeated at once.
         lasts.put(group, new Last(nanoTime.getAsLong(), last.wrong(), PACE_WITHOUT_ALL));
-        compare(replica, Boolean.TRUE.equals(verify), last.wrong());
+        compare(copy, Boolean.TRUE.equals(verify), last.wrong());
       }
       return;
     }
     lasts.remove(group);
     asked.remove(group);
-    replica.setDivergentSlots(0);
-    if (replica.damage().isPresent()) {
-      askLeader(replica);
+    copy.setDivergentSlots(0);
+    if (copy.damage().isPresent()) {
+      copies
+          .leaderElsewhere(group)
+          .ifPresent(leader -> command(leader, Target.ofGroup(group, "scrub")));
     }
   }
 
-  private boolean isDue(Last last, GroupReplica replica) {
-    return (last.wrong().isEmpty() && replica.damage().isPresent())
+  private boolean isDue(Last last, Copy copy) {
+    return (last.wrong().isEmpty() && copy.damage().isPresent())
         || nanoTime.getAsLong() - last.nanos() >= last.pace().toNanos();
-  }
-
-  private void askLeader(GroupReplica replica) {
-    int group = replica.group().id();
-    long now = nanoTime.getAsLong();
-    Long before = reported.get(group);
-    if (before != null && now - before < LOOKS.toNanos()) {
-      return;
-    }
-    reported.put(group, now);
-    leader(replica).ifPresent(address -> peers.scrub(address, group));
-  }
-
-  private Optional<NodeAddress> leader(GroupReplica replica) {
-    Optional<Integer> known =
-        replica
-            .status()
-            .map(LogStatus::leader)
-            .filter(leader -> leader.isPresent())
-            .map(leader -> leader.getAsInt())
-            .or(() -> identity.view().group(replica.group().id()).flatMap(it -> it.leader()));
-    return known.filter(worker -> !isSelf(worker)).flatMap(this::address);
-  }
-
-  private boolean isSelf(int worker) {
-    return identity.index().filter(self -> self == worker).isPresent();
   }
 
   private Optional<NodeAddress> address(int worker) {
     return identity.view().member(worker).map(Member::address);
   }
 
-  private void compare(GroupReplica replica, boolean verify, Map<Integer, String> wrongBefore) {
-    int group = replica.group().id();
+  private void compare(Copy copy, boolean verify, Map<Integer, String> wrongBefore) {
+    int group = copy.group().id();
     int self = identity.index().orElseThrow();
-    Optional<Checkpoint> made = replica.ask(store -> store.newCheckpoint(verify));
+    Optional<Checkpoint> made = copy.ask(store -> store.newCheckpoint(verify));
     if (made.isEmpty()) {
       return;
     }
     long checkpoint = made.get().number();
-    Map<Integer, CopyDigest> answers = answers(replica, checkpoint);
-    CopyComparison found = CopyComparison.of(replica.group().members().size(), answers);
-    boolean areAll = answers.keySet().containsAll(replica.group().members());
+    Map<Integer, CopyDigest> answers = answers(copy, checkpoint);
+    CopyComparison found = CopyComparison.of(copy.group().members().size(), answers);
+    boolean areAll = answers.keySet().containsAll(copy.group().members());
     Duration pace = !found.wrong().isEmpty() ? PACE_WHILE_WRONG : areAll ? PACE : PACE_WITHOUT_ALL;
     lasts.put(group, new Last(nanoTime.getAsLong(), found.wrong(), pace));
-    replica.setDivergentSlots(found.divergentSlots());
+    copy.setDivergentSlots(found.divergentSlots());
     tell(group, wrongBefore, found.wrong(), answers.keySet());
     if (found.agreeing().isEmpty()) {
       return;
@@ -203,32 +174,30 @@ public final class Scrubs implements Closeable {
     String own = found.wrong().get(self);
     if (own != null) {
       // As a follower it then asks the next leader to compare.
-      Optional<Boolean> unused =
-          replica.ask(
-              store -> {
-                store.noteDamage(own);
-                return true;
-              });
-      replicas.handOver(group, found.agreeing().first());
+      copy.run(store -> store.noteDamage(own));
+      keeper.handOver(group, found.agreeing().first());
     } else {
       found.wrong().keySet().stream()
           .findFirst()
           .flatMap(this::address)
-          .ifPresent(member -> peers.quarantine(member, group, checkpoint));
+          .ifPresent(
+              member ->
+                  command(
+                      member, Target.ofGroup(group, "quarantine").with("checkpoint", checkpoint)));
     }
   }
 
   /** The digests of the members that reach the checkpoint in time. */
-  private Map<Integer, CopyDigest> answers(GroupReplica replica, long checkpoint) {
+  private Map<Integer, CopyDigest> answers(Copy copy, long checkpoint) {
     Map<Integer, CopyDigest> answers = new TreeMap<>();
-    Set<Integer> missing = new TreeSet<>(replica.group().members());
+    Set<Integer> missing = new TreeSet<>(copy.group().members());
     long begun = scheduler.nanoTime();
     while (!missing.isEmpty()
         && !queue.isStopped()
         && scheduler.nanoTime() - begun < ANSWERS.toNanos()) {
       for (int worker : List.copyOf(missing)) {
         try {
-          answer(replica, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
+          answer(copy, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
           missing.remove(worker);
         } catch (KittenException e) {
           LOGGER.debug("Worker {} did not answer for checkpoint {} yet", worker, checkpoint, e);
@@ -242,10 +211,18 @@ public final class Scrubs implements Closeable {
   }
 
   /** Empty when the address of the worker is not known. */
-  private Optional<CopyDigest> answer(GroupReplica replica, int worker, long checkpoint) {
-    return isSelf(worker)
-        ? Optional.of(replica.digest(checkpoint))
-        : address(worker).map(member -> peers.digest(member, replica.group().id(), checkpoint));
+  private Optional<CopyDigest> answer(Copy copy, int worker, long checkpoint) {
+    Target digest = Target.ofGroup(copy.group().id(), "digest").with("checkpoint", checkpoint);
+    return identity.hasIndex(worker)
+        ? Optional.of(CopyReports.digest(copy, checkpoint))
+        : address(worker)
+            .map(
+                member ->
+                    http.call(http.request(member, "GET", digest), QUESTION, CopyDigest.class));
+  }
+
+  private void command(NodeAddress member, Target target) {
+    byte[] unused = http.call(http.command(member, target), QUESTION);
   }
 
   /** Logs only what is new, so that a copy that is being replaced is not logged again and again. */

@@ -1,5 +1,6 @@
 package io.kittenfs.worker.groups;
 
+import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.store.SlotOverview;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Makes the leader's reports to the master about the slots of a group. The last one is kept,
  * because most heartbeats repeat it. Safe for use by many threads.
  */
-public final class SlotReporter {
+final class SlotReporter {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotReporter.class);
 
   private volatile List<SlotRange> lastLost = List.of();
@@ -41,18 +42,15 @@ public final class SlotReporter {
   /**
    * The present report.
    *
-   * @param group the id of the group
-   * @param named the same id for a replicated group; null for the worker's solo group
    * @param slots of its store
    * @param view the worker's view of its cluster
    * @param sendingTo the groups to which slots are moving or may soon move
    */
-  public SlotReport report(
-      int group, Integer named, Slots slots, ClusterView view, Set<Integer> sendingTo) {
+  SlotReport report(Group group, Slots slots, ClusterView view, Set<Integer> sendingTo) {
     Report asked = new Report(slots.overview(), view, Set.copyOf(sendingTo), null);
     Report known = last;
     if (known == null || !known.answersTheSameAs(asked)) {
-      SlotReport fresh = fresh(group, named, asked.overview(), view.slots(), sendingTo);
+      SlotReport fresh = fresh(group, asked.overview(), view.slots(), sendingTo);
       known = new Report(asked.overview(), view, asked.sendingTo(), fresh);
       last = known;
     }
@@ -61,9 +59,10 @@ public final class SlotReporter {
   }
 
   private static SlotReport fresh(
-      int group, Integer named, SlotOverview slots, SlotTable told, Set<Integer> sendingTo) {
+      Group of, SlotOverview slots, SlotTable told, Set<Integer> sendingTo) {
+    int group = of.id();
     SlotTable.Builder lost = SlotTable.EMPTY.change();
-    if (named == null) {
+    if (!of.isReplicated()) {
       // Only a single disk can lose slots; a majority loses none.
       told.slotsOf(group).forEach(slot -> lost.set(slot, group, told.epoch(slot)));
     }
@@ -87,7 +86,7 @@ public final class SlotReporter {
         lost.build().rangesOf(group),
         released.build().rangesOf(group),
         receivers,
-        named);
+        of.isReplicated() ? group : null);
   }
 
   private void warnOfLoss(List<SlotRange> lost) {

@@ -47,7 +47,7 @@ final class VoteKeeper {
   }
 
   /** A copy of a group in a directory. */
-  record Copy(Path directory, CopyFile file) {}
+  record OnDisk(Path directory, CopyFile file) {}
 
   /**
    * What a start finds on the disk.
@@ -57,16 +57,11 @@ final class VoteKeeper {
    * @param copies the copies with which it may vote
    * @param retired copies that belong to another peer ID
    */
-  record Found(PeerId peer, int port, List<Copy> copies, List<Copy> retired) {}
+  record Found(PeerId peer, int port, List<OnDisk> copies, List<OnDisk> retired) {}
 
   /** The directory of the logs of this peer ID. */
   Path logs(PeerId peer) {
     return votes().resolve(peer.nonce());
-  }
-
-  /** The directory of the copy of this group. */
-  Path copy(int group) {
-    return data.resolve("cluster").resolve(Integer.toString(group));
   }
 
   private Path votes() {
@@ -82,12 +77,12 @@ final class VoteKeeper {
     int worker = identity.index().orElseThrow();
     Optional<Member.Vote> kept = identity.vote();
     Optional<Member.Vote> beside = besideLogs();
-    List<Copy> copies = copies();
+    List<OnDisk> copies = copies();
     int port = kept.map(Member.Vote::port).orElse(0);
-    List<Copy> own = copies.stream().filter(copy -> belongsTo(kept, copy)).toList();
+    List<OnDisk> own = copies.stream().filter(copy -> belongsTo(kept, copy)).toList();
     boolean isFirst = kept.isEmpty() && beside.isEmpty() && copies.isEmpty();
     if (!isFirst && isWhole(kept, beside, own) && own.stream().noneMatch(this::hasDamagedVote)) {
-      List<Copy> others = copies.stream().filter(copy -> !own.contains(copy)).toList();
+      List<OnDisk> others = copies.stream().filter(copy -> !own.contains(copy)).toList();
       return new Found(kept.get().peer(), port, own, others);
     }
     PeerId fresh = PeerId.random(worker, random);
@@ -102,17 +97,17 @@ final class VoteKeeper {
     return new Found(fresh, port, List.of(), copies);
   }
 
-  private boolean hasDamagedVote(Copy copy) {
+  private boolean hasDamagedVote(OnDisk copy) {
     CopyFile file = copy.file();
     return RatisNode.hasDamagedVote(logs(file.peer()), file.group().uuid());
   }
 
-  private static boolean belongsTo(Optional<Member.Vote> kept, Copy copy) {
+  private static boolean belongsTo(Optional<Member.Vote> kept, OnDisk copy) {
     return kept.filter(vote -> vote.peer().equals(copy.file().peer())).isPresent();
   }
 
   private static boolean isWhole(
-      Optional<Member.Vote> kept, Optional<Member.Vote> beside, List<Copy> own) {
+      Optional<Member.Vote> kept, Optional<Member.Vote> beside, List<OnDisk> own) {
     return kept.isPresent()
         && beside.isPresent()
         && beside.get().peer().equals(kept.get().peer())
@@ -143,17 +138,17 @@ final class VoteKeeper {
     }
   }
 
-  private List<Copy> copies() throws IOException {
-    List<Copy> copies = new ArrayList<>();
+  private List<OnDisk> copies() throws IOException {
+    List<OnDisk> copies = new ArrayList<>();
     Path cluster = data.resolve("cluster");
     if (Files.isDirectory(cluster)) {
       try (DirectoryStream<Path> directories = Files.newDirectoryStream(cluster)) {
         for (Path directory : directories) {
-          CopyFile.load(directory).ifPresent(file -> copies.add(new Copy(directory, file)));
+          CopyFile.load(directory).ifPresent(file -> copies.add(new OnDisk(directory, file)));
         }
       }
     }
-    copies.sort(Comparator.comparing(Copy::directory));
+    copies.sort(Comparator.comparing(OnDisk::directory));
     return copies;
   }
 
@@ -165,7 +160,7 @@ final class VoteKeeper {
    */
   Member.Vote begin(Found found, int port) throws IOException {
     Member.Vote vote = new Member.Vote(found.peer(), port, identity.incarnation());
-    for (Copy copy : found.copies()) {
+    for (OnDisk copy : found.copies()) {
       copy.file().startedAs(vote.incarnation()).save(copy.directory());
     }
     Directories.create(votes());

@@ -1,20 +1,20 @@
 package io.kittenfs.worker.groups;
 
-import io.kittenfs.log.CommitObserver;
 import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.ConsensusNode;
-import io.kittenfs.raft.LogRuntime;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.store.BlobPeers;
-import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +30,6 @@ import org.slf4j.LoggerFactory;
  * @param stores opens the stores of copies
  * @param blobPeers returns the other copies of a group
  * @param tellMaster called when this worker begins to lead a group
- * @param random safe for many threads
- * @param commits observes the commits of the logs
  */
 public record VotingNodes(
     String host,
@@ -42,12 +40,9 @@ public record VotingNodes(
     CopyTimes times,
     ConsensusLibrary library,
     NodeTls tls,
-    CopyOpener stores,
+    StoreOpener stores,
     Function<Group, BlobPeers> blobPeers,
-    Runnable tellMaster,
-    RandomGenerator random,
-    CommitObserver commits,
-    Scheduler scheduler) {
+    Runnable tellMaster) {
   private static final Logger LOGGER = LoggerFactory.getLogger(VotingNodes.class);
 
   /**
@@ -58,7 +53,7 @@ public record VotingNodes(
    * @param logs the directory of the groups' logs
    * @param lastPort the port of the last start; 0 when there was none
    */
-  RaftVotingNode start(PeerId self, Path logs, int lastPort) throws IOException {
+  ConsensusNode start(PeerId self, Path logs, int lastPort) throws IOException {
     if (!tls.isServed() && !trustsNetwork && !InetAddress.getByName(host).isLoopbackAddress()) {
       throw new IOException(
           "--host "
@@ -72,11 +67,6 @@ public record VotingNodes(
           "Anyone with a certificate that Java trusts can connect to the copies on this worker. Set"
               + " --tls-ca to an authority of your own.");
     }
-    LogRuntime runtime = new LogRuntime(scheduler, random, commits);
-    return new RaftVotingNode(listen(self, logs, lastPort), stores, blobPeers, tellMaster, runtime);
-  }
-
-  private ConsensusNode listen(PeerId self, Path logs, int lastPort) throws IOException {
     if (port != 0 || lastPort == 0) {
       return listenAt(self, logs, port);
     }
@@ -94,7 +84,26 @@ public record VotingNodes(
             .withElection(times.electionMin(), times.electionMax())
             .withCompaction(RatisSettings.Compaction.keeping(logKept))
             .withTls(tls),
-        new PeersByView(identity),
-        scheduler);
+        this::address,
+        stores.scheduler());
+  }
+
+  /**
+   * A member whose address changed is found at the new one; a peer ID that its worker has replaced
+   * is not found.
+   */
+  private Optional<InetSocketAddress> address(PeerId peer) {
+    return identity
+        .view()
+        .member(peer.worker())
+        .filter(member -> !member.removed())
+        .flatMap(member -> address(member, peer));
+  }
+
+  private static Optional<InetSocketAddress> address(Member member, PeerId peer) {
+    return member
+        .voting()
+        .filter(vote -> vote.peer().equals(peer))
+        .map(vote -> new InetSocketAddress(NodeUrl.parse(member.url()).host(), vote.port()));
   }
 }

@@ -104,6 +104,11 @@ public final class Registration implements Closeable {
     heartbeats.start();
   }
 
+  /** The master's URL. */
+  public NodeUrl master() {
+    return master;
+  }
+
   /** The state of the registration. */
   public RegistrationStatus status() {
     return status;

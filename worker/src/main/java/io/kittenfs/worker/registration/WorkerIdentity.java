@@ -113,6 +113,12 @@ public final class WorkerIdentity {
     return Optional.ofNullable(identity.index());
   }
 
+  /** Whether this is the worker with this index. */
+  public boolean hasIndex(int index) {
+    Integer own = identity.index();
+    return own != null && own == index;
+  }
+
   /** How the worker last took part in replicated groups; empty when it never did. */
   public Optional<Member.Vote> vote() {
     return Optional.ofNullable(identity.vote());

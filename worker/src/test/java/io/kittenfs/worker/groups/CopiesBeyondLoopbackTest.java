@@ -2,7 +2,7 @@ package io.kittenfs.worker.groups;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.log.CommitObserver;
+import io.kittenfs.log.Fsync;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.store.BlobPeers;
 import io.kittenfs.tasks.SystemScheduler;
@@ -32,12 +32,10 @@ class CopiesBeyondLoopbackTest {
         CopyTimes.USUAL,
         ConsensusLibrary.RATIS,
         inClear,
-        null,
+        new StoreOpener(
+            null, null, Fsync.OFF, 0, null, null, null, null, new SystemScheduler(), new Random()),
         group -> BlobPeers.NONE,
-        () -> {},
-        new Random(),
-        CommitObserver.NONE,
-        new SystemScheduler());
+        () -> {});
   }
 
   @Test

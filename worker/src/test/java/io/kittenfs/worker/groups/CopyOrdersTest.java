@@ -3,16 +3,12 @@ package io.kittenfs.worker.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.log.CommitObserver;
-import io.kittenfs.log.LogFactory;
 import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
-import io.kittenfs.raft.LogRuntime;
+import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
-import io.kittenfs.store.BlobPeers;
-import io.kittenfs.store.Store;
-import io.kittenfs.store.StoreRenewal;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.worker.registration.WorkerIdentity;
@@ -24,7 +20,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -45,47 +40,29 @@ class CopyOrdersTest {
   private static final Group TWICE = ONCE.recovered(new UUID(0, 3), SELF);
 
   @TempDir private Path data;
-  private final Map<Integer, GroupReplica> replicas = new TreeMap<>();
-  private RaftVotingNode node;
+  private final Map<Integer, Copy> replicas = new TreeMap<>();
+  private ConsensusNode node;
   private CopyOrders orders;
-
-  /** No copy is opened here. */
-  private static final class ClosedCopies implements CopyOpener {
-    @Override
-    public Store copy(Path directory, LogFactory logs, BlobPeers peers) {
-      throw new AssertionError("opened");
-    }
-
-    @Override
-    public StoreRenewal renewal(Path directory) {
-      throw new AssertionError("renewed");
-    }
-  }
 
   @BeforeEach
   void start() throws IOException {
     WorkerIdentity identity =
         WorkerIdentity.start(data, "native", InstantSource.system(), UUID::randomUUID);
     node =
-        new RaftVotingNode(
-            new RatisNode(
-                new RatisSettings(data.resolve("raft"), "127.0.0.1", 0, SELF),
-                peer -> Optional.empty(),
-                new SystemScheduler()),
-            new ClosedCopies(),
-            group -> BlobPeers.NONE,
-            () -> {},
-            new LogRuntime(new SystemScheduler(), new Random(1), CommitObserver.NONE));
+        new RatisNode(
+            new RatisSettings(data.resolve("raft"), "127.0.0.1", 0, SELF),
+            peer -> Optional.empty(),
+            new SystemScheduler());
     CopyDirectories directories =
         new CopyDirectories(data, group -> data.resolve("copy-" + group), InstantSource.system());
     orders =
         new CopyOrders(
             identity,
-            new LocalCopies(directories, node, SELF, 1),
+            new LocalCopies(directories, node, null, new Member.Vote(SELF, node.port(), 1)),
             replicas,
             CopyOrdersTest::closed,
             new SpaceForCopies(() -> 0, 0),
-            new HandOverPauses(System::nanoTime),
+            System::nanoTime,
             () -> {});
   }
 
@@ -94,8 +71,8 @@ class CopyOrdersTest {
     node.close();
   }
 
-  private static GroupReplica closed(Group group) {
-    return new GroupReplica(
+  private static Copy closed(Group group) {
+    return new Copy(
         group,
         () -> {
           throw new AssertionError("opened");

@@ -26,8 +26,8 @@ class CopyThatCannotBeOpenedTest {
 
   private final LogOutput log = new LogOutput();
   private String cause = "a file is in the way";
-  private final GroupReplica copy =
-      new GroupReplica(
+  private final Copy copy =
+      new Copy(
           Group.replicated(65_536, new UUID(0, 1), List.of(new PeerId(0, "0000000a")), 0),
           () -> {
             throw new KittenException(ErrorCode.INTERNAL, SENTENCE, new IOException(cause));
@@ -50,23 +50,23 @@ class CopyThatCannotBeOpenedTest {
 
   @Test
   void eachReasonIsSaidOnce() {
-    copy.open();
+    copy.tryToOpen();
     assertFailed(1);
-    copy.open();
+    copy.tryToOpen();
     assertFailed(1);
     cause = "no space is left";
-    copy.open();
-    copy.open();
+    copy.tryToOpen();
+    copy.tryToOpen();
     assertFailed(2);
   }
 
   @Test
   void whoOpensItAgainIsToldAgain() throws IOException {
-    copy.open();
-    copy.closeSoon().join();
+    copy.tryToOpen();
+    copy.closeSoon(null).join();
     assertThat(copy.state()).isEqualTo(CopyState.CLOSED);
     assertThat(copy.describe().role()).isEqualTo(GroupStatus.CLOSED);
-    copy.open();
+    copy.tryToOpen();
     assertFailed(2);
   }
 }

@@ -41,12 +41,12 @@ class FirstAnswerAfterARecoveryTest {
           0);
 
   @TempDir private Path directory;
-  private GroupReplica copy;
+  private Copy copy;
 
   @BeforeEach
   void open() {
     copy =
-        new GroupReplica(
+        new Copy(
             BEFORE.recovered(new UUID(0, 2), SELF),
             () ->
                 TestStores.open(
@@ -57,7 +57,7 @@ class FirstAnswerAfterARecoveryTest {
             BodyRules.withImports(1, Optional.empty()).withoutImports(),
             Optional::empty,
             new SystemScheduler());
-    copy.open();
+    copy.tryToOpen();
     assertThat(
             copy.ask(
                 store -> {
@@ -69,7 +69,7 @@ class FirstAnswerAfterARecoveryTest {
 
   @AfterEach
   void close() {
-    copy.closeSoon().join();
+    copy.closeSoon(null).join();
   }
 
   private void assertSilent() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** A failed copy is opened again, less and less often. */
 class ReopeningPausesTest {
   private long now = Long.MAX_VALUE - 5;
-  private final ReopeningPauses pauses = new ReopeningPauses(() -> now);
+  private final GrowingPauses pauses = new GrowingPauses(CopyUpkeep.LONGEST_PAUSE, () -> now);
 
   private void pass(int seconds) {
     now += Duration.ofSeconds(seconds).toNanos();
@@ -34,7 +34,7 @@ class ReopeningPausesTest {
     pass(10);
     assertThat(pauses.isOver(7)).isTrue();
     pass(20);
-    pauses.takesPart(7);
+    pauses.isWell(7);
 
     assertThat(pauses.isOver(7)).isFalse();
     pass(9);
@@ -49,7 +49,7 @@ class ReopeningPausesTest {
     pass(10);
     assertThat(pauses.isOver(7)).isTrue();
     pass(19);
-    pauses.takesPart(7);
+    pauses.isWell(7);
 
     assertThat(pauses.isOver(7)).isFalse();
     pass(1);

@@ -46,7 +46,8 @@ class VoteAfterRestartTest {
     List<PeerId> peers =
         List.of(first.peer(), new PeerId(1, "0000000b"), new PeerId(2, "0000000c"));
     Group group = Group.replicated(GROUP, new UUID(0, 1), peers, 0);
-    new CopyFile(group, first.peer(), first.incarnation(), true).save(keeper.copy(GROUP));
+    new CopyFile(group, first.peer(), first.incarnation(), true)
+        .save(data.resolve("cluster/" + GROUP));
   }
 
   private VoteKeeper.Found restart() throws IOException {
@@ -82,7 +83,7 @@ class VoteAfterRestartTest {
     VoteKeeper keeper = start();
     VoteKeeper.Found found = keeper.look();
     // The number of the start is written to the copies first, and then the process dies.
-    for (VoteKeeper.Copy copy : found.copies()) {
+    for (VoteKeeper.OnDisk copy : found.copies()) {
       copy.file().startedAs(3).save(copy.directory());
     }
 

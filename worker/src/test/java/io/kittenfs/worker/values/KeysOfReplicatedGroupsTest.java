@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.api.KeysHere;
 import io.kittenfs.api.KvRoutes;
+import io.kittenfs.api.Values;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.StandInWorker;
 import io.kittenfs.client.routed.ClusterClient;
@@ -15,7 +16,9 @@ import io.kittenfs.client.routed.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
+import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.fixture.LeasedPorts;
+import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
@@ -35,6 +38,7 @@ import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -205,12 +209,36 @@ class KeysOfReplicatedGroupsTest {
         }
       };
 
-  private static final KeysHere.StaleReads NO_STALE_READS =
-      new KeysHere.StaleReads(
-          slot -> false,
-          (exchange, key, maxStale) -> {
-            throw new IllegalStateException("nobody asks for them");
-          });
+  /** A node with this copy of every slot, which serves no stale reads and explains nothing. */
+  private record OneCopy(boolean answers, Values copy) implements KeysHere {
+    @Override
+    public boolean answersFor(int slot) {
+      return answers;
+    }
+
+    @Override
+    public boolean hasCopyOf(int slot) {
+      return false;
+    }
+
+    @Override
+    public Values values(int slot) {
+      if (copy == null) {
+        throw new NotOwnerException(slot, 0, OptionalInt.empty());
+      }
+      return copy;
+    }
+
+    @Override
+    public void readStale(Exchange exchange, Key key, Duration maxStale) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public KeyReplica explain(Key key, OptionalInt group) {
+      throw new UnsupportedOperationException();
+    }
+  }
 
   @Test
   void aFollowerForwardsToTheLeaderThatItsCopyNames() {
@@ -222,14 +250,7 @@ class KeysOfReplicatedGroupsTest {
               throw new NotLeaderException(GROUP, 8, OptionalInt.of(1));
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
-    KeysHere here =
-        new KeysHere(
-            slot -> true,
-            slot -> Optional.of(following),
-            NO_STALE_READS,
-            (key, group) -> {
-              throw new NotLeaderException(GROUP, 8, OptionalInt.of(1));
-            });
+    KeysHere here = new OneCopy(true, following);
     RawClient client = nodeWith(FIRST, Optional.of(here));
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
@@ -249,14 +270,7 @@ class KeysOfReplicatedGroupsTest {
               throw new KittenException(ErrorCode.UNAVAILABLE, "The log stopped.");
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
-    KeysHere here =
-        new KeysHere(
-            slot -> true,
-            slot -> Optional.of(stopped),
-            NO_STALE_READS,
-            (key, group) -> {
-              throw new KittenException(ErrorCode.UNAVAILABLE, "The log stopped.");
-            });
+    KeysHere here = new OneCopy(true, stopped);
     RawClient client = nodeWith(FIRST, Optional.of(here));
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
@@ -271,14 +285,7 @@ class KeysOfReplicatedGroupsTest {
   void aNodeWhoseCopyIsClosedForwardsToAnotherMember() {
     StandInWorker leader = worker(StandInWorker.owner());
     learn(0, NOBODY, leader.address(), NOBODY);
-    KeysHere here =
-        new KeysHere(
-            slot -> false,
-            slot -> Optional.empty(),
-            NO_STALE_READS,
-            (key, group) -> {
-              throw new NotLeaderException(GROUP, 8, OptionalInt.of(1));
-            });
+    KeysHere here = new OneCopy(false, null);
     RawClient client = nodeWith(FIRST, Optional.of(here));
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");

@@ -5,26 +5,24 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.raft.Consensus;
+import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.SlotReport;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -33,27 +31,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This worker's copies of replicated groups. The worker votes only after a master has accepted this
- * start, because the master knows a later one if the data directory is from a backup. One queue
- * begins copies and assigns slots to the groups that this worker leads, so that heartbeats go on
- * meanwhile. Safe for use by many threads.
+ * Opens and closes this worker's {@link Copies}, reports them to the master, and applies its
+ * replies. The worker votes only after a master has accepted this start, because the master knows a
+ * later one if the data directory is from a backup. One queue keeps the copies of replicated
+ * groups, so that heartbeats go on meanwhile. Safe for use by many threads.
  */
-public final class GroupReplicas implements Closeable {
+public final class CopyKeeper implements Closeable {
   private static final Duration HAND_OVER_STEP = Duration.ofMillis(10);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(GroupReplicas.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(CopyKeeper.class);
 
-  private final VoteKeeper keeper;
-  private final CopyDirectories directories;
+  private final Copies copies;
   private final WorkerIdentity identity;
   private final SpaceForCopies space;
   private final VotingNodes nodes;
+  private final StoreOpener stores;
   private final BodyRules bodies;
-  private final Runnable tellMaster;
+  private final LongSupplier nanoTime;
   private final TaskQueue queue;
-  private final ConcurrentNavigableMap<Integer, GroupReplica> replicas =
-      new ConcurrentSkipListMap<>();
 
   /** How this worker takes part; null before it does. */
   private volatile Member.Vote vote;
@@ -63,10 +59,10 @@ public final class GroupReplicas implements Closeable {
   /** The workers that are down, according to the master. */
   private volatile Set<Integer> down = Set.of();
 
-  private volatile RaftVotingNode node;
+  private volatile ConsensusNode node;
+  private volatile LocalCopies files;
 
   // Only the queue uses these.
-  private LocalCopies copies;
   private CopyOrders orders;
   private CopyUpkeep upkeep;
   private VoteKeeper.Found found;
@@ -74,36 +70,28 @@ public final class GroupReplicas implements Closeable {
   /** The last logged reason why this worker takes no part. */
   private String problem;
 
-  private final HandOverPauses handOvers;
-  private final ReopeningPauses reopenings;
-
   /**
-   * Creates the copies closed.
+   * Opens nothing yet.
    *
-   * @param data the worker's directory
    * @param space without enough space, copies are closed
    * @param nodes starts this worker's Raft node
    * @param bodies how the body of a PUT is read
-   * @param clock measures how long former copies were kept
    * @param nanoTime clock for the pauses between retries, as {@link System#nanoTime}
    */
-  public GroupReplicas(
-      Path data,
+  public CopyKeeper(
+      Copies copies,
       SpaceForCopies space,
       VotingNodes nodes,
       BodyRules bodies,
-      InstantSource clock,
       LongSupplier nanoTime) {
+    this.copies = copies;
     this.identity = nodes.identity();
-    this.keeper = new VoteKeeper(data, identity, nodes.random());
-    this.directories = new CopyDirectories(data, keeper::copy, clock);
     this.space = space;
     this.nodes = nodes;
+    this.stores = nodes.stores();
     this.bodies = bodies;
-    this.tellMaster = nodes.tellMaster();
-    this.handOvers = new HandOverPauses(nanoTime);
-    this.reopenings = new ReopeningPauses(nanoTime);
-    this.queue = new TaskQueue(nodes.scheduler(), "group-replicas");
+    this.nanoTime = nanoTime;
+    this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
   }
 
   /** How this worker takes part in replicated groups; empty while it does not. */
@@ -111,50 +99,88 @@ public final class GroupReplicas implements Closeable {
     return Optional.ofNullable(vote);
   }
 
-  /** The copies that are here, ordered by group id. */
-  public Collection<GroupReplica> all() {
-    return replicas.values();
-  }
-
-  /** The copy of this group; empty when it is not here. */
-  public Optional<GroupReplica> find(int group) {
-    return Optional.ofNullable(replicas.get(group));
-  }
-
   /**
    * Size of an open copy's log on the disk, in bytes; 0 for any other. Reads the disk, so it is
    * meant for status requests, not for each heartbeat.
    */
   public long logBytes(int group) {
-    return find(group).filter(GroupReplica::isOpen).map(copy -> node.logBytes(group)).orElse(0L);
+    return openLog(group).map(Consensus::logBytes).orElse(0L);
+  }
+
+  private Optional<Consensus> openLog(int group) {
+    return copies.find(group).filter(Copy::isOpen).flatMap(copy -> files.log(group));
   }
 
   /** The committed members of a group whose copy here is open; empty while they are unknown. */
   public Optional<Configuration> agreed(int group) {
-    return find(group).filter(GroupReplica::isOpen).flatMap(copy -> node.agreed(group));
+    return openLog(group).flatMap(log -> log.state().agreed());
   }
 
   /**
-   * The reports about the copies for the master.
+   * The reports about the copies of replicated groups for the master.
    *
    * @param sendingTo returns the groups to which slots of a group are moving or may soon move
    */
   public List<GroupReport> reports(IntFunction<Set<Integer>> sendingTo) {
     ClusterView view = identity.view();
-    return replicas.values().stream().map(replica -> report(replica, view, sendingTo)).toList();
+    return copies.replicated().stream().map(copy -> report(copy, view, sendingTo)).toList();
   }
 
-  private GroupReport report(
-      GroupReplica replica, ClusterView view, IntFunction<Set<Integer>> sendingTo) {
-    int group = replica.group().id();
+  private GroupReport report(Copy copy, ClusterView view, IntFunction<Set<Integer>> sendingTo) {
+    int group = copy.group().id();
     // Both are read before the store: files that were missing when the members agreed may have
     // arrived since, but not the reverse, and the store has the moves that finished in between.
     Configuration agreed = agreed(group).orElse(null);
     Set<Integer> receivers = sendingTo.apply(group);
-    return replica.report(view, agreed, receivers);
+    return copy.report(view, agreed, receivers);
   }
 
-  /** Applies a reply of the master. */
+  /** The same about the solo group; empty while its copy is closed. */
+  public Optional<SlotReport> soloReport(IntFunction<Set<Integer>> sendingTo) {
+    return copies
+        .solo()
+        .flatMap(solo -> solo.reportSlots(identity.view(), sendingTo.apply(solo.group().id())));
+  }
+
+  /** Opens the copy of the solo group, and changes its slots as the master orders. */
+  public void changeSolo(HeartbeatReply reply) {
+    Copy solo = solo().orElseThrow();
+    // Not while it is closing, which takes as long as its slowest request.
+    if (wanted && (solo.state() == CopyState.CLOSED || solo.state() == CopyState.FAILED)) {
+      solo.tryToOpen();
+      if (!wanted) {
+        solo.closeSoon(null);
+      }
+    }
+    if (solo.run(store -> store.slots().change(reply.revoked(), reply.assignments()))
+        && !reply.revoked().isEmpty()) {
+      LOGGER.warn(
+          "Slots {} ([from, to, epoch]) belong to other workers, so their keys were removed from"
+              + " this one",
+          reply.revoked());
+    }
+  }
+
+  /** The copy of the solo group, which is added once the worker has an index. */
+  private Optional<Copy> solo() {
+    return identity
+        .index()
+        .map(
+            index ->
+                copies
+                    .byGroup()
+                    .computeIfAbsent(
+                        index,
+                        id ->
+                            new Copy(
+                                Group.solo(id),
+                                () -> stores.solo(id),
+                                bodies,
+                                Optional::empty,
+                                stores.scheduler())));
+  }
+
+  /** Applies what a reply of the master says about replicated groups. */
   public void replied(HeartbeatReply reply) {
     down = reply.down().keySet();
     boolean takesPart = identity.view().copies() > 1 || identity.vote().isPresent();
@@ -167,35 +193,14 @@ public final class GroupReplicas implements Closeable {
             .map(order -> order.group().id())
             .collect(Collectors.toSet());
     for (Group group : identity.view().groups()) {
-      find(group.id()).ifPresent(copy -> copy.answered(group, losing.contains(group.id())));
+      copies.find(group.id()).ifPresent(copy -> copy.answered(group, losing.contains(group.id())));
     }
     if (reply.view() != null) {
       // All groups, also unchanged ones: a copy may have been closed when its group changed.
       queue.execute(() -> identity.view().groups().forEach(this::know));
     }
-    if (!reply.groups().isEmpty() || replicas.values().stream().anyMatch(GroupReplica::isLeaving)) {
+    if (!reply.groups().isEmpty() || copies.all().stream().anyMatch(Copy::isLeaving)) {
       queue.execute(() -> follow(reply.groups()));
-    }
-  }
-
-  /** Updates the members of a group, if a copy of it is here. */
-  private void know(Group group) {
-    Optional<GroupReplica> replica = find(group.id());
-    if (replica.isEmpty()) {
-      return;
-    }
-    if (!replica.get().isOf(group)) {
-      replica.get().leave();
-      return;
-    }
-    if (group.isDissolved()) {
-      return;
-    }
-    replica.get().know(group);
-    try {
-      copies.know(group);
-    } catch (IOException e) {
-      LOGGER.warn("The members of group {} could not be saved: {}", group.id(), e.toString());
     }
   }
 
@@ -205,40 +210,72 @@ public final class GroupReplicas implements Closeable {
     }
   }
 
+  /** Updates the members of a group, if a copy of it is here. */
+  private void know(Group group) {
+    Optional<Copy> copy = copies.find(group.id()).filter(it -> group.isReplicated());
+    if (copy.isEmpty()) {
+      return;
+    }
+    if (!copy.get().isOf(group)) {
+      copy.get().leave();
+      return;
+    }
+    if (group.isDissolved()) {
+      return;
+    }
+    copy.get().know(group);
+    try {
+      files.know(group);
+    } catch (IOException e) {
+      LOGGER.warn("The members of group {} could not be saved: {}", group.id(), e.toString());
+    }
+  }
+
   private void start() {
     if (vote != null) {
       return;
     }
     try {
+      VoteKeeper keeper = new VoteKeeper(stores.data(), identity, stores.random());
       if (node == null) {
         found = keeper.look();
         node = nodes.start(found.peer(), keeper.logs(found.peer()), found.port());
       }
       Member.Vote begun = keeper.begin(found, node.port());
-      copies = new LocalCopies(directories, node, begun.peer(), begun.incarnation());
-      orders = new CopyOrders(identity, copies, replicas, this::open, space, handOvers, tellMaster);
+      files =
+          new LocalCopies(
+              new CopyDirectories(stores.data(), stores::place, stores.clock()),
+              node,
+              nodes,
+              begun);
+      Runnable tellMaster = nodes.tellMaster();
+      orders =
+          new CopyOrders(
+              identity, files, copies.byGroup(), this::open, space, nanoTime, tellMaster);
       upkeep =
           new CopyUpkeep(
-              replicas.values(),
-              copies,
+              copies.replicated(),
+              files,
               space,
-              reopenings,
+              nanoTime,
               () -> wanted,
               this::handOver,
               tellMaster);
       upkeep.look();
-      for (VoteKeeper.Copy copy : found.copies()) {
-        resume(copy.file().group());
+      for (VoteKeeper.OnDisk copy : found.copies()) {
+        Group group = copy.file().group();
+        copies.byGroup().put(group.id(), open(group));
       }
-      for (VoteKeeper.Copy copy : found.retired()) {
+      for (VoteKeeper.OnDisk copy : found.retired()) {
         LOGGER.warn(
             "The copy of group {} waits until the group adds this worker as a new member",
             copy.file().group().id());
       }
       vote = begun;
       queue.every(nodes.times().look(), upkeep::look);
-      queue.execute(upkeep::removeFormer);
-      queue.every(Duration.ofHours(1), upkeep::removeFormer);
+      Runnable removeFormer = () -> upkeep.removeFormer(CopyUpkeep.FORMER_KEPT);
+      queue.execute(removeFormer);
+      queue.every(Duration.ofHours(1), removeFormer);
       tellMaster.run();
     } catch (IOException e) {
       // Each reply of the master makes it try again.
@@ -250,21 +287,15 @@ public final class GroupReplicas implements Closeable {
     }
   }
 
-  private void resume(Group group) {
-    if (find(group.id()).isEmpty()) {
-      replicas.put(group.id(), open(group));
-    }
-  }
-
-  private GroupReplica open(Group group) {
-    GroupReplica replica =
-        new GroupReplica(
-            group, () -> copies.open(group.id()), bodies, this::lackOfSpace, nodes.scheduler());
+  private Copy open(Group group) {
+    Copy copy =
+        new Copy(
+            group, () -> files.open(group.id()), bodies, this::lackOfSpace, stores.scheduler());
     if (orders.isReplaced(group)) {
-      replica.leave();
+      copy.leave();
     }
-    upkeep.open(replica);
-    return replica;
+    upkeep.open(copy);
+    return copy;
   }
 
   private Optional<String> lackOfSpace() {
@@ -281,25 +312,24 @@ public final class GroupReplicas implements Closeable {
    *     as after a restart, or when it leads; NOT_FOUND when there is no copy
    */
   public void quarantine(int group, long checkpoint) {
-    GroupReplica replica =
-        find(group)
-            .orElseThrow(
-                () ->
-                    new KittenException(
-                        ErrorCode.NOT_FOUND, "This worker has no copy of group " + group + "."));
-    String why = CopyUpkeep.whyQuarantined(replica, checkpoint);
-    queue.execute(() -> upkeep.quarantine(replica, checkpoint, why));
+    Copy copy = copies.ofReplicated(group, ErrorCode.NOT_FOUND);
+    String why = CopyUpkeep.whyQuarantined(copy, checkpoint);
+    queue.execute(() -> upkeep.quarantine(copy, checkpoint, why));
   }
 
   /** Hands a group that this worker leads to another member, if that one is not far behind. */
   void handOver(int group, int worker) {
-    node.transferLeadership(group, worker);
+    files.log(group).ifPresent(log -> log.transferLeadership(worker));
   }
 
-  /** Opens the copies again, soon. */
-  public void open() {
+  /** Opens the copies: that of the solo group now, the others soon. */
+  public void open() throws IOException {
     wanted = true;
-    queue.execute(() -> replicas.values().forEach(replica -> upkeep.open(replica)));
+    Optional<Copy> solo = solo();
+    if (solo.isPresent()) {
+      solo.get().open();
+    }
+    queue.execute(() -> copies.replicated().forEach(copy -> upkeep.open(copy)));
   }
 
   /** Takes part before a master has accepted this start, because an operator allowed it. */
@@ -315,17 +345,17 @@ public final class GroupReplicas implements Closeable {
    */
   public void handOver() {
     // Groups without a successor are not waited for.
-    List<GroupReplica> led = new ArrayList<>();
-    for (GroupReplica replica : replicas.values()) {
-      Optional<Integer> successor = successors(replica.group()).findFirst();
-      if (replica.leads() && successor.isPresent()) {
-        node.transferLeadership(replica.group().id(), successor.get());
-        led.add(replica);
+    List<Copy> led = new ArrayList<>();
+    for (Copy copy : copies.replicated()) {
+      Optional<Integer> successor = successors(copy.group()).findFirst();
+      if (copy.leads() && successor.isPresent()) {
+        handOver(copy.group().id(), successor.get());
+        led.add(copy);
       }
     }
-    Scheduler scheduler = nodes.scheduler();
+    Scheduler scheduler = stores.scheduler();
     long end = scheduler.nanoTime() + nodes.times().handOver().toNanos();
-    while (led.stream().anyMatch(GroupReplica::leads) && scheduler.nanoTime() - end < 0) {
+    while (led.stream().anyMatch(Copy::leads) && scheduler.nanoTime() - end < 0) {
       scheduler.sleepUninterruptibly(HAND_OVER_STEP);
     }
   }
@@ -344,10 +374,10 @@ public final class GroupReplicas implements Closeable {
     wanted = false;
     handOver();
     // In parallel, because each log takes up to a second to close.
-    replicas.values().stream()
-        .map(GroupReplica::closeSoon)
+    copies.all().stream()
+        .map(copy -> copy.closeSoon(null))
         .toList()
-        .forEach(nodes.scheduler()::join);
+        .forEach(stores.scheduler()::join);
   }
 
   /** Closes the copies and the Raft node. Idempotent. */

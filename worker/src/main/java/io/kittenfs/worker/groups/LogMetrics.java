@@ -1,4 +1,4 @@
-package io.kittenfs.worker;
+package io.kittenfs.worker.groups;
 
 import io.kittenfs.log.CommitObserver;
 import io.kittenfs.metrics.Histogram;

@@ -1,4 +1,4 @@
-package io.kittenfs.worker;
+package io.kittenfs.worker.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -8,40 +8,38 @@ import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.store.Store;
-import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.CopyContents;
-import io.kittenfs.wire.CopyDigest;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.GroupStatus;
+import io.kittenfs.wire.SlotReport;
 import io.kittenfs.worker.values.BodyRules;
 import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The copy of one replicated group on this worker: its store, whose log is shared with the other
- * members. Safe for use by many threads.
+ * This worker's store of a group's keys, and its {@link CopyState}. The log of a solo group is
+ * local; that of a replicated group is shared with the other members. Safe for use by many threads.
  */
-public final class GroupReplica implements StoreAccess {
-  private static final String LOG_STOPPED = "The group's Raft log stopped; see the worker's log.";
-  private static final Logger LOGGER = LoggerFactory.getLogger(GroupReplica.class);
+public final class Copy implements StoreAccess {
+  static final String LOG_STOPPED = "The group's Raft log stopped; see the worker's log.";
+  private static final Logger LOGGER = LoggerFactory.getLogger(Copy.class);
 
   private final OpenableStore store;
   private final ValueRoutes values;
   private final SlotReporter reporter = new SlotReporter();
   private final CheckedClaims claims = new CheckedClaims();
-  private final CopyRenewal renewal;
-  private final Executor closing;
+  private final Scheduler scheduler;
 
   private final Supplier<Optional<String>> lackOfSpace;
 
@@ -52,6 +50,7 @@ public final class GroupReplica implements StoreAccess {
   private volatile int divergentSlots;
 
   private volatile boolean isClosing;
+  private volatile CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
 
   /** Whether it is being given up and must not be opened. */
   private volatile boolean isLeaving;
@@ -70,7 +69,7 @@ public final class GroupReplica implements StoreAccess {
    * @param lackOfSpace returns a message when the disk has too little space for it; empty while
    *     there is enough
    */
-  GroupReplica(
+  Copy(
       Group group,
       Openable.Opener<Store> opener,
       BodyRules bodies,
@@ -78,8 +77,7 @@ public final class GroupReplica implements StoreAccess {
       Scheduler scheduler) {
     this.group = group;
     this.lackOfSpace = lackOfSpace;
-    this.renewal = new CopyRenewal(scheduler);
-    this.closing = scheduler.threads("close-group-" + group.id());
+    this.scheduler = scheduler;
     this.last = new GroupStatus(group.id(), GroupStatus.CLOSED, 0, null, 0, 0, 0, 0);
     this.store = new OpenableStore(opener, scheduler);
     this.values = new ValueRoutes(this, bodies);
@@ -92,7 +90,7 @@ public final class GroupReplica implements StoreAccess {
 
   /** Whether it is a copy of this group, and not of an earlier one with the same id. */
   boolean isOf(Group known) {
-    return group.uuid().equals(known.uuid());
+    return Objects.equals(group.uuid(), known.uuid());
   }
 
   /** Updates the members and the leader of the group. */
@@ -104,11 +102,10 @@ public final class GroupReplica implements StoreAccess {
   void leave() {
     if (!isLeaving) {
       isLeaving = true;
-      closeSoon();
+      closeSoon(null);
     }
   }
 
-  /** Whether it is closed or closing because it is given up. */
   boolean isLeaving() {
     return isLeaving;
   }
@@ -118,16 +115,15 @@ public final class GroupReplica implements StoreAccess {
     isLeaving = false;
   }
 
-  CopyState state() {
+  /** Its state now. */
+  public CopyState state() {
     if (isLeaving) {
-      return isClosing || renewal.isRunning() || store.isOpen()
-          ? CopyState.LEAVING
-          : CopyState.LEFT;
+      return isClosing || !renewal.isDone() || store.isOpen() ? CopyState.LEAVING : CopyState.LEFT;
     }
     if (isClosing) {
       return CopyState.CLOSING;
     }
-    if (renewal.isRunning()) {
+    if (!renewal.isDone()) {
       return CopyState.RENEWING;
     }
     if (store.isOpen()) {
@@ -162,25 +158,35 @@ public final class GroupReplica implements StoreAccess {
     store.with(use);
   }
 
-  /** Opens it. If that fails, it stays closed, and its reports to the master have the reason. */
-  void open() {
-    if (isLeaving || renewal.isRunning()) {
+  /** Opens it, unless it is open, given up or being renewed. A failure is kept for its reports. */
+  void open() throws IOException {
+    if (isLeaving || !renewal.isDone()) {
       return;
     }
     try {
       store.open();
-      if (why.problem() != null) {
-        LOGGER.info("This worker's copy of group {} is open again", group.id());
-      }
-      why = WhyClosed.because(null);
+    } catch (IOException | RuntimeException | Error e) {
+      why = WhyClosed.after(e);
+      throw e;
+    }
+    if (why.problem() != null) {
+      LOGGER.info("This worker's copy of group {} is open again", group.id());
+    }
+    why = WhyClosed.because(null);
+  }
+
+  /**
+   * The same, but only logs a failure. This is tried again and again, so each cause is logged once.
+   */
+  void tryToOpen() {
+    String known = why.causes();
+    try {
+      open();
     } catch (IOException | RuntimeException | Error e) {
       // Errors, too: a copy that cannot be opened must not stop the others.
-      WhyClosed found = WhyClosed.after(e);
-      // Opening is tried again and again, so only new causes are logged.
-      if (!found.causes().equals(why.causes()) && !found.isQuarantined()) {
+      if (!Objects.equals(why.causes(), known) && !why.isQuarantined()) {
         LOGGER.error("This worker's copy of group {} cannot be opened", group.id(), e);
       }
-      why = found;
     }
   }
 
@@ -194,37 +200,6 @@ public final class GroupReplica implements StoreAccess {
         : Optional.ofNullable(why.damage());
   }
 
-  /**
-   * The digests of its data at a checkpoint, and known damage.
-   *
-   * @throws KittenException NOT_FOUND while it has neither, UNAVAILABLE while it is closed
-   */
-  public CopyDigest digest(long checkpoint) {
-    Optional<Checkpoint> reached =
-        store.ask(opened -> opened.checkpoint(checkpoint)).flatMap(found -> found);
-    Optional<String> damage = damage();
-    if (reached.isEmpty() && damage.isEmpty()) {
-      throw store.isOpen()
-          ? new KittenException(
-              ErrorCode.NOT_FOUND,
-              "This copy has not reached that checkpoint, or has restarted since.")
-          : new KittenException(ErrorCode.UNAVAILABLE, "This copy is closed.");
-    }
-    return digest(reached, damage);
-  }
-
-  private static CopyDigest digest(Optional<Checkpoint> reached, Optional<String> damage) {
-    return new CopyDigest(
-        reached.map(Checkpoint::rest).orElse(null),
-        reached.map(Checkpoint::slots).orElse(null),
-        damage.orElse(null));
-  }
-
-  /** A summary of its contents. */
-  public CopyContents contents() {
-    return new CopyContents(group.uuid(), store.ask(GroupStatuses::contents).orElse(null));
-  }
-
   /** Sets in how many slots copies differed at the last comparison. */
   void setDivergentSlots(int count) {
     divergentSlots = count;
@@ -236,13 +211,44 @@ public final class GroupReplica implements StoreAccess {
   }
 
   /** Applies a function to its store; empty while it is closed. */
-  <T> Optional<T> ask(Function<Store, T> question) {
+  public <T> Optional<T> ask(Function<Store, T> question) {
     return store.ask(question);
   }
 
-  /** Begins to replace its database, so that it can be opened. Used by one thread. */
-  void renewSoon(CopyRenewal.Task task) {
-    renewal.start(group.id(), task, () -> why = WhyClosed.because(why.problem()));
+  /** Runs an action with its store; returns false while it is closed. */
+  @CanIgnoreReturnValue
+  boolean run(Consumer<Store> action) {
+    return store
+        .ask(
+            opened -> {
+              action.accept(opened);
+              return true;
+            })
+        .isPresent();
+  }
+
+  /**
+   * Begins to replace its database, so that it can be opened. Closing cancels that. Used by one
+   * thread.
+   */
+  void renewSoon(LocalCopies files) {
+    renewal = inBackground("renew", () -> renew(files));
+  }
+
+  private void renew(LocalCopies files) {
+    try {
+      LOGGER.info("Replacing this worker's copy of group {} by that of its leader", group.id());
+      files.renew(group, () -> isClosing);
+      LOGGER.info("This worker's copy of group {} was replaced", group.id());
+      why = WhyClosed.because(why.problem());
+    } catch (IOException | RuntimeException | Error e) {
+      LOGGER.warn(
+          "This worker's copy of group {} could not be replaced yet: {}", group.id(), e.toString());
+    }
+  }
+
+  private CompletableFuture<Void> inBackground(String name, Runnable task) {
+    return CompletableFuture.runAsync(task, scheduler.threads(name + "-group-" + group.id()));
   }
 
   /** Whether its store is open. */
@@ -250,18 +256,13 @@ public final class GroupReplica implements StoreAccess {
     return store.isOpen();
   }
 
-  /** Its state in the group's log; empty while it is closed. */
-  public Optional<LogStatus> status() {
-    return store.ask(Store::logStatus);
-  }
-
   /** Its state for status answers; while it is closed the last one, with the reason as its role. */
   public GroupStatus describe() {
-    return describeOpen().orElseGet(() -> last.away(whyClosed()));
+    return store.ask(this::status).orElseGet(() -> last.away(whyClosed()));
   }
 
-  private Optional<GroupStatus> describeOpen() {
-    return store.ask(opened -> GroupStatuses.of(group.id(), opened));
+  private GroupStatus status(Store opened) {
+    return CopyReports.status(group.id(), opened);
   }
 
   private String whyClosed() {
@@ -273,13 +274,18 @@ public final class GroupReplica implements StoreAccess {
 
   /** Whether it answers requests for the group's keys, as far as it knows. */
   public boolean leads() {
-    return store.ask(Store::role).filter(LogStatus.Role::leads).isPresent();
+    return store.ask(this::leads).orElse(false);
+  }
+
+  /** The only copy answers reads even after its log has stopped. */
+  private boolean leads(Store opened) {
+    return !group.isReplicated() || opened.role().leads();
   }
 
   /** Whether it answers requests for the keys of this slot, as far as it knows. */
-  public boolean answersFor(int slot) {
+  boolean answersFor(int slot) {
     return claims.mayAnswer(group)
-        && store.ask(opened -> opened.role().leads() && opened.slots().isHere(slot)).orElse(false);
+        && store.ask(opened -> leads(opened) && opened.slots().isHere(slot)).orElse(false);
   }
 
   /**
@@ -296,6 +302,11 @@ public final class GroupReplica implements StoreAccess {
         .orElseGet(() -> reportClosed(agreed));
   }
 
+  /** The shorter report about a solo group; empty while it is closed. */
+  Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> sendingTo) {
+    return store.ask(opened -> reporter.report(group, opened.slots(), view, sendingTo));
+  }
+
   private GroupReport reportClosed(Configuration agreed) {
     String problem = why.problem();
     Optional<String> lack = lackOfSpace.get();
@@ -309,8 +320,8 @@ public final class GroupReplica implements StoreAccess {
         agreed,
         false,
         0,
-        problem != null && lack.isEmpty() && !renewal.isRunning(),
-        renewal.isRunning(),
+        problem != null && lack.isEmpty() && renewal.isDone(),
+        !renewal.isDone(),
         group.uuid());
   }
 
@@ -326,7 +337,7 @@ public final class GroupReplica implements StoreAccess {
     return new GroupReport(
         group.id(),
         status.term(),
-        leads ? reporter.report(group.id(), group.id(), opened.slots(), view, sendingTo) : null,
+        leads ? reporter.report(group, opened.slots(), view, sendingTo) : null,
         status.applied(),
         opened.missingBlobs(),
         lack.orElse(isStopped ? LOG_STOPPED : null),
@@ -350,28 +361,21 @@ public final class GroupReplica implements StoreAccess {
     }
   }
 
-  /** Closes it in the background, after the requests that use it. */
-  @CanIgnoreReturnValue
-  CompletableFuture<Void> closeSoon() {
-    return closeSoon(null);
-  }
-
-  /** The same because its log stopped. */
-  void closeStopped() {
-    closeSoon(LOG_STOPPED);
-  }
-
-  /** The same for this reason, which its reports have until it is open again; null for none. */
+  /**
+   * Closes it in the background, after the requests that use it.
+   *
+   * @param reason what its reports say until it is open again; null if closing was requested
+   */
   @CanIgnoreReturnValue
   CompletableFuture<Void> closeSoon(String reason) {
     isClosing = true;
-    return CompletableFuture.runAsync(() -> closeNow(reason), closing);
+    return inBackground("close", () -> closeNow(reason));
   }
 
   private void closeNow(String reason) {
     try {
-      renewal.end();
-      describeOpen().ifPresent(status -> last = status);
+      scheduler.join(renewal);
+      store.ask(this::status).ifPresent(status -> last = status);
       why = WhyClosed.because(reason);
       store.close();
     } catch (IOException | RuntimeException | Error e) {

@@ -1,0 +1,138 @@
+package io.kittenfs.worker;
+
+import io.kittenfs.api.KeysHere;
+import io.kittenfs.client.routed.OwnSlots;
+import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.store.Listing;
+import io.kittenfs.store.Store;
+import io.kittenfs.wire.KeyReplica;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ListingEntry;
+import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import io.kittenfs.worker.values.ValueRoutes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/**
+ * Reads this worker's cluster keys from its copies. Safe for many threads.
+ *
+ * @param requests counts the requests for keys
+ */
+record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
+    implements KeysHere, OwnSlots {
+  @Override
+  public boolean answersFor(int slot) {
+    return copies.answerFor(slot);
+  }
+
+  @Override
+  public boolean hasCopyOf(int slot) {
+    return copies.withSlot(slot).isPresent();
+  }
+
+  @Override
+  public ValueRoutes values(int slot) {
+    requests.increment();
+    return copies.forSlot(slot).values();
+  }
+
+  @Override
+  public void readStale(Exchange exchange, Key key, Duration maxStale) throws IOException {
+    int slot = key.hash().slot(SlotTable.SLOTS);
+    int self =
+        identity.index().orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
+    values(slot).getStale(exchange, key, self, maxStale);
+  }
+
+  @Override
+  public KeyReplica explain(Key key, OptionalInt group) throws IOException {
+    int slot = key.hash().slot(SlotTable.SLOTS);
+    Copy copy = group.isPresent() ? copies.ofGroup(group) : copies.forSlot(slot);
+    boolean isShared = copy.group().isReplicated();
+    return copy.call(
+        store -> {
+          Optional<Metadata> metadata =
+              isShared && group.isPresent() ? store.copyOf(key) : store.metadata(key);
+          LogStatus log = store.logStatus();
+          return new KeyReplica(
+              identity.index().orElseThrow(),
+              WorkerFacts.wireName(isShared ? log.role() : store.slots().status(slot).role()),
+              store.slots().overview().epoch(slot),
+              metadata.map(Metadata::etag).orElse(null),
+              metadata.map(found -> found.digest().toString()).orElse(null),
+              metadata.map(Metadata::size).orElse(null),
+              isShared ? log.applied() : null,
+              null,
+              store
+                  .blobs()
+                  .has(key)
+                  .filter(there -> isShared)
+                  .map(there -> there ? KeyReplica.Blob.PRESENT : KeyReplica.Blob.MISSING)
+                  .orElse(null));
+        });
+  }
+
+  @Override
+  public boolean areOf(int worker) {
+    return identity.hasIndex(worker);
+  }
+
+  @Override
+  public ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
+      throws IOException {
+    return copies
+        .ofGroup(OptionalInt.of(group))
+        .call(store -> page(store, scope, after, limit, bytes));
+  }
+
+  /** A page of the keys of a store, in the form that other nodes receive. */
+  static ListingPage page(
+      Store store, ListScope scope, Optional<Key> after, int limit, long bytes) {
+    Listing listing = store.list(scope, after, limit, bytes);
+    return new ListingPage(
+        inOrder(listing, scope.deleted()),
+        listing.next().map(Key::text).orElse(null),
+        listing.slots());
+  }
+
+  private static List<ListedKey> inOrder(Listing listing, boolean isOfDeleted) {
+    Stream<ListedKey> keys = listing.entries().stream().map(found -> entry(found, isOfDeleted));
+    return listing.prefixes().isEmpty()
+        ? keys.toList()
+        : Stream.concat(keys, listing.prefixes().stream().map(ListedKey::ofPrefix))
+            .sorted(Comparator.comparing(ListedKey::key))
+            .toList();
+  }
+
+  private static ListedKey entry(Metadata metadata, boolean isDeleted) {
+    ListingEntry entry =
+        new ListingEntry(
+            metadata.key().text(),
+            metadata.size(),
+            isDeleted ? null : metadata.etag(),
+            metadata.contentType(),
+            "sha-256:" + metadata.digest(),
+            metadata.md5().orElse(null),
+            metadata.modified(),
+            metadata.expires().orElse(null),
+            isDeleted ? metadata.written() : null);
+    return new ListedKey(metadata.key(), new String(WireJson.write(entry), StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,123 @@
+package io.kittenfs.worker.groups;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * This worker's copies, by group and by slot: that of its solo group, once the worker has an index,
+ * and those of replicated groups. {@link CopyKeeper} adds and removes them. Safe for use by many
+ * threads.
+ */
+public final class Copies {
+  private final WorkerIdentity identity;
+  private final ConcurrentNavigableMap<Integer, Copy> byGroup = new ConcurrentSkipListMap<>();
+
+  /** Begins without copies. */
+  public Copies(WorkerIdentity identity) {
+    this.identity = identity;
+  }
+
+  Map<Integer, Copy> byGroup() {
+    return byGroup;
+  }
+
+  /** All copies, ordered by group id. */
+  public Collection<Copy> all() {
+    return byGroup.values();
+  }
+
+  /** The same without that of the solo group. Shows later changes. */
+  public Collection<Copy> replicated() {
+    return byGroup.tailMap(Member.MAX_INDEX, false).values();
+  }
+
+  /** The copy of a group; empty when it is not here. */
+  public Optional<Copy> find(int group) {
+    return Optional.ofNullable(byGroup.get(group));
+  }
+
+  /** The copy of the solo group; empty before it is first opened. */
+  public Optional<Copy> solo() {
+    return identity.index().map(byGroup::get);
+  }
+
+  /**
+   * The copy of a replicated group.
+   *
+   * @throws KittenException with this code when there is none
+   */
+  public Copy ofReplicated(int group, ErrorCode none) {
+    return find(group)
+        .filter(copy -> copy.group().isReplicated())
+        .orElseThrow(
+            () -> new KittenException(none, "This worker has no copy of group " + group + "."));
+  }
+
+  /**
+   * The copy of a group that another node names.
+   *
+   * @param group its id; empty for the solo group
+   * @throws KittenException UNAVAILABLE when there is none
+   */
+  public Copy ofGroup(OptionalInt group) {
+    return group.isEmpty() || identity.hasIndex(group.getAsInt())
+        ? solo().orElseThrow(OpenableStore::closed)
+        : ofReplicated(group.getAsInt(), ErrorCode.UNAVAILABLE);
+  }
+
+  /**
+   * The copy that answers for a slot, which is found there before the master reports a move. Else
+   * that of the group that owns the slot according to the map, if it is here.
+   */
+  public Optional<Copy> withSlot(int slot) {
+    Copy known = byGroup.get(identity.view().slots().group(slot));
+    if (known == null || !known.answersFor(slot)) {
+      for (Copy copy : all()) {
+        if (copy.answersFor(slot)) {
+          return Optional.of(copy);
+        }
+      }
+    }
+    return Optional.ofNullable(known);
+  }
+
+  /** The same, or else the copy of the solo group, which refuses requests and names the owner. */
+  public Copy forSlot(int slot) {
+    return withSlot(slot).orElseGet(() -> ofGroup(OptionalInt.empty()));
+  }
+
+  /** Whether a copy answers requests for a slot, as far as it knows without waiting. */
+  public boolean answerFor(int slot) {
+    for (Copy copy : all()) {
+      if (copy.answersFor(slot)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The address of the worker that leads a group; empty while that is this one, or unknown. If the
+   * copy here knows no leader, the one that the master reported is used.
+   */
+  public Optional<NodeAddress> leaderElsewhere(int group) {
+    return find(group)
+        .flatMap(copy -> copy.ask(store -> store.logStatus().leader()))
+        .filter(OptionalInt::isPresent)
+        .map(OptionalInt::getAsInt)
+        .or(() -> identity.view().group(group).flatMap(Group::leader))
+        .filter(worker -> !identity.hasIndex(worker))
+        .flatMap(identity.view()::member)
+        .map(Member::address);
+  }
+}

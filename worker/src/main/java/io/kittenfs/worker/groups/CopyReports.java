@@ -1,0 +1,78 @@
+package io.kittenfs.worker.groups;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.log.LogStatus;
+import io.kittenfs.store.SlotOverview;
+import io.kittenfs.store.SlotStatus;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.StoreStats;
+import io.kittenfs.store.record.Checkpoint;
+import io.kittenfs.wire.CopyContents;
+import io.kittenfs.wire.CopyDigest;
+import io.kittenfs.wire.GroupStatus;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Describes this worker's copy of a group to other nodes. */
+public final class CopyReports {
+  private CopyReports() {}
+
+  /**
+   * The state of a copy.
+   *
+   * @param group the id of the group
+   * @param store of the copy
+   */
+  public static GroupStatus status(int group, Store store) {
+    // The log first: a missing file is counted before the log shows its entry as applied.
+    LogStatus log = store.logStatus();
+    return new GroupStatus(
+        group,
+        log.role().name().toLowerCase(Locale.ROOT),
+        log.term(),
+        log.leader().isPresent() ? log.leader().getAsInt() : null,
+        log.applied(),
+        log.committed(),
+        log.leaseMillis(),
+        store.missingBlobs());
+  }
+
+  /** A summary of its contents. */
+  public static CopyContents contents(Copy copy) {
+    return new CopyContents(copy.group().uuid(), copy.ask(CopyReports::stored).orElse(null));
+  }
+
+  private static CopyContents.Stored stored(Store opened) {
+    StoreStats stats = opened.stats();
+    SlotOverview slots = opened.slots().overview();
+    return new CopyContents.Stored(
+        stats.keys(),
+        stats.bytes(),
+        opened.lastChange(),
+        slots.owned(),
+        slots.all().stream().filter(SlotStatus::mayArrive).map(SlotStatus::slot).toList());
+  }
+
+  /**
+   * The digests of its data at a checkpoint, and known damage.
+   *
+   * @throws KittenException NOT_FOUND while it has neither, UNAVAILABLE while it is closed
+   */
+  public static CopyDigest digest(Copy copy, long checkpoint) {
+    Optional<Checkpoint> reached =
+        copy.ask(opened -> opened.checkpoint(checkpoint)).flatMap(found -> found);
+    Optional<String> damage = copy.damage();
+    if (reached.isEmpty() && damage.isEmpty()) {
+      throw copy.isOpen()
+          ? new KittenException(
+              ErrorCode.NOT_FOUND,
+              "This copy has not reached that checkpoint, or has restarted since.")
+          : new KittenException(ErrorCode.UNAVAILABLE, "This copy is closed.");
+    }
+    return new CopyDigest(
+        reached.map(Checkpoint::rest).orElse(null),
+        reached.map(Checkpoint::slots).orElse(null),
+        damage.orElse(null));
+  }
+}
