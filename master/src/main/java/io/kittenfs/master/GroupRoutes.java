@@ -1,5 +1,6 @@
 package io.kittenfs.master;
 
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.client.NodeUnreachableException;
@@ -19,7 +20,6 @@ import io.kittenfs.wire.CopyContents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 
 /** The routes for groups: list them, choose a leader, compare copies, recover a group. */
 final class GroupRoutes {
@@ -45,16 +45,9 @@ final class GroupRoutes {
     routes.command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
   }
 
-  private static int group(Exchange exchange) {
-    return number(
-        exchange.pathParameter("group"),
-        id -> id <= Group.MAX_ID,
-        "The id of a group is a number from 0 to " + Group.MAX_ID + ".");
-  }
-
   /** The leader compares the copies and reports the result in its heartbeats. */
   private void scrub(Exchange exchange) throws IOException {
-    int id = group(exchange);
+    int id = NamedIds.groupInPath(exchange);
     ClusterFacts now = node.use(MasterStore::facts);
     Group group =
         now.snapshot()
@@ -79,7 +72,7 @@ final class GroupRoutes {
   }
 
   private void recover(Exchange exchange) throws IOException {
-    int group = group(exchange);
+    int group = NamedIds.groupInPath(exchange);
     int worker =
         worker(exchange, "Set ?worker=INDEX to the worker whose copy the group continues with.");
     boolean acceptLoss = exchange.query().flag("accept_loss");
@@ -105,7 +98,7 @@ final class GroupRoutes {
   }
 
   private void lead(Exchange exchange) throws IOException {
-    int group = group(exchange);
+    int group = NamedIds.groupInPath(exchange);
     int worker = worker(exchange, "Set ?worker=INDEX to the member that should lead the group.");
     GroupStatus led =
         node.use(
@@ -118,14 +111,11 @@ final class GroupRoutes {
   }
 
   private static int worker(Exchange exchange, String otherwise) {
-    return number(
-        exchange.query().get("worker").orElse(""), index -> index <= Member.MAX_INDEX, otherwise);
-  }
-
-  private static int number(String text, IntPredicate fits, String otherwise) {
-    if (text.matches("[0-9]{1,6}") && fits.test(Integer.parseInt(text))) {
-      return Integer.parseInt(text);
-    }
-    throw new KittenException(ErrorCode.INVALID_REQUEST, otherwise);
+    return exchange
+        .query()
+        .wholeNumber("worker")
+        .filter(index -> index <= Member.MAX_INDEX)
+        .orElseThrow(() -> new KittenException(ErrorCode.INVALID_REQUEST, otherwise))
+        .intValue();
   }
 }

@@ -83,10 +83,7 @@ final class LiveFeeds implements Closeable {
 
   /** Sends events until the source has no more, or this is closed. */
   void run(Exchange exchange, Source source) throws IOException {
-    exchange.status(200);
-    exchange.header("Content-Type", TYPE);
-    exchange.header("Cache-Control", "no-store");
-    exchange.header("X-Content-Type-Options", "nosniff");
+    exchange.begin(200, TYPE);
     // nginx would keep events until its buffer is full.
     exchange.header("X-Accel-Buffering", "no");
     if (exchange.method().equals("HEAD")) {

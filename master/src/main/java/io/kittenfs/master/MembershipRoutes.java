@@ -3,6 +3,7 @@ package io.kittenfs.master;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -35,7 +36,7 @@ final class MembershipRoutes {
   }
 
   private void drain(Exchange exchange, boolean draining) throws IOException {
-    int index = WorkerRoutes.index(exchange);
+    int index = NamedIds.workerInPath(exchange);
     WorkerStatus drained =
         node.use(
             store -> {
@@ -54,7 +55,7 @@ final class MembershipRoutes {
   record Removed(int removed, @JsonInclude(JsonInclude.Include.NON_NULL) Discarded discarded) {}
 
   private void remove(Exchange exchange) throws IOException {
-    int index = WorkerRoutes.index(exchange);
+    int index = NamedIds.workerInPath(exchange);
     boolean discard = exchange.query().flag("discard");
     Removed removed =
         node.use(
@@ -97,12 +98,12 @@ final class MembershipRoutes {
   private record Adopted(long adopted, @JsonSetter(nulls = Nulls.AS_EMPTY) long bytes) {}
 
   private void adopt(Exchange exchange) throws IOException {
-    int index = WorkerRoutes.index(exchange);
+    int index = NamedIds.workerInPath(exchange);
     WorkerStatus worker = node.use(store -> store.facts().status(index));
     byte[] answer = client.adopt(worker.address(), ADOPTION_DEADLINE);
     // The adoption is complete, even if the store was closed meanwhile.
     node.find(MasterStore::events).ifPresent(events -> tell(events, index, answer));
-    exchange.header("Cache-Control", "no-store");
+
     Json.writeBytes(exchange, 200, answer);
   }
 

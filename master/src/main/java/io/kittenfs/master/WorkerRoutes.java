@@ -1,6 +1,7 @@
 package io.kittenfs.master;
 
 import io.kittenfs.api.Bulkhead;
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -12,7 +13,6 @@ import io.kittenfs.http.Query;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.registry.RegistrationRefusedException;
-import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.Heartbeat;
@@ -66,19 +66,19 @@ final class WorkerRoutes {
         .get(
             "/workers/{index}",
             exchange -> {
-              int index = index(exchange);
+              int index = NamedIds.workerInPath(exchange);
               Json.write(exchange, 200, node.use(store -> store.facts().status(index)));
             })
         .get("/workers/{index}/stats", this::stats);
   }
 
   private void stats(Exchange exchange) throws IOException {
-    int index = index(exchange);
+    int index = NamedIds.workerInPath(exchange);
     WorkerStatus worker = node.use(store -> store.facts().status(index));
     questions.run(
         () -> {
           byte[] answer = client.stats(worker.address(), STATS_DEADLINE);
-          exchange.header("Cache-Control", "no-store");
+
           Json.writeBytes(exchange, 200, answer);
         });
   }
@@ -147,15 +147,5 @@ final class WorkerRoutes {
       return url;
     }
     throw new KittenException(ErrorCode.INVALID_REQUEST, NO_URL);
-  }
-
-  /** The index in the path of a request. */
-  static int index(Exchange exchange) {
-    String text = exchange.pathParameter("index");
-    if (text.matches("[0-9]{1,5}") && Integer.parseInt(text) <= Member.MAX_INDEX) {
-      return Integer.parseInt(text);
-    }
-    throw new KittenException(
-        ErrorCode.INVALID_REQUEST, "An index is a number from 0 to " + Member.MAX_INDEX + ".");
   }
 }

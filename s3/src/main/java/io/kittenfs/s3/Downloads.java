@@ -32,13 +32,7 @@ final class Downloads {
   }
 
   private static KvRequest read(Exchange exchange, Key key) {
-    return new KvRequest(
-        exchange.method(),
-        KvRequest.VALUES,
-        key,
-        Map.of(),
-        ObjectFields.conditions(exchange),
-        Optional.empty());
+    return KvRequest.of(exchange.method(), key, Map.of(), ObjectFields.conditions(exchange));
   }
 
   /** Answers without a waiting thread, however slowly the client reads; see {@link QuickRoute}. */

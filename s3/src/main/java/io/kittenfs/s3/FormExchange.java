@@ -5,20 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.CharMatcher;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.ResponseInMemory;
 import io.kittenfs.model.RepresentationFields;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ReadableByteChannel;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpFields;
 
 /** A form as the PUT that it stands for: its fields are header fields, its file is the body. */
-final class FormExchange extends ResponseInMemory {
+final class FormExchange extends InternalExchange {
   private static final Pattern OF_OBJECTS =
       Pattern.compile(
           String.join("|", RepresentationFields.NAMES)
@@ -31,21 +29,33 @@ final class FormExchange extends ResponseInMemory {
   private final Exchange post;
   private final Form form;
   private final FormPolicy.Lengths lengths;
-  private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
   /**
    * @throws S3Error when a field cannot be a header field
    */
   FormExchange(Exchange post, Form form, FormPolicy.Lengths lengths) {
-    super(new ByteArrayOutputStream());
+    super(
+        new Head(
+            "PUT",
+            post.rawPath(),
+            new Query(null),
+            fields(form),
+            -1,
+            post::remoteAddress,
+            post::requestId),
+        new ByteArrayOutputStream());
     this.post = post;
     this.form = form;
     this.lengths = lengths;
-    form.fields().forEach(this::add);
-    headers.put("Transfer-Encoding", "chunked");
   }
 
-  private void add(String name, String value) {
+  private static HttpFields fields(Form form) {
+    HttpFields.Mutable headers = HttpFields.build();
+    form.fields().forEach((name, value) -> add(headers, name, value));
+    return headers.put("Transfer-Encoding", "chunked");
+  }
+
+  private static void add(HttpFields.Mutable headers, String name, String value) {
     if (!OF_OBJECTS.matcher(name).matches()) {
       return;
     }
@@ -86,46 +96,6 @@ final class FormExchange extends ResponseInMemory {
         return read;
       }
     };
-  }
-
-  @Override
-  public String method() {
-    return "PUT";
-  }
-
-  @Override
-  public String rawPath() {
-    return post.rawPath();
-  }
-
-  @Override
-  public Query query() {
-    return new Query(null);
-  }
-
-  @Override
-  public List<String> headers(String name) {
-    return headers.containsKey(name) ? List.of(headers.get(name)) : List.of();
-  }
-
-  @Override
-  public List<String> headerNames() {
-    return List.copyOf(headers.keySet());
-  }
-
-  @Override
-  public String remoteAddress() {
-    return post.remoteAddress();
-  }
-
-  @Override
-  public String requestId() {
-    return post.requestId();
-  }
-
-  @Override
-  public long contentLength() {
-    return -1;
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.kittenfs.client.ReplayableBody;
 import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.model.Key;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.Optional;
  * another key. Each must still be the one that was chosen. Used by one thread.
  */
 final class JoinedValues extends ReplayableBody {
-  private static final int BUFFER_BYTES = 32 << 10;
 
   private final ClusterClient client;
   private final List<Part> parts = new ArrayList<>();
@@ -54,27 +52,17 @@ final class JoinedValues extends ReplayableBody {
       List<Map.Entry<String, String>> headers =
           new ArrayList<>(List.of(Map.entry("If-Match", part.etag())));
       part.range().ifPresent(range -> headers.add(Map.entry("Range", range)));
-      KvRequest get =
-          new KvRequest("GET", KvRequest.VALUES, part.key(), Map.of(), headers, Optional.empty());
+      KvRequest get = KvRequest.of("GET", part.key(), Map.of(), headers);
       try (NodeStream value = client.send(get)) {
         if (value.status() != 200 && value.status() != 206) {
           throw S3Error.of(value.status(), "");
         }
-        byte[] buffer = new byte[BUFFER_BYTES];
-        InputStream in = value.body();
-        for (int read = read(in, buffer); read >= 0; read = read(in, buffer)) {
-          out.write(buffer, 0, read);
-        }
+        value.copyTo(
+            out,
+            cause ->
+                new S3Error(
+                    503, "SlowDown", "Reading a part failed. Nothing was stored; try again."));
       }
-    }
-  }
-
-  /** A failure here must not look like one of the destination. */
-  private static int read(InputStream in, byte[] buffer) {
-    try {
-      return in.read(buffer);
-    } catch (IOException e) {
-      throw new S3Error(503, "SlowDown", "Reading a part failed. Nothing was stored; try again.");
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.kittenfs.s3;
 
 import io.kittenfs.api.KvRoutes;
+import io.kittenfs.api.PutHead;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.ReplayableBody;
@@ -67,7 +68,7 @@ final class ObjectRoutes {
       List<Map.Entry<String, String>> headers,
       Map<String, String> parameters,
       ReplayableBody body) {
-    return new KvRequest("PUT", KvRequest.VALUES, key, parameters, headers, Optional.of(body));
+    return KvRequest.of("PUT", key, parameters, headers).withBody(body);
   }
 
   /** Whether a PUT needs only one request to the owner. The refusal of If-Match needs a second. */
@@ -88,7 +89,7 @@ final class ObjectRoutes {
     if (keys.isHere(key)) {
       OwnExchange own = new OwnExchange(exchange, put, body);
       return keys.values(key)
-          .putRawNow(own, key, body.bytes())
+          .putNow(own, key, PutHead.ofRaw(own), body.bytes())
           .thenApply(isStored -> isStored && answerStored(exchange, own.answered()::get));
     }
     return client.trySend(
@@ -132,7 +133,7 @@ final class ObjectRoutes {
     OwnExchange own = new OwnExchange(exchange, put, body);
     Optional<NodeStream> sent;
     try {
-      sent = client.send(put, () -> keys.values(key).putRaw(own, key));
+      sent = client.send(put, () -> keys.values(key).put(own, key, PutHead.ofRaw(own), body));
     } catch (KittenException refusal) {
       throw explained(S3Error.of(refusal), key, headers);
     }
@@ -210,9 +211,7 @@ final class ObjectRoutes {
 
   /** The properties of an existing value. */
   NodeStream open(Key key, List<Map.Entry<String, String>> conditions) throws IOException {
-    NodeStream value =
-        client.send(
-            new KvRequest("HEAD", KvRequest.VALUES, key, Map.of(), conditions, Optional.empty()));
+    NodeStream value = client.send(KvRequest.of("HEAD", key, Map.of(), conditions));
     if (value.status() == 200) {
       return value;
     }
@@ -260,10 +259,7 @@ final class ObjectRoutes {
   /** Deletes a key, if there is one. */
   void delete(Key key, Map<String, String> parameters, List<Map.Entry<String, String>> conditions)
       throws IOException {
-    try (NodeStream answer =
-        client.send(
-            new KvRequest(
-                "DELETE", KvRequest.VALUES, key, parameters, conditions, Optional.empty()))) {
+    try (NodeStream answer = client.send(KvRequest.of("DELETE", key, parameters, conditions))) {
       if (answer.status() >= 300) {
         S3Error refusal = explained(S3Error.of(answer), key, conditions);
         if (refusal.status() != 404) {

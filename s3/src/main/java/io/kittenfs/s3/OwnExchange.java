@@ -4,25 +4,22 @@ import com.google.common.base.Joiner;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.ReplayableBody;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.ResponseInMemory;
 import io.kittenfs.http.request.BodySource;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import org.eclipse.jetty.http.HttpFields;
 
 /**
  * A request for the owner of a key, when that is this node: its store answers directly, without a
  * connection to itself. Used by one thread at a time.
  */
-final class OwnExchange extends ResponseInMemory {
+final class OwnExchange extends InternalExchange {
   private final Exchange client;
-  private final KvRequest request;
   private final BodySource body;
   private boolean isStreamed;
 
@@ -31,10 +28,26 @@ final class OwnExchange extends ResponseInMemory {
    * @param body the body of the request, as a stream
    */
   OwnExchange(Exchange client, KvRequest request, BodySource body) {
-    super(new ByteArrayOutputStream());
+    super(head(client, request), new ByteArrayOutputStream());
     this.client = client;
-    this.request = request;
+
     this.body = body;
+  }
+
+  private static Head head(Exchange client, KvRequest request) {
+    long length = request.body().map(ReplayableBody::contentLength).orElse(0L);
+    HttpFields.Mutable fields = HttpFields.build().add("Content-Length", Long.toString(length));
+    request.headers().forEach(field -> fields.add(field.getKey(), field.getValue()));
+    // The parameters that this package sends need no escapes.
+    Query query = new Query(Joiner.on('&').withKeyValueSeparator('=').join(request.parameters()));
+    return new Head(
+        request.method(),
+        request.route(),
+        query,
+        fields,
+        length,
+        client::remoteAddress,
+        client::requestId);
   }
 
   /**
@@ -63,56 +76,6 @@ final class OwnExchange extends ResponseInMemory {
     describe();
     isStreamed = true;
     client.send(value);
-  }
-
-  @Override
-  public String method() {
-    return request.method();
-  }
-
-  @Override
-  public String rawPath() {
-    return request.route();
-  }
-
-  /** The parameters that this package sends need no escapes. */
-  @Override
-  public Query query() {
-    return new Query(Joiner.on('&').withKeyValueSeparator('=').join(request.parameters()));
-  }
-
-  @Override
-  public List<String> headers(String name) {
-    if (name.equalsIgnoreCase("Content-Length")) {
-      return List.of(Long.toString(contentLength()));
-    }
-    List<String> values = new ArrayList<>();
-    for (Map.Entry<String, String> field : request.headers()) {
-      if (field.getKey().equalsIgnoreCase(name)) {
-        values.add(field.getValue());
-      }
-    }
-    return values;
-  }
-
-  @Override
-  public List<String> headerNames() {
-    return request.headers().stream().map(Map.Entry::getKey).distinct().toList();
-  }
-
-  @Override
-  public String remoteAddress() {
-    return client.remoteAddress();
-  }
-
-  @Override
-  public String requestId() {
-    return client.requestId();
-  }
-
-  @Override
-  public long contentLength() {
-    return request.body().map(ReplayableBody::contentLength).orElse(0L);
   }
 
   @Override

@@ -165,13 +165,12 @@ final class Adoption {
   private boolean create(OpenValue value) throws IOException, KeyRefusedException {
     Metadata metadata = value.metadata();
     KvRequest request =
-        new KvRequest(
-            "PUT",
-            KvRequest.VALUES,
-            metadata.key(),
-            metadata.expires().map(this::ttl).orElse(Map.of()),
-            headers(metadata),
-            Optional.of(new OwnValue(value)));
+        KvRequest.of(
+                "PUT",
+                metadata.key(),
+                metadata.expires().map(this::ttl).orElse(Map.of()),
+                headers(metadata))
+            .withBody(new OwnValue(value));
     try (NodeStream answer = client.send(request)) {
       return switch (answer.status()) {
         case 200, 201 -> true;

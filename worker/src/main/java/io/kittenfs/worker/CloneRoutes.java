@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.client.NodeStream;
@@ -57,7 +58,7 @@ final class CloneRoutes {
 
   /** {@code GET|POST /clone/{index}}: copies the node-local keys of that worker to this one. */
   void cloneFrom(Exchange exchange) throws IOException {
-    int index = WorkerIndex.parse(exchange.pathParameter("index"));
+    int index = NamedIds.workerInPath(exchange);
     boolean replace = exchange.query().flag("replace");
     NodeAddress source = peers.find(index);
     stores.with(store -> answer(exchange, index, copy(store, source, index, replace)));

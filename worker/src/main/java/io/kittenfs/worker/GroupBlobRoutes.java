@@ -2,6 +2,7 @@ package io.kittenfs.worker;
 
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -9,7 +10,6 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.Group;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreSnapshot;
 import io.kittenfs.store.blob.BlobContent;
@@ -58,7 +58,8 @@ final class GroupBlobRoutes {
    */
   private void receive(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
-    BlobContent blob = new BlobContent(id(exchange), sha256(exchange), size(exchange));
+    BlobContent blob =
+        new BlobContent(id(exchange), sha256(exchange), exchange.query().requiredNumber("size", 1));
     if (exchange.contentLength() >= 0 && exchange.contentLength() != blob.size()) {
       throw invalid("The length of the body is not that of the parameter ?size=.");
     }
@@ -130,20 +131,12 @@ final class GroupBlobRoutes {
   }
 
   private void status(Exchange exchange) throws IOException {
-    int group = group(exchange);
+    int group = NamedIds.groupInPath(exchange);
     copy(exchange).with(store -> Json.write(exchange, 200, CopyReports.status(group, store)));
   }
 
   private StoreAccess copy(Exchange exchange) {
-    return copies.apply(group(exchange));
-  }
-
-  static int group(Exchange exchange) {
-    String group = exchange.pathParameter("group");
-    if (!group.matches("[0-9]{1,6}") || Integer.parseInt(group) > Group.MAX_ID) {
-      throw invalid("The id of a group must be a number from 0 to " + Group.MAX_ID + ".");
-    }
-    return Integer.parseInt(group);
+    return copies.apply(NamedIds.groupInPath(exchange));
   }
 
   private static BlobId id(Exchange exchange) {
@@ -160,16 +153,6 @@ final class GroupBlobRoutes {
       throw invalid("The parameter ?sha256= must be " + SHA256_DIGITS + " lower-case hex digits.");
     }
     return HashCode.fromString(digits);
-  }
-
-  private static long size(Exchange exchange) {
-    return exchange
-        .query()
-        .wholeNumber("size")
-        .filter(size -> size > 0)
-        .orElseThrow(
-            () ->
-                invalid("The parameter ?size= must be a number from 1 to " + Long.MAX_VALUE + "."));
   }
 
   /** The log entry at which a record referred to the file; empty when the request names none. */

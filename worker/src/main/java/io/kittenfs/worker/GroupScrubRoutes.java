@@ -1,7 +1,7 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
@@ -40,7 +40,7 @@ final class GroupScrubRoutes {
         exchange,
         200,
         CopyReports.contents(
-            copies.ofReplicated(GroupBlobRoutes.group(exchange), ErrorCode.NOT_FOUND)));
+            copies.ofReplicated(NamedIds.groupInPath(exchange), ErrorCode.NOT_FOUND)));
   }
 
   /**
@@ -48,8 +48,8 @@ final class GroupScrubRoutes {
    * has reached that checkpoint and after a restart, 503 while the copy is closed.
    */
   private void digest(Exchange exchange) throws IOException {
-    int group = GroupBlobRoutes.group(exchange);
-    long checkpoint = checkpoint(exchange);
+    int group = NamedIds.groupInPath(exchange);
+    long checkpoint = exchange.query().requiredNumber("checkpoint", 0);
     // Not NOT_FOUND, which means that the copy may still reach the checkpoint.
     Json.write(
         exchange,
@@ -62,24 +62,14 @@ final class GroupScrubRoutes {
    * worker leads the group, or its copy has neither that checkpoint nor known damage.
    */
   private void quarantine(Exchange exchange) {
-    keeper.quarantine(GroupBlobRoutes.group(exchange), checkpoint(exchange));
+    keeper.quarantine(
+        NamedIds.groupInPath(exchange), exchange.query().requiredNumber("checkpoint", 0));
     exchange.status(202);
   }
 
   /** Compares the copies soon; with {@code ?verify}, each member also verifies its disk. */
   private void scrub(Exchange exchange) {
-    scrubs.begin(GroupBlobRoutes.group(exchange), exchange.query().flag("verify"));
+    scrubs.begin(NamedIds.groupInPath(exchange), exchange.query().flag("verify"));
     exchange.status(202);
-  }
-
-  private static long checkpoint(Exchange exchange) {
-    return exchange
-        .query()
-        .wholeNumber("checkpoint")
-        .orElseThrow(
-            () ->
-                new KittenException(
-                    ErrorCode.INVALID_REQUEST,
-                    "The parameter ?checkpoint= must be the number of a checkpoint."));
   }
 }

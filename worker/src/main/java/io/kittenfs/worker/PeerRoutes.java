@@ -1,8 +1,9 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.api.Bulkhead;
-import io.kittenfs.api.GroupParameter;
 import io.kittenfs.api.ListQuery;
+import io.kittenfs.api.NamedIds;
+import io.kittenfs.api.PutHead;
 import io.kittenfs.api.ReadConsistency;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.routed.MapCache;
@@ -13,8 +14,10 @@ import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
@@ -63,43 +66,31 @@ final class PeerRoutes {
   /** Adds the routes. */
   void addTo(Routes routes) {
     routes
-        .getValue(
-            "/local/kv",
-            this::getNow,
-            (exchange, key) -> answer(exchange, () -> get(exchange, key)))
+        .getValue("/local/kv", this::getNow, answering(this::get))
         .readValue("/local/kv", this::getNow)
-        .getList("/local/kv", exchange -> answer(exchange, () -> list(exchange)))
-        .putKey(
-            "/local/kv",
-            this::putNow,
-            (exchange, key) -> answer(exchange, () -> put(exchange, key)),
-            "ttl",
-            KvRequest.JOINED)
-        .patchKey(
-            "/local/kv",
-            (exchange, key) -> answer(exchange, () -> change(exchange, key)),
-            "ttl",
-            KvRequest.UNDO)
+        .getList("/local/kv", exchange -> answer(exchange, this::list))
+        .putKey("/local/kv", this::putNow, answering(this::put), "ttl", KvRequest.JOINED)
+        .patchKey("/local/kv", answering(this::change), "ttl", KvRequest.UNDO)
         .deleteKey(
             "/local/kv",
-            (exchange, key) -> answer(exchange, () -> values(key).delete(exchange, key)),
+            answering((exchange, key) -> values(key).delete(exchange, key)),
             KvRequest.FOREVER)
-        .getKey("/local/explain", (exchange, key) -> answer(exchange, () -> explain(exchange, key)))
-        .get("/local/slots", exchange -> answer(exchange, () -> slots(exchange)));
+        .getKey("/local/explain", answering(this::explain))
+        .get("/local/slots", exchange -> answer(exchange, this::slots));
   }
 
   private ValueRoutes values(Key key) {
     return keys.values(key.hash().slot(SlotTable.SLOTS));
   }
 
-  private interface Answer {
-    void write() throws IOException;
+  private KeyRoute answering(KeyRoute route) {
+    return (exchange, key) -> answer(exchange, same -> route.handle(exchange, key));
   }
 
-  private void answer(Exchange exchange, Answer answer) throws IOException {
+  private void answer(Exchange exchange, Route route) throws IOException {
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
     try {
-      answer.write();
+      route.handle(exchange);
     } catch (KittenException e) {
       if (exchange.committed()) {
         throw e;
@@ -162,9 +153,7 @@ final class PeerRoutes {
       return QuickRoute.NEEDS_THREAD;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return exchange.header(KvRequest.RAW_BODY).isPresent()
-        ? values(key).putRawNow(exchange, key, body)
-        : values(key).putNow(exchange, key, body);
+    return values(key).putNow(exchange, key, PutHead.ofNode(exchange), body);
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
@@ -179,10 +168,8 @@ final class PeerRoutes {
   private void put(Exchange exchange, Key key) throws IOException {
     if (exchange.query().flag(KvRequest.JOINED)) {
       values(key).putJoined(exchange, key);
-    } else if (exchange.header(KvRequest.RAW_BODY).isPresent()) {
-      values(key).putRaw(exchange, key);
     } else {
-      values(key).put(exchange, key);
+      values(key).put(exchange, key, PutHead.ofNode(exchange), exchange::body);
     }
   }
 
@@ -198,13 +185,14 @@ final class PeerRoutes {
     ListQuery query = ListQuery.of(exchange);
     int limit = Math.min(LARGEST_PAGE, query.limit(LARGEST_PAGE));
     long bytes = pageBytes(exchange);
-    StoreAccess copy = keys.copies().ofGroup(GroupParameter.of(exchange));
+    StoreAccess copy = keys.copies().ofGroup(NamedIds.group(exchange));
     pages.run(
         () ->
             copy.with(
                 store ->
-                    write(
+                    Json.write(
                         exchange,
+                        200,
                         KeysOfWorker.page(store, query.scope(), query.after(), limit, bytes))));
   }
 
@@ -218,16 +206,12 @@ final class PeerRoutes {
   }
 
   private void explain(Exchange exchange, Key key) throws IOException {
-    write(exchange, keys.explain(key, GroupParameter.of(exchange)));
+    Json.write(exchange, 200, keys.explain(key, NamedIds.group(exchange)));
   }
 
   private void slots(Exchange exchange) throws IOException {
     keys.copies()
-        .ofGroup(GroupParameter.of(exchange))
-        .with(store -> write(exchange, store.slots().all()));
-  }
-
-  private void write(Exchange exchange, Object document) throws IOException {
-    Json.write(exchange, 200, document);
+        .ofGroup(NamedIds.group(exchange))
+        .with(store -> Json.write(exchange, 200, store.slots().all()));
   }
 }

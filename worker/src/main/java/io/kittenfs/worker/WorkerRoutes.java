@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
@@ -157,7 +158,7 @@ final class WorkerRoutes {
   }
 
   private void open(Exchange exchange) throws IOException {
-    identity.claim(WorkerIndex.parse(exchange.pathParameter("index")));
+    identity.claim(NamedIds.workerInPath(exchange));
     own.open();
     cluster.keeper().open();
     Map<String, Object> document = new LinkedHashMap<>();

@@ -40,6 +40,9 @@ public final class Signal {
 
   /** The same without a limit; an interrupt only stays set. */
   public void awaitUninterruptibly(Scheduler scheduler, BooleanSupplier condition) {
+    if (condition.getAsBoolean()) {
+      return;
+    }
     for (CompletableFuture<Void> raised = next(); !condition.getAsBoolean(); raised = next()) {
       scheduler.join(raised);
     }

@@ -3,9 +3,9 @@ package io.kittenfs.api;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.ResponseInMemory;
 import io.kittenfs.model.PercentEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,18 +15,16 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
-import java.util.Optional;
+import org.eclipse.jetty.http.HttpFields;
 
 /**
  * One line of a batch as a request with its response, both in memory, so that it takes the same
  * path as any other request for its key. Used by one thread at a time.
  */
-final class BatchExchange extends ResponseInMemory {
+final class BatchExchange extends InternalExchange {
   private static final String AUTHORIZATION = "Authorization";
 
   private final BatchLine line;
-  private final Sender sender;
-  private final Query query;
 
   /** Refuses values that are too large for a line. */
   private static final class Output extends ByteArrayOutputStream {
@@ -55,53 +53,22 @@ final class BatchExchange extends ResponseInMemory {
   }
 
   BatchExchange(BatchLine line, Sender sender) {
-    super(new Output());
+    super(head(line, sender), new Output());
     this.line = line;
-    this.sender = sender;
-    this.query =
-        new Query(line.ttl().map(ttl -> "ttl=" + PercentEncoding.encodePath(ttl)).orElse(null));
   }
 
-  @Override
-  public String method() {
-    return line.method();
-  }
-
-  @Override
-  public String rawPath() {
-    return "/kv/" + PercentEncoding.encodePath(line.key().text());
-  }
-
-  @Override
-  public Query query() {
-    return query;
-  }
-
-  @Override
-  public List<String> headers(String name) {
-    return name.equals(AUTHORIZATION)
-        ? sender.credentials()
-        : Optional.ofNullable(line.headers().get(name)).stream().toList();
-  }
-
-  @Override
-  public List<String> headerNames() {
-    return List.copyOf(line.headers().keySet());
-  }
-
-  @Override
-  public String requestId() {
-    return sender.requestId();
-  }
-
-  @Override
-  public String remoteAddress() {
-    return sender.address();
-  }
-
-  @Override
-  public long contentLength() {
-    return line.body().length;
+  private static Head head(BatchLine line, Sender sender) {
+    HttpFields.Mutable fields = HttpFields.build();
+    line.headers().forEach(fields::add);
+    sender.credentials().forEach(value -> fields.add(AUTHORIZATION, value));
+    return new Head(
+        line.method(),
+        "/kv/" + PercentEncoding.encodePath(line.key().text()),
+        new Query(line.ttl().map(ttl -> "ttl=" + PercentEncoding.encodePath(ttl)).orElse(null)),
+        fields,
+        line.body().length,
+        sender::address,
+        sender::requestId);
   }
 
   @Override

@@ -12,7 +12,6 @@ import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,15 +31,16 @@ final class KeyCopy {
   private static final String IF_MATCH = "Kitten-Copy-If-Match";
 
   private static final Set<String> OF_BROWSERS = Set.of("no-cache", "max-age=0");
-  private static final int BUFFER_BYTES = 32 << 10;
 
   private final ClusterClient client;
+  private final RequestProxy proxy;
   private final Bulkhead bulkhead;
 
   /**
    * @param bulkhead limits requests that other nodes answer
    */
-  KeyCopy(ClusterClient client, Bulkhead bulkhead) {
+  KeyCopy(ClusterClient client, RequestProxy proxy, Bulkhead bulkhead) {
+    this.proxy = proxy;
     this.client = client;
     this.bulkhead = bulkhead;
   }
@@ -64,7 +64,8 @@ final class KeyCopy {
             for (String name :
                 Iterables.concat(RepresentationFields.NAMES, List.of("Repr-Digest"))) {
               Optional.ofNullable(source.header(name))
-                  .filter(value -> !isUsual(name, value))
+                  // This is the default that is sent with values stored without the field.
+                  .filter(value -> !(name.equals("Cache-Control") && value.equals("no-cache")))
                   .ifPresent(value -> headers.add(Map.entry(name, value)));
             }
             headers.add(Map.entry(KvRequest.RAW_BODY, "raw"));
@@ -74,18 +75,9 @@ final class KeyCopy {
                     source.header("ETag"),
                     Long.parseLong(source.header("Content-Length")),
                     exchange.requestId());
-            KvRequest put =
-                new KvRequest("PUT", KvRequest.VALUES, to, parameters, headers, Optional.of(value));
-            try (NodeStream answer = client.send(put.withId(exchange.requestId()))) {
-              RequestProxy.answer(exchange, answer);
-            }
+            proxy.send(exchange, KvRequest.of("PUT", to, parameters, headers).withBody(value));
           }
         });
-  }
-
-  /** Whether this is the default that is sent with values stored without the field. */
-  private static boolean isUsual(String name, String value) {
-    return name.equals("Cache-Control") && value.equals("no-cache");
   }
 
   private static void requireOnlyCopy(Exchange exchange) {
@@ -115,9 +107,7 @@ final class KeyCopy {
     List<Map.Entry<String, String>> conditions =
         etags.stream().map(etag -> Map.entry("If-Match", etag)).toList();
     NodeStream source =
-        client.send(
-            new KvRequest(method, KvRequest.VALUES, from, Map.of(), conditions, Optional.empty())
-                .withId(requestId));
+        client.send(KvRequest.of(method, from, Map.of(), conditions).withId(requestId));
     if (source.status() == 200) {
       return source;
     }
@@ -170,23 +160,15 @@ final class KeyCopy {
     @Override
     public void writeTo(OutputStream out) throws IOException {
       try (NodeStream value = open("GET", key, List.of(etag), requestId)) {
-        byte[] buffer = new byte[BUFFER_BYTES];
-        InputStream in = value.body();
-        for (int read = read(in, buffer); read >= 0; read = read(in, buffer)) {
-          out.write(buffer, 0, read);
-        }
-      }
-    }
-
-    /** Reads from the source. Its failures must not look like failures of the destination. */
-    private int read(InputStream in, byte[] buffer) {
-      try {
-        return in.read(buffer);
-      } catch (IOException e) {
-        throw new KittenException(
-            ErrorCode.BAD_GATEWAY,
-            "Reading the key " + key + " failed during the copy. Nothing was stored; try again.",
-            e);
+        value.copyTo(
+            out,
+            cause ->
+                new KittenException(
+                    ErrorCode.BAD_GATEWAY,
+                    "Reading the key "
+                        + key
+                        + " failed during the copy. Nothing was stored; try again.",
+                    cause));
       }
     }
   }

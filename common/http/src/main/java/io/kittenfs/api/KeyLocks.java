@@ -201,13 +201,8 @@ final class KeyLocks {
 
   private static KvRequest request(
       Exchange exchange, String method, Key key, Map<String, String> headers) {
-    return new KvRequest(
-            method,
-            KvRequest.VALUES,
-            Key.of(key.text() + SUFFIX),
-            Map.of(),
-            List.copyOf(headers.entrySet()),
-            Optional.empty())
+    return KvRequest.of(
+            method, Key.of(key.text() + SUFFIX), Map.of(), List.copyOf(headers.entrySet()))
         .withId(exchange.requestId());
   }
 }

@@ -127,11 +127,8 @@ final class KeyPages {
     if (entry.isEmpty() && !prefix.isEmpty()) {
       throw new KittenException(ErrorCode.NOT_FOUND, "There is no value under this key.");
     }
-    exchange.status(200);
-    exchange.header("Content-Type", "text/html; charset=utf-8");
-    exchange.header("Cache-Control", "no-store");
+    exchange.begin(200, "text/html; charset=utf-8");
     exchange.header("Vary", "Accept");
-    exchange.header("X-Content-Type-Options", "nosniff");
     exchange.header("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
     if (exchange.method().equals("HEAD")) {
       return;

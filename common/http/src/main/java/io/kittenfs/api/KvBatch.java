@@ -43,7 +43,6 @@ final class KvBatch {
   private final Map<String, KeyRoute> routes;
   private final Bulkhead batches;
   private final Bulkhead lists;
-  private final Failures failures = new Failures();
   private final Scheduler scheduler;
   private final Executor threads;
 
@@ -69,10 +68,7 @@ final class KvBatch {
                   // The whole body first: many clients read nothing before they have sent
                   // everything.
                   List<BatchLine> lines = lines(exchange);
-                  exchange.status(200);
-                  exchange.header("Content-Type", KvList.LINES);
-                  exchange.header("Cache-Control", "no-store");
-                  exchange.header("X-Content-Type-Options", "nosniff");
+                  exchange.begin(200, KvList.LINES);
                   new Run(exchange).answer(lines);
                 }));
   }
@@ -184,7 +180,7 @@ final class KvBatch {
       routes.get(line.method()).handle(exchange, line.key());
     } catch (IOException | RuntimeException | Error e) {
       // Errors too, so that running out of memory is answered and logged.
-      failures.answer(exchange, e);
+      Failures.answer(exchange, e);
     }
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("key", line.key().text());

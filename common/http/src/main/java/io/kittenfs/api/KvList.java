@@ -38,7 +38,7 @@ final class KvList {
    */
   void list(Exchange exchange) throws IOException {
     ListQuery query = ListQuery.of(exchange);
-    exchange.header("Cache-Control", "no-store");
+
     bulkhead.run(() -> write(exchange, query));
   }
 
@@ -90,9 +90,7 @@ final class KvList {
 
   private void writeLines(Exchange exchange, ClusterListing listing, int limit) throws IOException {
     Optional<ListedKey> entry = listing.next();
-    exchange.status(200);
-    exchange.header("Content-Type", LINES);
-    exchange.header("X-Content-Type-Options", "nosniff");
+    exchange.begin(200, LINES);
     StringBuilder lines = new StringBuilder();
     for (int written = 0; entry.isPresent(); written++) {
       lines.append(entry.get().json()).append('\n');

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntPredicate;
 
 /**
  * The routes for cluster keys on every node: {@code /kv}. A node answers requests for the keys that
@@ -42,7 +41,6 @@ public final class KvRoutes {
   private final KvList list;
   private final KeyPages pages;
   private final ManyKeys many;
-  private final KeyUndo undo;
   private final Explanation explanation;
   private final Bulkhead forwarding;
   private final Bulkhead lists;
@@ -58,13 +56,13 @@ public final class KvRoutes {
     this.maps = client.maps();
     this.forwarding = Bulkhead.forForwarding();
     this.proxy = new RequestProxy(client, forwarding);
-    this.copy = new KeyCopy(client, forwarding);
+    this.copy = new KeyCopy(client, proxy, forwarding);
     this.locks = new KeyLocks(client, forwarding);
     this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
     this.list = new KvList(client, lists);
     this.pages = new KeyPages(client, forwarding, lists);
     this.many = new ManyKeys(client, lists, clock, scheduler);
-    this.undo = new KeyUndo(client, forwarding);
+
     this.explanation = new Explanation(client, local, forwarding);
   }
 
@@ -92,7 +90,7 @@ public final class KvRoutes {
         .patchKey("/kv", this::touch, "ttl")
         .lockKey("/kv", locks::lock, locks::unlock)
         .deleteList("/kv", many::delete, "prefix", "exact", "dry_run", KvRequest.FOREVER)
-        .postKey("/kv:undo", undo::undo)
+        .postKey("/kv:undo", this::undo)
         .postList("/kv:undo", many::undo, "prefix", "exact", "dry_run", "since")
         .getKey("/explain", explanation::explain);
     routes
@@ -136,12 +134,11 @@ public final class KvRoutes {
     if (KeyCopy.isAskedFor(exchange) || exchange.query().get(KeyLocks.ID).isPresent()) {
       return QuickRoute.NEEDS_THREAD;
     }
-    if (isHere(key)) {
-      return values(key).putNow(exchange, key, body);
-    }
-    // Refuse invalid header fields here, without asking another node.
-    PutHead unused = PutHead.of(exchange);
-    return proxy.forwardNow(exchange, key, body);
+    // Refuses invalid header fields here, without asking another node.
+    PutHead head = PutHead.of(exchange);
+    return isHere(key)
+        ? values(key).putNow(exchange, key, head, body)
+        : proxy.forwardNow(exchange, key, body);
   }
 
   /** Whether this node answers for a key, as far as it knows without waiting. */
@@ -190,7 +187,7 @@ public final class KvRoutes {
           exchange,
           key,
           Optional.empty(),
-          this::hasCopy,
+          hasCopy(slot(key)),
           () -> local.orElseThrow().readStale(exchange, key, maxStale.get()));
     } else {
       answer(exchange, key, Optional.empty(), () -> values(key).get(exchange, key));
@@ -205,6 +202,12 @@ public final class KvRoutes {
     // Refuse an invalid ttl here, without asking another node.
     Optional<Duration> unused = TimeToLive.ofExisting(exchange);
     answer(exchange, key, Optional.empty(), () -> values(key).touch(exchange, key));
+  }
+
+  /** Brings back the value that a key had before it was last deleted or replaced. */
+  private void undo(Exchange exchange, Key key) throws IOException {
+    KvRequest request = KvRequest.undo(key, Conditions.headers(exchange));
+    forwarding.run(() -> proxy.send(exchange, request));
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
@@ -237,17 +240,17 @@ public final class KvRoutes {
 
   private void answer(Exchange exchange, Key key, Optional<ClientBody> body, Here answering)
       throws IOException {
-    answer(exchange, key, body, slot -> local.orElseThrow().answersFor(slot), answering);
+    answer(exchange, key, body, isHere(key), answering);
   }
 
   /**
-   * @param isHere whether this node answers for a slot; asked only where it has keys
+   * @param isHere whether this node answers for the key
    */
   private void answer(
-      Exchange exchange, Key key, Optional<ClientBody> body, IntPredicate isHere, Here answering)
+      Exchange exchange, Key key, Optional<ClientBody> body, boolean isHere, Here answering)
       throws IOException {
     Here here = whole(exchange, answering);
-    if (local.isPresent() && isHere.test(slot(key))) {
+    if (isHere) {
       try {
         here.answer();
         return;

@@ -74,14 +74,11 @@ final class ManyKeys {
     boolean forever = exchange.query().flag(KvRequest.FOREVER);
     ListScope scope =
         scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
-    Change change = new Change("deleted", key -> deletion(key, forever));
+    Map<String, String> parameters = forever ? Map.of(KvRequest.FOREVER, "true") : Map.of();
+    Change change =
+        new Change("deleted", key -> KvRequest.of("DELETE", key, parameters, List.of()));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
     answer(exchange, change, scopes, entry -> true);
-  }
-
-  private static KvRequest deletion(Key key, boolean forever) {
-    Map<String, String> parameters = forever ? Map.of(KvRequest.FOREVER, "true") : Map.of();
-    return new KvRequest("DELETE", KvRequest.VALUES, key, parameters, List.of(), Optional.empty());
   }
 
   /** Answers a request that brings deleted keys back. Those that exist again stay as they are. */
@@ -95,7 +92,7 @@ final class ManyKeys {
     List<Map.Entry<String, String>> onlyNew = List.of(Map.entry("If-None-Match", "*"));
     answer(
         exchange,
-        new Change("restored", key -> KeyUndo.request(key, onlyNew)),
+        new Change("restored", key -> KvRequest.undo(key, onlyNew)),
         List.of(scope.ofDeleted()),
         entry -> !entry.deletedAt().isBefore(since));
   }
@@ -105,7 +102,7 @@ final class ManyKeys {
       throws IOException {
     Conditions.refuse(exchange);
     boolean isDryRun = exchange.query().flag("dry_run");
-    exchange.header("Cache-Control", "no-store");
+
     bulkhead.run(
         () -> {
           Run run = new Run(change, scopes, which);
@@ -252,9 +249,7 @@ final class ManyKeys {
 
     private void tell(Exchange exchange) throws IOException {
       if (!exchange.committed()) {
-        exchange.status(200);
-        exchange.header("Content-Type", KvList.LINES);
-        exchange.header("X-Content-Type-Options", "nosniff");
+        exchange.begin(200, KvList.LINES);
       }
       Map<String, Object> tally = tally();
       tally.put(change.done(), changed);

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param once the Idempotency-Key, by which a repeated request is recognised
  * @param wantsMd5 whether to store the MD5 of the value with it
  * @param digests the claimed digests of the body and of the value in it
+ * @param isRaw whether the body is the value, even if it has the type of a form
  */
 public record PutHead(
     Precondition condition,
@@ -29,7 +30,8 @@ public record PutHead(
     RepresentationFields fields,
     Optional<String> once,
     boolean wantsMd5,
-    DigestClaims digests) {
+    DigestClaims digests,
+    boolean isRaw) {
   /** Several lines of these fields form one list (RFC 9110, section 5.3). */
   private static final Set<String> LISTS =
       Set.of("Content-Encoding", "Content-Language", "Cache-Control");
@@ -41,13 +43,22 @@ public record PutHead(
    *     contains
    */
   public static PutHead of(Exchange exchange) {
-    PutHead head = ofRaw(exchange);
+    PutHead head = of(exchange, false);
     head.fields.contentType().ifPresent(MultipartValue::checkType);
     return head;
   }
 
   /** The same for a request whose body is the value, with any type. */
   public static PutHead ofRaw(Exchange exchange) {
+    return of(exchange, true);
+  }
+
+  /** The same for a request of another node, which says whether the body is the value. */
+  public static PutHead ofNode(Exchange exchange) {
+    return exchange.header(KvRequest.RAW_BODY).isPresent() ? ofRaw(exchange) : of(exchange);
+  }
+
+  private static PutHead of(Exchange exchange, boolean isRaw) {
     requireWholeBody(exchange);
     return new PutHead(
         Conditions.ofPut(exchange),
@@ -55,7 +66,8 @@ public record PutHead(
         fields(exchange),
         once(exchange),
         exchange.header(RepresentationFields.MD5).isPresent(),
-        DigestClaims.of(exchange));
+        DigestClaims.of(exchange),
+        isRaw);
   }
 
   private static void requireWholeBody(Exchange exchange) {

@@ -1,5 +1,6 @@
 package io.kittenfs.api;
 
+import com.google.common.collect.Iterables;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.ReplayableBody;
@@ -14,11 +15,8 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.RequestId;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.util.BufferUtil;
 
 /**
@@ -38,7 +37,7 @@ final class RequestProxy {
   /** Header fields that are forwarded to the owner. */
   private static final Set<String> OF_REQUESTS =
       with(
-          with(RepresentationFields.NAMES, DigestClaims.NAMES),
+          Iterables.concat(RepresentationFields.NAMES, DigestClaims.NAMES),
           "If-Match",
           "If-None-Match",
           "If-Modified-Since",
@@ -63,8 +62,6 @@ final class RequestProxy {
           "Retry-After",
           "X-Content-Type-Options",
           "Content-Security-Policy");
-
-  private static final int BUFFER_BYTES = 32 << 10;
 
   private final ClusterClient client;
   private final Bulkhead bulkhead;
@@ -132,14 +129,10 @@ final class RequestProxy {
     }
   }
 
-  private static Set<String> with(Collection<String> names, String... more) {
-    return with(names, List.of(more));
-  }
-
-  private static Set<String> with(Collection<String> names, Collection<String> more) {
+  private static Set<String> with(Iterable<String> names, String... more) {
     Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    all.addAll(names);
-    all.addAll(more);
+    names.forEach(all::add);
+    all.addAll(List.of(more));
     return all;
   }
 
@@ -184,47 +177,27 @@ final class RequestProxy {
     }
   }
 
-  /** Forwards the response of a key's owner to the client. */
-  static void answer(Exchange exchange, NodeStream answer) throws IOException {
-    exchange.status(answer.status());
-    for (String name : OF_ANSWERS) {
-      String value = answer.header(name);
-      if (value != null) {
-        exchange.header(name, value);
-      }
-    }
-    if (!exchange.method().equals("HEAD") && !hasNoBody(answer.status())) {
-      copy(answer.body(), exchange);
+  /** Sends another request for a client, which gets the owner's response. */
+  void send(Exchange exchange, KvRequest request) throws IOException {
+    try (NodeStream answer = client.send(request.withId(exchange.requestId()))) {
+      answer(exchange, answer);
     }
   }
 
-  private static boolean hasNoBody(int status) {
-    return status == 204 || status == 304;
-  }
-
-  private static void copy(InputStream body, Exchange exchange) throws IOException {
-    byte[] buffer = new byte[BUFFER_BYTES];
-    OutputStream out = exchange.output();
-    for (int read = read(body, buffer, exchange); read >= 0; read = read(body, buffer, exchange)) {
-      out.write(buffer, 0, read);
+  private static void answer(Exchange exchange, NodeStream answer) throws IOException {
+    describe(exchange, answer.status(), answer.fields());
+    if (!exchange.method().equals("HEAD") && !HttpStatus.hasNoBody(answer.status())) {
+      answer.copyTo(exchange.output(), cause -> brokenOff(exchange, cause));
     }
   }
 
-  private static int read(InputStream body, byte[] buffer, Exchange exchange) {
-    try {
-      return body.read(buffer);
-    } catch (IOException e) {
-      if (exchange.method().equals("GET")) {
-        throw new KittenException(
-            ErrorCode.UNAVAILABLE,
-            "The connection to the owner of the key broke during its response. Try again.",
-            e);
-      }
-      throw new KittenException(
-          ErrorCode.OUTCOME_UNKNOWN,
-          "The connection to the owner of the key broke during its response. The write may or may"
-              + " not have been stored: read the key before you try again.",
-          e);
-    }
+  private static KittenException brokenOff(Exchange exchange, IOException cause) {
+    String what = "The connection to the owner of the key broke during its response. ";
+    return exchange.method().equals("GET")
+        ? new KittenException(ErrorCode.UNAVAILABLE, what + "Try again.", cause)
+        : new KittenException(
+            ErrorCode.OUTCOME_UNKNOWN,
+            what + "The write may or may not have been stored: read the key before you try again.",
+            cause);
   }
 }

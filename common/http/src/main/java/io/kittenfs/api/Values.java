@@ -26,13 +26,8 @@ public interface Values {
    *
    * @return as a {@link io.kittenfs.http.QuickRoute} does
    */
-  CompletableFuture<Boolean> putNow(Exchange exchange, Key key, byte[] body) throws IOException;
-
-  /** Stores the body of the request as it is, even if it has the type of a form. */
-  void putRaw(Exchange exchange, Key key) throws IOException;
-
-  /** As {@link #putRaw}, in the way of {@link #putNow}. */
-  CompletableFuture<Boolean> putRawNow(Exchange exchange, Key key, byte[] body) throws IOException;
+  CompletableFuture<Boolean> putNow(Exchange exchange, Key key, PutHead head, byte[] body)
+      throws IOException;
 
   /** Deletes a value. */
   void delete(Exchange exchange, Key key) throws IOException;

@@ -78,7 +78,21 @@ public record KvRequest(
 
   /** A request about a value, without parameters, header fields or a body. */
   public static KvRequest of(String method, Key key) {
-    return new KvRequest(method, VALUES, key, Map.of(), List.of(), Optional.empty());
+    return of(method, key, Map.of(), List.of());
+  }
+
+  /** A request about a value, without a body. */
+  public static KvRequest of(
+      String method,
+      Key key,
+      Map<String, String> parameters,
+      List<Map.Entry<String, String>> headers) {
+    return new KvRequest(method, VALUES, key, parameters, headers, Optional.empty());
+  }
+
+  /** The request that brings back the value that a key had before it was deleted or replaced. */
+  public static KvRequest undo(Key key, List<Map.Entry<String, String>> conditions) {
+    return of("PATCH", key, Map.of(UNDO, "true"), conditions);
   }
 
   /** This request with a body. */

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.eclipse.jetty.client.Response;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.EofException;
@@ -17,6 +19,8 @@ import org.eclipse.jetty.io.EofException;
 public final class NodeStream implements Closeable {
   /** Up to this size, reading the rest costs less than another connection. */
   private static final long SHORT = 64 << 10;
+
+  private static final int BUFFER_BYTES = 32 << 10;
 
   private final Response response;
   private final InputStream body;
@@ -32,6 +36,29 @@ public final class NodeStream implements Closeable {
     return body;
   }
 
+  /**
+   * Copies the body with constant memory.
+   *
+   * @param brokenOff makes the exception for a failure of the other node, which must not look like
+   *     one of the receiver
+   */
+  public void copyTo(OutputStream out, Function<IOException, RuntimeException> brokenOff)
+      throws IOException {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    while (true) {
+      int read;
+      try {
+        read = body.read(buffer);
+      } catch (IOException e) {
+        throw brokenOff.apply(e);
+      }
+      if (read < 0) {
+        return;
+      }
+      out.write(buffer, 0, read);
+    }
+  }
+
   /** The HTTP status. */
   public int status() {
     return response.getStatus();
@@ -43,6 +70,11 @@ public final class NodeStream implements Closeable {
 
   Response response() {
     return response;
+  }
+
+  /** The header fields of the response. */
+  public HttpFields fields() {
+    return response.getHeaders();
   }
 
   /** A header field of the response, or null. */

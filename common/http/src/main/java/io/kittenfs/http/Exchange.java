@@ -1,5 +1,7 @@
 package io.kittenfs.http;
 
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +30,21 @@ public interface Exchange {
    */
   default String pathParameter(String name) {
     throw new IllegalArgumentException("this route has no parameter " + name);
+  }
+
+  /**
+   * The same as a number from 0 on.
+   *
+   * @param what begins the message of a refusal, such as "The slot"
+   * @throws KittenException INVALID_REQUEST when it is not such a number
+   */
+  default int pathNumber(String name, int largest, String what) {
+    String text = pathParameter(name);
+    if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > largest) {
+      throw new KittenException(
+          ErrorCode.INVALID_REQUEST, what + " must be a number from 0 to " + largest + ".");
+    }
+    return Integer.parseInt(text);
   }
 
   /** The values of every header field of this name, in their order; empty when there is none. */
@@ -65,6 +82,17 @@ public interface Exchange {
 
   /** Sets a header field of the response. */
   void header(String name, String value);
+
+  /**
+   * Begins a response that is made for this request: no cache keeps it, and no browser guesses its
+   * type.
+   */
+  default void begin(int status, String contentType) {
+    status(status);
+    header("Cache-Control", "no-store");
+    header("Content-Type", contentType);
+    header("X-Content-Type-Options", "nosniff");
+  }
 
   /** Where the body of the response goes. */
   OutputStream output() throws IOException;

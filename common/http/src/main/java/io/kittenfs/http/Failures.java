@@ -14,13 +14,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers failed requests: a {@link KittenException} as a problem with its detail, everything else
- * as a 500 without details, which go to this node's log. Safe for use by many threads.
+ * as a 500 without details, which go to this node's log.
  */
 public final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
+  private Failures() {}
+
   /** Answers a request whose route threw an exception. */
-  public void answer(Exchange exchange, Throwable failure) {
+  public static void answer(Exchange exchange, Throwable failure) {
     if (isClientGone(failure)) {
       LOG.debug("the client of {} has disconnected", nameOf(exchange), failure);
       exchange.abort(failure);
@@ -38,7 +40,7 @@ public final class Failures {
    *
    * @param details details of the refusal, such as the methods that a route has
    */
-  public void answerServer(Exchange exchange, int status, Map<String, String> details) {
+  public static void answerServer(Exchange exchange, int status, Map<String, String> details) {
     String allowed =
         details.getOrDefault("availableMethods", details.getOrDefault("Available methods", ""));
     Problem problem;
@@ -59,7 +61,7 @@ public final class Failures {
    * Answers a request that ended in an error of the virtual machine, after which little is
    * reliable.
    */
-  public void answerError(HttpServletResponse response, Error error) {
+  public static void answerError(HttpServletResponse response, Error error) {
     LOG.error("a request failed", error);
     response.setStatus(ErrorCode.INTERNAL.status());
   }

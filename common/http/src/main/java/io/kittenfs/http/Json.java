@@ -32,10 +32,7 @@ public final class Json {
    * whole. Write records with {@code writePOJO}, and finish with {@link #end}.
    */
   public static JsonGenerator begin(Exchange exchange, int status) throws IOException {
-    exchange.status(status);
-    exchange.header("Cache-Control", "no-store");
-    exchange.header("Content-Type", "application/json");
-    exchange.header("X-Content-Type-Options", "nosniff");
+    exchange.begin(status, "application/json");
     return WireJson.generator(exchange.output(), exchange.query().isPretty());
   }
 
@@ -57,11 +54,8 @@ public final class Json {
 
   private static void write(Exchange exchange, int status, String contentType, byte[] body)
       throws IOException {
-    exchange.status(status);
-    exchange.header("Cache-Control", "no-store");
-    exchange.header("Content-Type", contentType);
+    exchange.begin(status, contentType);
     exchange.header("Content-Length", Integer.toString(body.length));
-    exchange.header("X-Content-Type-Options", "nosniff");
     exchange.output().write(body);
   }
 

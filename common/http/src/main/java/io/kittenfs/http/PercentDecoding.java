@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /**
  * Strict percent-decoding of parts of a request target (RFC 3986, section 2.1). A plus is a plus:
@@ -64,12 +65,10 @@ public final class PercentDecoding {
   }
 
   private static int octet(String raw, int position, String what) {
-    if (position + 2 < raw.length()) {
-      int high = HexDigit.value(raw.charAt(position + 1));
-      int low = HexDigit.value(raw.charAt(position + 2));
-      if (high >= 0 && low >= 0) {
-        return high << 4 | low;
-      }
+    if (position + 2 < raw.length()
+        && HexFormat.isHexDigit(raw.charAt(position + 1))
+        && HexFormat.isHexDigit(raw.charAt(position + 2))) {
+      return HexFormat.fromHexDigits(raw, position + 1, position + 3);
     }
     throw new KittenException(
         ErrorCode.INVALID_REQUEST,

@@ -145,6 +145,22 @@ public final class Query {
         .flatMap(digits -> Optional.ofNullable(Longs.tryParse(digits)));
   }
 
+  /** A parameter that must be there, as a number from this one on. */
+  public long requiredNumber(String name, long minimum) {
+    return wholeNumber(name)
+        .filter(number -> number >= minimum)
+        .orElseThrow(
+            () ->
+                invalid(
+                    "The parameter ?"
+                        + name
+                        + "= must be a number from "
+                        + minimum
+                        + " to "
+                        + Long.MAX_VALUE
+                        + "."));
+  }
+
   /**
    * A whole number.
    *

@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 
 /** The routes and guards of a node, without Jetty and Javalin. */
 public final class RoutesInMemory {
-  private final Failures failures = new Failures();
   private final Guards guards;
   private final KeyRouter keys;
   private final Executor threads;
@@ -54,14 +53,13 @@ public final class RoutesInMemory {
       Consumer<Routes> routes,
       Executor threads) {
     this.threads = threads;
-    this.guards = new Guards(new HostGuard(List.of()), new RecipientGuard(self));
-    this.keys = new KeyRouter(guards, failures, threads);
+    this.guards = new Guards(List.of(), self);
+    this.keys = new KeyRouter(guards, threads);
     routes.accept(
         new Routes(
             (method, path, handler) ->
                 others.add(new Other(method.name(), segments(path), handler)),
             keys,
-            failures,
             new Metrics(),
             control));
   }
@@ -80,10 +78,10 @@ public final class RoutesInMemory {
 
   private void answerOther(ExchangeInMemory exchange) {
     try {
-      guards.check(exchange);
+      guards.check(exchange, "");
       route(exchange).handler().accept(exchange, exchange::status);
     } catch (KittenException refusal) {
-      failures.answer(exchange, refusal);
+      Failures.answer(exchange, refusal);
     }
     exchange.finish(exchange::abort);
   }

@@ -96,10 +96,16 @@ public final class Copies {
     return withSlot(slot).orElseGet(() -> ofGroup(OptionalInt.empty()));
   }
 
-  /** Whether a copy answers requests for a slot, as far as it knows without waiting. */
+  /**
+   * Whether a copy answers requests for a slot, as far as it knows without waiting. A solo copy
+   * that is closed refuses them here, because no other copy could answer.
+   */
   public boolean answerFor(int slot) {
     for (Copy copy : all()) {
-      if (copy.answersFor(slot)) {
+      if (copy.isOpen()
+          ? copy.answersFor(slot)
+          : !copy.group().isReplicated()
+              && identity.view().slots().group(slot) == copy.group().id()) {
         return true;
       }
     }

@@ -1,6 +1,6 @@
 package io.kittenfs.worker.moves;
 
-import io.kittenfs.api.GroupParameter;
+import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -126,7 +126,7 @@ public final class MoveRoutes {
   }
 
   private List<SlotArrival> own(Exchange exchange, List<SlotArrival> arrivals) throws IOException {
-    long lastVersion = number(exchange, "version");
+    long lastVersion = exchange.query().requiredNumber("version", 0);
     List<SlotArrival> owned =
         store(exchange).call(store -> store.slots().incoming().own(arrivals, lastVersion));
     arrived.run();
@@ -135,7 +135,7 @@ public final class MoveRoutes {
 
   /** The store of the group that receives the slots. */
   private StoreAccess store(Exchange exchange) {
-    OptionalInt group = GroupParameter.of(exchange);
+    OptionalInt group = NamedIds.group(exchange);
     int worker = exchange.query().number(WORKER, -1, 0, Member.MAX_INDEX);
     return stores.apply(group.isPresent() || worker < 0 ? group : OptionalInt.of(worker));
   }
@@ -157,28 +157,9 @@ public final class MoveRoutes {
   }
 
   private static SlotArrival arrival(Exchange exchange) {
-    String slot = exchange.pathParameter("slot");
-    if (!slot.matches("[0-9]{1,4}") || Integer.parseInt(slot) >= SlotTable.SLOTS) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "The slot must be a number from 0 to " + (SlotTable.SLOTS - 1) + ".");
-    }
     return new SlotArrival(
-        Integer.parseInt(slot), number(exchange, "epoch"), number(exchange, "move"));
-  }
-
-  private static long number(Exchange exchange, String name) {
-    return exchange
-        .query()
-        .wholeNumber(name)
-        .orElseThrow(
-            () ->
-                new KittenException(
-                    ErrorCode.INVALID_REQUEST,
-                    "The parameter ?"
-                        + name
-                        + "= must be a number from 0 to "
-                        + Long.MAX_VALUE
-                        + "."));
+        exchange.pathNumber("slot", SlotTable.SLOTS - 1, "The slot"),
+        exchange.query().requiredNumber("epoch", 0),
+        exchange.query().requiredNumber("move", 0));
   }
 }

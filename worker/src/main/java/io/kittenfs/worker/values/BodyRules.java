@@ -6,6 +6,7 @@ import io.kittenfs.api.PutHead;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.request.BodySource;
 import io.kittenfs.http.request.FormField;
 import io.kittenfs.http.request.LimitedOutput;
@@ -18,8 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
@@ -31,29 +30,23 @@ import java.util.concurrent.Semaphore;
  */
 public final class BodyRules {
   private static final byte[] VALUE_FIELD = "value=".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] FILE_FIELD = "file=".getBytes(StandardCharsets.US_ASCII);
+  private static final String FILE_FIELD = "file=";
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final int MAX_NAME_BYTES = 4096;
 
-  /** Whether a form may import a file of this machine, and from where. */
-  private sealed interface Imports {
-    /** {@code file=} has no special meaning. */
-    record Unknown() implements Imports {}
-
-    /** {@code file=} names a file, but this node has no import directory. */
-    record Closed() implements Imports {}
-
-    /** {@code file=} names a file of this directory. */
-    record From(ImportDirectory directory) implements Imports {}
-  }
-
   private final long maximumBytes;
-  private final Imports imports;
+
+  /** Whether {@code file=} in a form names a file of this machine. */
+  private final boolean hasImports;
+
+  /** Where such files are; if empty, they are refused. */
+  private final Optional<ImportDirectory> imports;
 
   /** For the MD5s of large values. */
   private final Semaphore cores = new Semaphore(Runtime.getRuntime().availableProcessors() - 1);
 
-  private BodyRules(long maximumBytes, Imports imports) {
+  private BodyRules(long maximumBytes, boolean hasImports, Optional<ImportDirectory> imports) {
+    this.hasImports = hasImports;
     this.maximumBytes = maximumBytes;
     this.imports = imports;
   }
@@ -65,22 +58,12 @@ public final class BodyRules {
    * @param directory the import directory; without one, such a form is refused
    */
   public static BodyRules withImports(long maximumBytes, Optional<ImportDirectory> directory) {
-    return new BodyRules(
-        maximumBytes, directory.<Imports>map(Imports.From::new).orElseGet(Imports.Closed::new));
+    return new BodyRules(maximumBytes, true, directory);
   }
 
-  /**
-   * Rules under which a form that begins with {@code file=} is a body like any other.
-   *
-   * @param maximumBytes the largest value that is accepted
-   */
-  public static BodyRules withoutImports(long maximumBytes) {
-    return new BodyRules(maximumBytes, new Imports.Unknown());
-  }
-
-  /** These rules without imports. */
+  /** These rules, under which a form that begins with {@code file=} is a body like any other. */
   public BodyRules withoutImports() {
-    return withoutImports(maximumBytes);
+    return new BodyRules(maximumBytes, false, Optional.empty());
   }
 
   /**
@@ -104,34 +87,19 @@ public final class BodyRules {
       OutputStream out = digests.value(new LimitedOutput(guess, maximumBytes));
       BodySource checked = () -> digests.body(body.open());
       Optional<String> type =
-          switch (MediaTypes.of(contentType)) {
+          switch (head.isRaw() ? "" : MediaTypes.of(contentType)) {
             case MediaTypes.FORM -> readForm(exchange, checked, out, guess);
             case MultipartValue.TYPE -> MultipartValue.read(checked.open(), contentType, out);
             default -> {
               readAll(exchange, checked, out);
-              yield fields.contentType();
+              yield head.isRaw() ? typed(head).contentType() : fields.contentType();
             }
           };
       return digests.verify(fields.withType(type.orElseGet(() -> guess.of(key.text()))));
     }
   }
 
-  /**
-   * Streams the body into a writer as it is, even if it has the type of a form.
-   *
-   * @return the header fields of the value, with a content type
-   * @throws KittenException as {@link #read} does
-   */
-  public RepresentationFields readRaw(
-      Exchange exchange, PutHead head, BodySource body, ValueWriter writer) throws IOException {
-    try (DigestCheck digests = new DigestCheck(head, cores)) {
-      OutputStream out = digests.value(new LimitedOutput(writer, maximumBytes));
-      readAll(exchange, () -> digests.body(body.open()), out);
-      return digests.verify(typed(head));
-    }
-  }
-
-  /** Writes parts into one value, as {@link #readRaw} does with a body. */
+  /** Writes parts into one value, as {@link #read} does with a raw body. */
   RepresentationFields join(PutHead head, JoinedParts parts, ValueWriter writer)
       throws IOException {
     try (DigestCheck digests = new DigestCheck(head, cores)) {
@@ -147,7 +115,7 @@ public final class BodyRules {
 
   private void readAll(Exchange exchange, BodySource body, OutputStream out) throws IOException {
     refuseTooLarge(exchange);
-    copy(body.open(), out, bufferBytes(exchange));
+    copy(exchange, body.open(), out);
   }
 
   /** Reads an urlencoded form; returns the type of its value, if known. */
@@ -156,7 +124,7 @@ public final class BodyRules {
       throws IOException {
     // Percent-encoding at most triples the length of a value.
     boolean isTooLong = (exchange.contentLength() - VALUE_FIELD.length) / 3 > maximumBytes;
-    if (isTooLong && exchange.contentLength() > FILE_FIELD.length + MAX_NAME_BYTES) {
+    if (isTooLong && exchange.contentLength() > FILE_FIELD.length() + MAX_NAME_BYTES) {
       throw LimitedOutput.tooLarge(maximumBytes);
     }
     InputStream body = source.open();
@@ -165,23 +133,15 @@ public final class BodyRules {
       FormField.decode(body, out);
       return Optional.of(MediaTypes.TEXT);
     }
-    boolean namesFile = startsWith(start, FILE_FIELD);
-    if (namesFile && imports instanceof Imports.Closed) {
-      throw ImportDirectory.notConfigured();
-    }
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), body);
-    if (namesFile && imports instanceof Imports.From from) {
-      whole.skipNBytes(FILE_FIELD.length);
-      return Optional.of(guess.of(importFile(whole, from.directory(), out)));
+    if (hasImports && new String(start, StandardCharsets.US_ASCII).startsWith(FILE_FIELD)) {
+      ImportDirectory directory = imports.orElseThrow(ImportDirectory::notConfigured);
+      whole.skipNBytes(FILE_FIELD.length());
+      return Optional.of(guess.of(importFile(whole, directory, out)));
     }
     refuseTooLarge(exchange);
-    copy(whole, out, bufferBytes(exchange));
+    copy(exchange, whole, out);
     return Optional.empty();
-  }
-
-  private static boolean startsWith(byte[] bytes, byte[] prefix) {
-    return bytes.length >= prefix.length
-        && Arrays.equals(bytes, 0, prefix.length, prefix, 0, prefix.length);
   }
 
   /** Returns the name of the file. */
@@ -193,20 +153,13 @@ public final class BodyRules {
     }
     ByteArrayOutputStream decoded = new ByteArrayOutputStream();
     FormField.decode(new ByteArrayInputStream(encoded), decoded);
-    String name = fileName(decoded.toByteArray());
+    String name =
+        JsonBodies.text(
+            decoded.toByteArray(), "The file name is not valid UTF-8. Send the file with -T.");
     try (InputStream file = directory.open(name)) {
-      copy(file, out, BUFFER_BYTES);
+      file.transferTo(out);
     }
     return name;
-  }
-
-  private static String fileName(byte[] name) {
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(name)).toString();
-    } catch (CharacterCodingException e) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST, "The file name is not valid UTF-8. Send the file with -T.", e);
-    }
   }
 
   private void refuseTooLarge(Exchange exchange) {
@@ -219,13 +172,10 @@ public final class BodyRules {
    * The buffer is no larger than the body: most bodies are small, and clearing a large buffer costs
    * more than they do.
    */
-  private static int bufferBytes(Exchange exchange) {
+  private static void copy(Exchange exchange, InputStream in, OutputStream out) throws IOException {
     long length = exchange.contentLength();
-    return length < 0 ? BUFFER_BYTES : (int) Math.max(1, Math.min(BUFFER_BYTES, length));
-  }
-
-  private static void copy(InputStream in, OutputStream out, int bufferBytes) throws IOException {
-    byte[] buffer = new byte[bufferBytes];
+    byte[] buffer =
+        new byte[length < 0 ? BUFFER_BYTES : (int) Math.max(1, Math.min(BUFFER_BYTES, length))];
     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
       out.write(buffer, 0, read);
     }

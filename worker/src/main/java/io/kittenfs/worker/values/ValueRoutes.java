@@ -68,17 +68,6 @@ public final class ValueRoutes implements Values {
     put(exchange, key, head, (store, writer) -> bodies.read(exchange, head, key, body, writer));
   }
 
-  /** The same with a body that is the value, with any type. */
-  @Override
-  public void putRaw(Exchange exchange, Key key) throws IOException {
-    PutHead head = PutHead.ofRaw(exchange);
-    put(
-        exchange,
-        key,
-        head,
-        (store, writer) -> bodies.readRaw(exchange, head, exchange::body, writer));
-  }
-
   /** Joins values of the same slot, which the body lists, under a key. */
   public void putJoined(Exchange exchange, Key key) throws IOException {
     PutHead head = PutHead.ofRaw(exchange);
@@ -109,9 +98,8 @@ public final class ValueRoutes implements Values {
     try (ValueWriter writer = store.newValue()) {
       RepresentationFields fields = reading.into(store, writer);
       StagedValue value = writer.finish();
-      PutRequest request = new PutRequest(value, fields, head.condition(), head.ttl(), head.once());
       try {
-        return frozen.write(store.slots(), () -> store.put(key, request));
+        return frozen.write(store.slots(), () -> store.put(key, request(value, fields, head)));
       } catch (SlotFrozenException e) {
         store.discard(value);
         throw e;
@@ -120,50 +108,42 @@ public final class ValueRoutes implements Values {
   }
 
   /** Stores a small value that has arrived in full; see {@link QuickRoute}. */
-  @Override
   public CompletableFuture<Boolean> putNow(Exchange exchange, Key key, byte[] body)
       throws IOException {
-    PutHead head = PutHead.of(exchange);
-    if (MediaTypes.isForm(head.fields().contentType().orElse(""))) {
-      return QuickRoute.NEEDS_THREAD;
-    }
-    BodySource source = () -> new ByteArrayInputStream(body);
-    Reading reading = (store, writer) -> bodies.read(exchange, head, key, source, writer);
-    return stores.call(store -> putNow(exchange, key, head, body.length, reading, store));
+    return putNow(exchange, key, PutHead.of(exchange), body);
   }
 
   @Override
-  public CompletableFuture<Boolean> putRawNow(Exchange exchange, Key key, byte[] body)
+  public CompletableFuture<Boolean> putNow(Exchange exchange, Key key, PutHead head, byte[] body)
       throws IOException {
-    PutHead head = PutHead.ofRaw(exchange);
-    BodySource source = () -> new ByteArrayInputStream(body);
-    Reading reading = (store, writer) -> bodies.readRaw(exchange, head, source, writer);
-    return stores.call(store -> putNow(exchange, key, head, body.length, reading, store));
+    boolean isForm = !head.isRaw() && MediaTypes.isForm(head.fields().contentType().orElse(""));
+    return stores.call(
+        store -> {
+          if (isForm || body.length > store.nonBlocking().maxBytes()) {
+            return QuickRoute.NEEDS_THREAD;
+          }
+          try (ValueWriter writer = store.newValue()) {
+            RepresentationFields fields =
+                bodies.read(exchange, head, key, () -> new ByteArrayInputStream(body), writer);
+            return store
+                .nonBlocking()
+                .put(key, request(writer.finish(), fields, head))
+                .thenApply(stored -> answerNow(exchange, stored));
+          }
+        });
   }
 
-  private static CompletableFuture<Boolean> putNow(
-      Exchange exchange, Key key, PutHead head, int length, Reading reading, Store store)
-      throws IOException {
-    if (length > store.nonBlocking().maxBytes()) {
-      return QuickRoute.NEEDS_THREAD;
+  private static PutRequest request(StagedValue value, RepresentationFields fields, PutHead head) {
+    return new PutRequest(value, fields, head.condition(), head.ttl(), head.once());
+  }
+
+  private static boolean answerNow(Exchange exchange, Stored stored) {
+    try {
+      answerStored(exchange, stored);
+      return true;
+    } catch (IOException e) {
+      throw new CompletionException(e);
     }
-    PutRequest request;
-    try (ValueWriter writer = store.newValue()) {
-      RepresentationFields fields = reading.into(store, writer);
-      request = new PutRequest(writer.finish(), fields, head.condition(), head.ttl(), head.once());
-    }
-    return store
-        .nonBlocking()
-        .put(key, request)
-        .thenApply(
-            stored -> {
-              try {
-                answerStored(exchange, stored);
-                return true;
-              } catch (IOException e) {
-                throw new CompletionException(e);
-              }
-            });
   }
 
   private static void answerStored(Exchange exchange, Stored stored) throws IOException {

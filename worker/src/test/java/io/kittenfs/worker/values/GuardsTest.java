@@ -8,6 +8,7 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +29,7 @@ class GuardsTest {
     node =
         TestNode.start(
             directory,
-            BodyRules.withoutImports(1000),
+            BodyRules.withImports(1000, Optional.empty()).withoutImports(),
             routes -> routes.changingGet("/close", this::change));
     client = node.client();
   }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class ProblemsTest {
     node =
         TestNode.start(
             directory,
-            BodyRules.withoutImports(1000),
+            BodyRules.withImports(1000, Optional.empty()).withoutImports(),
             routes -> {
               routes.get("/stats", exchange -> Json.write(exchange, 200, "fine"));
               routes.get("/numbers/{number}", ProblemsTest::number);

@@ -6,6 +6,7 @@ import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class RequestIdsTest {
     node =
         TestNode.start(
             directory,
-            BodyRules.withoutImports(1000),
+            BodyRules.withImports(1000, Optional.empty()).withoutImports(),
             routes ->
                 routes.get(
                     "/defects/{name}",

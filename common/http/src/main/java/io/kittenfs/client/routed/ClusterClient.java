@@ -69,9 +69,7 @@ public final class ClusterClient {
     this.client = client;
     this.patience = new Patience(patience, jitter, client.http().scheduler());
     this.search = new LeaderSearch(scheduler());
-    MapRefresher refresher = new MapRefresher(maps, client, others, own, jitter);
-    this.known =
-        new KnownCluster(maps, refresher, own, down, new RecoveryProbe(down, client, refresher));
+    this.known = new KnownCluster(maps, client, others, own, down, jitter);
     this.calls = new OwnerClient(client.http());
     this.first = new FirstAttempt(client.http(), calls, known);
   }
@@ -191,7 +189,6 @@ public final class ClusterClient {
 
   private CompletableFuture<KeyReplica> look(GroupMember member, int group, Key key) {
     return known
-        .probe()
         .downSince(member.worker(), member.address())
         .map(since -> new WorkerDownException(member.text(), since))
         .map(CompletableFuture::<KeyReplica>failedFuture)

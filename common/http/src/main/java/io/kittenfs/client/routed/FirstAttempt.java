@@ -105,9 +105,7 @@ final class FirstAttempt {
   }
 
   private boolean isToBeAvoided(SlotRoute route) {
-    return known.own().areOf(route.leader())
-        || known.down().isFailing(route.leader())
-        || known.down().downSince(route.leader(), route.address()).isPresent();
+    return known.own().areOf(route.leader()) || known.isSilent(route.leader(), route.address());
   }
 
   /** One running request. */

@@ -158,7 +158,7 @@ final class GroupPages implements PageSource {
     if (known.own().areOf(member.worker())) {
       return ownPage(member.group(), after);
     }
-    Optional<Instant> since = known.probe().downSince(member.worker(), member.address());
+    Optional<Instant> since = known.downSince(member.worker(), member.address());
     if (since.isPresent()) {
       return CompletableFuture.failedFuture(new WorkerDownException(member.text(), since.get()));
     }
@@ -202,6 +202,6 @@ final class GroupPages implements PageSource {
   public void refresh() {
     // A group that owns no slots by the map may own some by now.
     askAll = true;
-    known.refresher().refresh();
+    known.refresh();
   }
 }

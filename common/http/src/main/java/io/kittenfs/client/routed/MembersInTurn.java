@@ -46,8 +46,7 @@ final class MembersInTurn {
   }
 
   private Reluctance reluctance(GroupMember member) {
-    if (known.down().isFailing(member.worker())
-        || known.down().downSince(member.worker(), member.address()).isPresent()) {
+    if (known.isSilent(member.worker(), member.address())) {
       return Reluctance.SILENT;
     }
     if (member.leads() && !takesAnyCopy) {

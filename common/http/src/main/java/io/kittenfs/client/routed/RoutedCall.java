@@ -95,7 +95,7 @@ final class RoutedCall {
     if (here.isPresent() && known.own().areOf(member.worker())) {
       return attemptHere(member);
     }
-    Optional<Instant> since = known.probe().downSince(member.worker(), member.address());
+    Optional<Instant> since = known.downSince(member.worker(), member.address());
     if (since.isPresent()) {
       return new AttemptResult.Down(since.get());
     }
@@ -251,7 +251,7 @@ final class RoutedCall {
       afterCrowded(member, failed.why());
     }
     tryAgainOr(what + ". Keys of other workers are not affected.");
-    known.refresher().refresh();
+    known.refresh();
   }
 
   /** Ensures that the body can be sent again, to this worker or another. */
@@ -326,7 +326,7 @@ final class RoutedCall {
   private void tryAgainOr(String detail) {
     requireTime(detail);
     if (deadline.isLong() || known.maps().members(known.maps().group(slot)).isEmpty()) {
-      known.refresher().refresh();
+      known.refresh();
     }
     deadline.pause();
     members.startOver();

@@ -2,10 +2,10 @@ package io.kittenfs.http.request;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.HexDigit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.HexFormat;
 
 /**
  * The value of the only field of an urlencoded form, decoded as it streams by: {@code +} is a
@@ -33,10 +33,10 @@ public final class FormField {
       for (int i = 0; i < read; i++) {
         byte character = encoded[i];
         if (expectedDigits > 0) {
-          int digit = HexDigit.value(character);
-          if (digit < 0) {
+          if (!HexFormat.isHexDigit(character)) {
             throw badPercent();
           }
+          int digit = HexFormat.fromHexDigit(character);
           octet = octet << 4 | digit;
           expectedDigits--;
           if (expectedDigits == 0) {

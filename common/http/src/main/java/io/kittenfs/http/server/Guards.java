@@ -1,42 +1,48 @@
 package io.kittenfs.http.server;
 
+import com.google.common.base.Splitter;
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.request.TransferCodings;
+import io.kittenfs.model.NodeIdentity;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Checks every request before its route runs. Immutable. */
 final class Guards {
   /** Replaces bytes in a request target that are not UTF-8. */
   private static final char REPLACEMENT = '\ufffd';
 
-  private final HostGuard hosts;
-  private final RecipientGuard recipient;
+  private final List<Pattern> allowed;
+  private final Supplier<NodeIdentity> self;
 
-  Guards(HostGuard hosts, RecipientGuard recipient) {
-    this.hosts = hosts;
-    this.recipient = recipient;
+  /**
+   * @param allowed host names besides IP addresses and localhost, without ports; a {@code *} stands
+   *     for any letters but a dot, so it never opens a name to other domains
+   * @param self the identity of this node; called for each request that names a recipient
+   */
+  Guards(Collection<String> allowed, Supplier<NodeIdentity> self) {
+    this.allowed = allowed.stream().map(Guards::pattern).toList();
+    this.self = self;
   }
 
   /**
    * Checks a request.
    *
+   * @param route the start of its path; that of S3 decides by itself about pages of other sites
    * @throws KittenException FORBIDDEN, INVALID_REQUEST, NOT_IMPLEMENTED or MISDIRECTED when it must
    *     not pass
    */
-  void check(Exchange exchange) {
-    check(exchange, false);
-  }
-
-  /**
-   * The same for the route with this path. That of S3 decides by itself about pages of other sites.
-   */
   void check(Exchange exchange, String route) {
-    check(exchange, route.equals(Routes.AWS));
-  }
-
-  private void check(Exchange exchange, boolean isForAnySite) {
     if (exchange.header("X-HTTP-Method-Override").isPresent()) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST,
@@ -44,11 +50,11 @@ final class Guards {
     }
     TransferCodings.check(exchange);
     requireUtf8(exchange);
-    hosts.check(exchange);
-    if (!isForAnySite) {
+    checkHost(exchange);
+    if (!route.equals(Routes.AWS)) {
       BrowserGuard.refuseForeignOrigin(exchange);
     }
-    recipient.check(exchange);
+    checkRecipient(exchange);
   }
 
   /** Refuses invalid UTF-8: keys that differ only in such bytes would be one. */
@@ -61,5 +67,74 @@ final class Guards {
               + " U+FFFD too.");
     }
     exchange.query().requireWellFormed();
+  }
+
+  /**
+   * Refuses unknown host names: otherwise a page whose name was made to point here (DNS rebinding)
+   * would pass as the node's own. IP addresses and localhost cannot be misused like that, and a
+   * request without a Host (HTTP/1.0) does not come from a browser.
+   */
+  private void checkHost(Exchange exchange) {
+    for (String host : exchange.headers("Host")) {
+      if (!isAllowed(host.strip())) {
+        throw new KittenException(
+            ErrorCode.FORBIDDEN,
+            "This node does not answer to the host name of this request. Use its IP address, or start it"
+                + " with --allowed-host NAME.");
+      }
+    }
+  }
+
+  private boolean isAllowed(String host) {
+    if (host.isEmpty()) {
+      return true;
+    }
+    try {
+      String name = normal(HostAndPort.fromString(host).getHost());
+      return name.equals("localhost")
+          || InetAddresses.isInetAddress(name)
+          || allowed.stream().anyMatch(pattern -> pattern.matcher(name).matches());
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static Pattern pattern(String allowed) {
+    return Pattern.compile(
+        Splitter.on('*')
+            .splitToStream(normal(allowed))
+            .map(Pattern::quote)
+            .collect(Collectors.joining("[^.]*")));
+  }
+
+  private static String normal(String host) {
+    String lower = host.toLowerCase(Locale.ROOT);
+    return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
+  }
+
+  /**
+   * Refuses requests that other nodes meant for another one: the address that they know may belong
+   * to this node by now. Those of users name no recipient, and pass.
+   */
+  private void checkRecipient(Exchange exchange) {
+    Optional<String> cluster = exchange.header(NodeIdentity.CLUSTER);
+    Optional<String> worker = exchange.header(NodeIdentity.WORKER);
+    if (cluster.isEmpty() && worker.isEmpty()) {
+      return;
+    }
+    NodeIdentity identity = self.get();
+    if (!identity.isMeant(cluster, worker)) {
+      throw new KittenException(
+          ErrorCode.MISDIRECTED,
+          "This is "
+              + identity
+              + "; the request is meant for "
+              + worker.map(id -> "worker " + id).orElse("a node")
+              + cluster.map(id -> " of cluster " + id).orElse("")
+              + ". Nothing was done. "
+              + (identity.worker().isPresent()
+                  ? "GET /workers on the master lists the address of each worker."
+                  : NodeIdentity.HOW_TO_JOIN));
+    }
   }
 }

@@ -67,7 +67,7 @@ public final class HttpService implements Port.Service {
       Supplier<NodeIdentity> self,
       AccessControl control,
       Consumer<Routes> routes) {
-    Guards guards = new Guards(new HostGuard(settings.allowedHosts()), new RecipientGuard(self));
+    Guards guards = new Guards(settings.allowedHosts(), self);
     try {
       Javalin javalin =
           Javalin.create(config -> configure(config, settings, port, tls, guards, control, routes));
@@ -104,10 +104,10 @@ public final class HttpService implements Port.Service {
     // Replaces Javalin's own servlet, which would accept WebSocket past our guards.
     config.unsafe.servlet =
         LazyKt.lazy(() -> new ServletEntry(null, new JavalinServlet(config.unsafe)));
-    Failures failures = new Failures();
+
     RequestThreads threads = new RequestThreads();
     UnreadBody unread = new UnreadBody();
-    KeyRouter keys = new KeyRouter(guards, failures, threads);
+    KeyRouter keys = new KeyRouter(guards, threads);
     Metrics metrics = new Metrics();
     JettySetup.apply(
         config,
@@ -120,7 +120,7 @@ public final class HttpService implements Port.Service {
     config.routes.before(
         context -> {
           Exchange exchange = new JavalinExchange(context);
-          guards.check(exchange);
+          guards.check(exchange, "");
           // Javalin fails on a segment that it cannot decode.
           String unused = PercentDecoding.decode(exchange.rawPath(), "path");
         });
@@ -130,15 +130,15 @@ public final class HttpService implements Port.Service {
                 method,
                 path,
                 context -> handler.accept(new JavalinExchange(context), context.res()::getStatus));
-    routes.accept(new Routes(others, keys, failures, metrics, control));
+    routes.accept(new Routes(others, keys, metrics, control));
     config.routes.after(context -> JavalinExchange.finish(context, unread));
     config.routes.exception(
         HttpResponseException.class,
         (e, context) ->
-            failures.answerServer(new JavalinExchange(context), e.getStatus(), e.getDetails()));
+            Failures.answerServer(new JavalinExchange(context), e.getStatus(), e.getDetails()));
     config.routes.exception(
-        Exception.class, (e, context) -> failures.answer(new JavalinExchange(context), e));
-    config.router.javaLangErrorHandler(failures::answerError);
+        Exception.class, (e, context) -> Failures.answer(new JavalinExchange(context), e));
+    config.router.javaLangErrorHandler(Failures::answerError);
   }
 
   /** The port on which it listens, 1 to 65,535. */

@@ -41,7 +41,7 @@ final class KeyHandler extends Handler.Wrapper {
     // A request that waits for a thread, or for another node, must not time out. While a thread
     // waits for the client, its read or write fails by itself.
     request.addIdleTimeoutListener(silence -> false);
-    Optional<String> unused = GivenIds.answer(request, response);
+    Optional<String> unused = LastingFields.addRequestId(request, response);
     Optional<String> prefix = keys.prefix(request.getHttpURI().getPath());
     if (prefix.isEmpty()) {
       threads.execute(() -> passOn(request, response, callback));

@@ -44,7 +44,6 @@ final class KeyRouter {
   private final Map<String, Map<String, Route>> lists = new HashMap<>();
 
   private final Guards guards;
-  private final Failures failures;
   private final Executor threads;
 
   /** For bodies from clients, which may be slow. */
@@ -53,9 +52,9 @@ final class KeyRouter {
   /** For bodies that other nodes forward, which must not wait for those from clients. */
   private final Executor forNodes;
 
-  KeyRouter(Guards guards, Failures failures, Executor threads) {
+  KeyRouter(Guards guards, Executor threads) {
     this.guards = guards;
-    this.failures = failures;
+
     this.threads = threads;
 
     this.forClients = new ThreadShare(threads, ThreadBudget.CLIENT_BODIES);
@@ -241,7 +240,7 @@ final class KeyRouter {
 
   /** Answers a failure. Errors too, so that running out of memory is answered and logged. */
   private void fail(ServedExchange exchange, Throwable failure) {
-    failures.answer(exchange, failure);
+    Failures.answer(exchange, failure);
     finish(exchange);
   }
 

@@ -5,18 +5,37 @@ import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.RequestId;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 
-/**
- * The header fields that a response keeps when it is reset: the ids of the request and of the
- * cluster, and which sites may read it.
- */
+/** The header fields that every response has, also after it was reset. */
 final class LastingFields {
   private LastingFields() {}
 
-  /** Those of these fields that are kept. */
+  /**
+   * Adds the id that the client gave the request to the response, or a new one when the client's
+   * cannot be used.
+   *
+   * @return this id; empty when the client gave none
+   */
+  static Optional<String> addRequestId(Request request, Response response) {
+    String answered = response.getHeaders().get(RequestId.HEADER);
+    String given = request.getHeaders().get(RequestId.HEADER);
+    if (answered == null && given != null) {
+      answered = RequestId.given(given).orElseGet(RequestId::make);
+      response.getHeaders().put(RequestId.HEADER, answered);
+    }
+    return Optional.ofNullable(answered);
+  }
+
+  /**
+   * Those of these fields that a reset keeps: the ids of the request and of the cluster, and which
+   * sites may read the response.
+   */
   static List<HttpField> of(HttpFields fields) {
     return Stream.of(
             RequestId.HEADER, NodeIdentity.CLUSTER, HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN)

@@ -52,10 +52,7 @@ final class Metrics {
     // Prometheus may prefer Protocol Buffers, which are not available here, but also accepts text.
     ExpositionFormatWriter writer =
         wanted.isAvailable() ? wanted : formats.get().getPrometheusTextFormatWriter();
-    exchange.status(200);
-    exchange.header("Content-Type", writer.getContentType());
-    exchange.header("X-Content-Type-Options", "nosniff");
-    exchange.header("Cache-Control", "no-store");
+    exchange.begin(200, writer.getContentType());
     writer.write(exchange.output(), registry.scrape());
   }
 }

@@ -1,8 +1,9 @@
 package io.kittenfs.http.server;
 
+import com.google.common.base.Suppliers;
 import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.ResponseInMemory;
 import io.kittenfs.model.RequestId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -20,29 +20,34 @@ import org.eclipse.jetty.http.HttpGenerator;
 import org.eclipse.jetty.io.Content;
 
 /** A GET without a body, and the response to it, in memory. Used by one thread at a time. */
-final class ReadExchange extends ResponseInMemory implements AsyncExchange {
+final class ReadExchange extends InternalExchange implements AsyncExchange {
   private static final byte[] OK = "HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /** More than the fields of any response take. */
   private static final int LONGEST_HEAD = 16 << 10;
 
-  private final String path;
-  private final Query query;
-  private final HttpFields fields;
-  private final SocketAddress client;
-  private String requestId;
   private boolean isTooLarge;
 
   /**
    * @param target path and query
    */
   ReadExchange(String target, HttpFields fields, SocketAddress client) {
-    super(new ByteArrayOutputStream());
+    super(head(target, fields, client), new ByteArrayOutputStream());
+  }
+
+  private static Head head(String target, HttpFields fields, SocketAddress client) {
     int end = target.indexOf('?');
-    this.path = end < 0 ? target : target.substring(0, end);
-    this.query = new Query(end < 0 ? null : target.substring(end + 1));
-    this.fields = fields;
-    this.client = client;
+    return new Head(
+        "GET",
+        end < 0 ? target : target.substring(0, end),
+        new Query(end < 0 ? null : target.substring(end + 1)),
+        fields,
+        0,
+        () ->
+            client instanceof InetSocketAddress address
+                ? address.getAddress().getHostAddress()
+                : client.toString(),
+        Suppliers.memoize(RequestId::make));
   }
 
   /** Whether the response is a whole value in memory. */
@@ -71,51 +76,6 @@ final class ReadExchange extends ResponseInMemory implements AsyncExchange {
     // With the empty line that ends them.
     HttpGenerator.putTo(answered(), out);
     out.put(answeredBody().toByteArray());
-  }
-
-  @Override
-  public String method() {
-    return "GET";
-  }
-
-  @Override
-  public String rawPath() {
-    return path;
-  }
-
-  @Override
-  public Query query() {
-    return query;
-  }
-
-  @Override
-  public List<String> headers(String name) {
-    return fields.getValuesList(name);
-  }
-
-  @Override
-  public List<String> headerNames() {
-    return List.copyOf(fields.getFieldNamesCollection());
-  }
-
-  @Override
-  public String remoteAddress() {
-    return client instanceof InetSocketAddress address
-        ? address.getAddress().getHostAddress()
-        : client.toString();
-  }
-
-  @Override
-  public String requestId() {
-    if (requestId == null) {
-      requestId = RequestId.make();
-    }
-    return requestId;
-  }
-
-  @Override
-  public long contentLength() {
-    return 0;
   }
 
   @Override

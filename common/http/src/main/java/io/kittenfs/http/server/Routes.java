@@ -34,38 +34,29 @@ public final class Routes {
 
   private final OtherRoutes others;
   private final KeyRouter keys;
-  private final Failures failures;
   private final Metrics metrics;
   private final AccessControl control;
   private final Access access;
 
-  Routes(
-      OtherRoutes others,
-      KeyRouter keys,
-      Failures failures,
-      Metrics metrics,
-      AccessControl control) {
-    this(others, keys, failures, metrics, control, Access.ADMINS);
+  Routes(OtherRoutes others, KeyRouter keys, Metrics metrics, AccessControl control) {
+
+    this(others, keys, metrics, control, Access.ADMINS);
   }
 
   private Routes(
-      OtherRoutes others,
-      KeyRouter keys,
-      Failures failures,
-      Metrics metrics,
-      AccessControl control,
-      Access access) {
+      OtherRoutes others, KeyRouter keys, Metrics metrics, AccessControl control, Access access) {
+
     this.metrics = metrics;
     this.others = others;
     this.keys = keys;
-    this.failures = failures;
+
     this.control = control;
     this.access = access;
   }
 
   /** Declares routes that are open to these callers; routes declared elsewhere stay as they are. */
   public Routes openTo(Access callers) {
-    return new Routes(others, keys, failures, metrics, control, callers);
+    return new Routes(others, keys, metrics, control, callers);
   }
 
   /** The access control, for a route that must know more of its caller. */
@@ -381,7 +372,7 @@ public final class Routes {
       control.require(exchange, access, "");
       route.handle(exchange);
     } catch (IOException | RuntimeException e) {
-      failures.answer(exchange, e);
+      Failures.answer(exchange, e);
     }
   }
 }

@@ -40,7 +40,7 @@ final class ServerErrors extends ErrorHandler {
       String message,
       Throwable cause,
       Callback callback) {
-    String requestId = GivenIds.answer(request, response).orElseGet(RequestId::make);
+    String requestId = LastingFields.addRequestId(request, response).orElseGet(RequestId::make);
     if (status == HttpStatus.INTERNAL_SERVER_ERROR_500) {
       LOG.error("a request failed in the HTTP server (request {})", requestId, cause);
     }
