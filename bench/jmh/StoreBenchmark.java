@@ -62,7 +62,7 @@ public class StoreBenchmark {
     for (int first = 0; first < KEYS; first += AT_ONCE) {
       List<CompletableFuture<Stored>> stored = new ArrayList<>();
       for (int key = first; key < first + AT_ONCE; key++) {
-        stored.add(store.nonBlocking().put(Key.of("key" + key), value()));
+        stored.add(store.putNow(Key.of("key" + key), value()));
       }
       stored.forEach(CompletableFuture::join);
     }
@@ -91,13 +91,13 @@ public class StoreBenchmark {
   @Benchmark
   @Threads(1)
   public Optional<OpenValue> getByOne() {
-    return store.nonBlocking().get(anyKey());
+    return store.getNow(anyKey());
   }
 
   @Benchmark
   @Threads(2)
   public Optional<OpenValue> getByTwo() {
-    return store.nonBlocking().get(anyKey());
+    return store.getNow(anyKey());
   }
 
   @Benchmark

@@ -1,5 +1,6 @@
 package io.kittenfs.store;
 
+import com.google.common.collect.Comparators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ThreadBudget;
@@ -13,8 +14,11 @@ import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -27,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * the log, so a record may arrive before its file. Missing files are fetched from other copies for
  * as long as a record names them. Thread-safe.
  */
-final class BlobKeeper implements BlobOpener, AutoCloseable {
+final class BlobKeeper implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(BlobKeeper.class);
 
   /** Takes some megabytes of memory. */
@@ -44,12 +48,15 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
 
   private final BlobFiles files;
   private final BlobPeers peers;
-  private final BlobReceiver receiver;
+  private final StagedValues receiver;
   private final BlobReaper reaper;
   private final Damage damage;
   private final InstantSource clock;
   private final Scheduler scheduler;
-  private final MissingBlobs missing = new MissingBlobs(MISSING_MAX);
+
+  /** The large values whose files are missing, in the order in which they are fetched. */
+  private final Set<BlobContent> missing = Collections.synchronizedSet(new LinkedHashSet<>());
+
   private final Job task;
 
   /** The waiting readers, in the order of their arrival. */
@@ -77,7 +84,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
 
   BlobKeeper(
       BlobPeers peers,
-      BlobReceiver receiver,
+      StagedValues receiver,
       BlobReaper reaper,
       BlobScan scan,
       Damage damage,
@@ -111,7 +118,8 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
     if (!peers.hasOthers() || files.has(blob.id(), blob.size()) || !reaper.isLive(blob.id())) {
       return;
     }
-    if (missing.add(blob)) {
+    if (room() > 0 || missing.contains(blob)) {
+      missing.add(blob);
       task.wake();
     } else {
       scanAgain = true;
@@ -130,12 +138,17 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
    */
   long missing() {
     // The count last: a search adds what it finds before it is marked as ended.
-    return peers.hasOthers() ? (scanned && !scanAgain ? 0 : 1) + missing.count() : 0;
+    return peers.hasOthers()
+        ? (scanned && !scanAgain ? 0 : 1) + Math.min(MISSING_MAX, missing.size())
+        : 0;
   }
 
-  /** Fetches the file first if it is missing, unless its last row is gone by now. */
-  @Override
-  public FileChannel open(BlobContent blob) throws IOException {
+  /**
+   * Opens a file for reading, and fetches it first if it is missing. The caller closes it.
+   *
+   * @throws KittenException UNAVAILABLE when it cannot be fetched in time
+   */
+  FileChannel open(BlobContent blob) throws IOException {
     try {
       return files.read(blob.id());
     } catch (IOException e) {
@@ -156,8 +169,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
    * Sets a damaged file aside, so that it is not read again, and fetches it from another copy. The
    * file of the only copy stays, because a part of it may be intact.
    */
-  @Override
-  public void damaged(StoredRecord record) {
+  void damaged(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
     if (!reaper.isNamed(blob.id())) {
       return;
@@ -180,8 +192,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
    * Reports the value as damaged if this is the only copy and its file is really missing. Opening
    * an existing file can fail, too.
    */
-  @Override
-  public void missing(StoredRecord record) {
+  void missing(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
     if (!peers.hasOthers() && !files.has(blob.id(), blob.size())) {
       damaged(record);
@@ -244,12 +255,16 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
       scanAgain = false;
       scan.restart();
     }
-    if (!scanned && missing.room() > 0) {
-      List<BlobContent> found = scan.next(missing.room(), task::isClosed);
+    if (!scanned && room() > 0) {
+      List<BlobContent> found = scan.next(room(), task::isClosed);
       found.forEach(this::committed);
       scanned = scan.hasEnded();
     }
     return missing() == 0;
+  }
+
+  private int room() {
+    return MISSING_MAX - missing.size();
   }
 
   private void fetchMissing() {
@@ -259,15 +274,18 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
     }
     int fetched = 0;
     int failed = 0;
-    for (BlobContent blob : missing.all()) {
+    for (BlobContent blob : missing.toArray(BlobContent[]::new)) {
       if (task.isClosed() || failed == FAILURES_MAX) {
         break;
       }
       if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
-        missing.remove(blob.id());
+        missing.remove(blob);
         fetched++;
       } else {
-        missing.postpone(blob);
+        // To the end.
+        if (missing.remove(blob)) {
+          missing.add(blob);
+        }
         failed++;
       }
     }
@@ -276,11 +294,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
   }
 
   private static Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    if (twice.compareTo(PAUSE_MIN) < 0) {
-      return PAUSE_MIN;
-    }
-    return twice.compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : twice;
+    return Comparators.max(PAUSE_MIN, Comparators.min(pause.multipliedBy(2), PAUSE_MAX));
   }
 
   /**
@@ -302,7 +316,7 @@ final class BlobKeeper implements BlobOpener, AutoCloseable {
           "Blob {} is missing and cannot be fetched yet: {}", blob.id().hex(), e.toString());
       return false;
     }
-    missing.remove(blob.id());
+    missing.remove(blob);
     if (!reaper.isNamed(blob.id())) {
       // Its last row was removed during the fetch, so nothing else would remove the file.
       reaper.remove(List.of(blob.id()));

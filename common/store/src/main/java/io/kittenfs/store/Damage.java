@@ -32,7 +32,6 @@ final class Damage {
   /** Stands for the version of a record that cannot be read. */
   private static final long UNKNOWN = -1;
 
-  /** Turns a key into a single word that can be used in a URL. */
   private final boolean hasOthers;
 
   private volatile String found;
@@ -73,7 +72,7 @@ final class Damage {
     if (isNew(key, record.metadata().version())) {
       LOGGER.error(
           "The value of the key {} is damaged on the disk. {}",
-          PercentEncoding.encodePath(key.text()),
+          visible(record),
           hasOthers ? MENDED : "Store it again, or delete the key");
     }
   }

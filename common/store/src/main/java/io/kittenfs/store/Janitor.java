@@ -11,6 +11,8 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.Leadership;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.store.command.FormatCommand;
+import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.SweepCommand;
@@ -18,6 +20,9 @@ import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.StoreView;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Mutex;
 import java.time.Duration;
@@ -57,7 +62,7 @@ final class Janitor implements Leadership, AutoCloseable {
   private long quietAt = NEVER;
 
   /** The unreadable generations that were already logged; used only by the task. */
-  private final Set<Dropped> unreadable = new HashSet<>();
+  private final Set<Generation> unreadable = new HashSet<>();
 
   private volatile int pendingSweeps;
   private volatile long pinnedBlobs;
@@ -70,7 +75,7 @@ final class Janitor implements Leadership, AutoCloseable {
   /** Under {@link #changing}. */
   private boolean closed;
 
-  private record Dropped(int slot, int generation) {}
+  private record Generation(int slot, int generation) {}
 
   Janitor(
       SlotReader slots,
@@ -100,11 +105,36 @@ final class Janitor implements Leadership, AutoCloseable {
     if (closed) {
       return;
     }
-    new StoreRecovery(database, log).run(options);
+    submit(new FormatCommand(options.slots(), options.owned()));
+    abortImports();
     endDeadMoves();
     Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
     task = started;
     started.start();
+  }
+
+  /**
+   * Imports of a move stay, because the source of the move decides about them. Every other import
+   * ended together with the process that ran it.
+   */
+  private void abortImports() {
+    StoreView view = new StoreView(database::get);
+    for (Generation imported : generations(GenerationState.Status.IMPORTING)) {
+      SlotState state = view.slot(imported.slot());
+      if (state.role() != SlotRole.IMPORTING || state.generation() != imported.generation()) {
+        submit(new ImportCommand.Abort(imported.slot(), imported.generation()));
+      }
+    }
+  }
+
+  private List<Generation> generations(GenerationState.Status status) {
+    byte[] family = RowKeys.generations();
+    return database.residentRows().tailMap(family).entrySet().stream()
+        .filter(row -> row.getKey()[0] == family[0])
+        .filter(row -> GenerationState.decode(row.getValue()).status() == status)
+        .map(
+            row -> new Generation(RowKeys.slotOf(row.getKey()), RowKeys.generationOf(row.getKey())))
+        .toList();
   }
 
   /** Waits for the current command. It ends soon, however the leadership was lost. */
@@ -224,20 +254,9 @@ final class Janitor implements Leadership, AutoCloseable {
   }
 
   private void sweepGenerations() {
-    List<Dropped> dropped = new ArrayList<>();
-    byte[] family = RowKeys.generations();
-    database
-        .residentRows()
-        .tailMap(family)
-        .forEach(
-            (key, row) -> {
-              if (key[0] == family[0]
-                  && GenerationState.decode(row).status() == GenerationState.Status.DROPPED) {
-                dropped.add(new Dropped(RowKeys.slotOf(key), RowKeys.generationOf(key)));
-              }
-            });
+    List<Generation> dropped = generations(GenerationState.Status.DROPPED);
     pendingSweeps = dropped.size();
-    for (Dropped generation : dropped) {
+    for (Generation generation : dropped) {
       sweepWhatCanBeRead(generation);
     }
     pendingSweeps = 0;
@@ -247,7 +266,7 @@ final class Janitor implements Leadership, AutoCloseable {
    * Sweeps a generation. If a row cannot be read, that row and those behind it stay, and the other
    * generations are still swept.
    */
-  private void sweepWhatCanBeRead(Dropped generation) {
+  private void sweepWhatCanBeRead(Generation generation) {
     try {
       sweep(generation);
     } catch (KittenException e) {
@@ -260,7 +279,7 @@ final class Janitor implements Leadership, AutoCloseable {
     }
   }
 
-  private void sweep(Dropped dropped) {
+  private void sweep(Generation dropped) {
     RowWalk walk = new RowWalk(database, RowKeys.records(dropped.slot(), dropped.generation()));
     while (!walk.hasEnded() && !isClosed()) {
       List<KeyHash> batch = new ArrayList<>();

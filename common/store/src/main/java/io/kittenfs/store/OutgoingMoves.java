@@ -9,6 +9,7 @@ import io.kittenfs.store.record.SlotState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
  * The steps of a move at its source. {@link Slots} describes their order together with those of
@@ -17,9 +18,9 @@ import java.util.Map;
 public final class OutgoingMoves {
   private final Submitter submitter;
   private final LiveMoves moves;
-  private final PinnedViews views;
+  private final IntFunction<StoreExport> views;
 
-  OutgoingMoves(Submitter submitter, LiveMoves moves, PinnedViews views) {
+  OutgoingMoves(Submitter submitter, LiveMoves moves, IntFunction<StoreExport> views) {
     this.submitter = submitter;
     this.moves = moves;
     this.views = views;
@@ -132,7 +133,7 @@ public final class OutgoingMoves {
    */
   public StoreExport export(SlotArrival arrival) {
     submitter.awaitReadable();
-    StoreExport export = views.export(arrival.slot());
+    StoreExport export = views.apply(arrival.slot());
     SlotState state = export.state();
     if (state.isLeaving() && state.move() == arrival.move()) {
       return export;

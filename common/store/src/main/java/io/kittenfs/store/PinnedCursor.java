@@ -4,6 +4,7 @@ import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.BatchApplier;
 import java.io.Closeable;
+import java.util.function.Function;
 
 /**
  * A consistent view of a store. While it is open, the blobs in it stay, even if they are dropped.
@@ -21,8 +22,18 @@ final class PinnedCursor implements Closeable {
     this.position = position;
   }
 
-  /** Opens a view of the current content of this database. The caller closes it. */
-  static PinnedCursor open(Database database, ExportPins pins) {
+  /** Opens a view of the current content of this database, and makes of it what closes it later. */
+  static <T> T open(Database database, ExportPins pins, Function<PinnedCursor, T> owner) {
+    PinnedCursor pinned = open(database, pins);
+    try {
+      return owner.apply(pinned);
+    } catch (RuntimeException e) {
+      pinned.close();
+      throw e;
+    }
+  }
+
+  private static PinnedCursor open(Database database, ExportPins pins) {
     // The index of a view can only be read from the view itself; until it is open, every blob is
     // pinned.
     pins.pin(ExportPins.ALL);

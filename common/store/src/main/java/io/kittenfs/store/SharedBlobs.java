@@ -21,14 +21,14 @@ import java.util.Optional;
 public final class SharedBlobs {
   private final Database database;
   private final BlobFiles files;
-  private final BlobReceiver receiver;
+  private final StagedValues receiver;
   private final BlobReaper reaper;
   private final StoreReader reader;
 
   SharedBlobs(
       Database database,
       BlobFiles files,
-      BlobReceiver receiver,
+      StagedValues receiver,
       BlobReaper reaper,
       StoreReader reader) {
     this.database = database;

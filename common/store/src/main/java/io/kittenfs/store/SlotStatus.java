@@ -36,7 +36,7 @@ public record SlotStatus(
 
   /** Whether the {@link #peer} may currently be taking the slot over. */
   public boolean mayArrive() {
-    return role == SlotRole.MOVING || role == SlotRole.FROZEN || role == SlotRole.RELEASED;
+    return isLeaving() || role == SlotRole.RELEASED;
   }
 
   /** Whether the store gave the slot to the {@link #peer}, which has it or will get it. */

@@ -37,7 +37,7 @@ public final class SnapshotInstall implements Closeable {
   private final StoreDatabases databases;
   private final BlobFiles files;
   private final SpaceGuard space;
-  private final BlobReceiver receiver;
+  private final StagedValues receiver;
   private final Switchover switchover;
   private final Runnable ended;
 
@@ -66,7 +66,7 @@ public final class SnapshotInstall implements Closeable {
       StoreDatabases databases,
       BlobFiles files,
       SpaceGuard space,
-      BlobReceiver receiver,
+      StagedValues receiver,
       Switchover switchover,
       Runnable ended) {
     this.databases = databases;

@@ -5,12 +5,13 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
-import io.kittenfs.store.blob.StagingWriter;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.StagedValue;
+import io.kittenfs.store.record.TransferFormat;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,6 +27,8 @@ final class StagedValues {
    */
   private static final long STAGED_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
+  private static final int COPY_BYTES = 64 << 10;
+
   private final int inlineMax;
   private final BlobFiles files;
   private final SpaceGuard space;
@@ -35,6 +38,9 @@ final class StagedValues {
 
   /** The blobs that were sent to other copies, and that no record names yet. */
   private final Set<BlobId> replicated = ConcurrentHashMap.newKeySet();
+
+  /** The blobs that other copies are sending. */
+  private final Set<BlobId> receiving = ConcurrentHashMap.newKeySet();
 
   /**
    * @param inlineMax as {@link StoreOptions#inlineMax}
@@ -62,12 +68,46 @@ final class StagedValues {
 
   /** Starts a value. */
   ValueWriter newValue() {
-    return new StagingWriter(inlineMax, files, () -> BlobId.random(random), clock, space);
+    return new ValueWriter(inlineMax, files, () -> BlobId.random(random), clock, space);
   }
 
-  /** Starts a value that another copy of the store keeps in the blob with this id. */
-  StagingWriter newBlob(BlobId id) {
-    return new StagingWriter(0, files, () -> id, clock, space);
+  /**
+   * Stores a file that another copy sends, durably, unless it is already here.
+   *
+   * @param sent the bytes of the file; opened only if needed, read to the end and closed
+   * @throws KittenException BAD_GATEWAY when the bytes are damaged, DISK_FULL when there is no
+   *     room, CONFLICT while another thread receives the same file; nothing is stored then
+   * @throws IOException when the transfer breaks off
+   */
+  void receive(BlobContent blob, BlobPeers.Source sent) throws IOException {
+    if (!receiving.add(blob.id())) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, "The file " + blob.id().hex() + " is already being received.");
+    }
+    try {
+      if (!files.has(blob.id(), blob.size())) {
+        space.check(blob.size());
+        copy(blob, sent);
+      }
+    } finally {
+      receiving.remove(blob.id());
+    }
+  }
+
+  private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
+    try (InputStream bytes = sent.open();
+        ValueWriter writer = new ValueWriter(0, files, blob::id, clock, space)) {
+      byte[] buffer = new byte[COPY_BYTES];
+      long left = blob.size();
+      for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {
+        left -= read;
+        if (left < 0) {
+          throw TransferFormat.damaged();
+        }
+        writer.write(buffer, 0, read);
+      }
+      writer.finish(blob.digest());
+    }
   }
 
   /**
@@ -77,15 +117,6 @@ final class StagedValues {
    */
   void checkSpace() {
     space.check(0);
-  }
-
-  /**
-   * Checks that there is room for this many bytes.
-   *
-   * @throws KittenException DISK_FULL otherwise
-   */
-  void checkSpace(long bytes) {
-    space.check(bytes);
   }
 
   /**

@@ -6,7 +6,6 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Engine;
-import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
@@ -28,8 +27,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,7 +39,9 @@ import java.util.random.RandomGenerator;
  * majority of the copies.
  */
 public final class Store implements Closeable {
-  private final StoreParts parts;
+  private static final long PAGE_BYTES = 1 << 20;
+
+  final StoreParts parts;
 
   private Store(StoreParts parts) {
     this.parts = parts;
@@ -51,25 +52,7 @@ public final class Store implements Closeable {
    * work that a crash interrupted; while the log follows, this changes nothing.
    *
    * @param random chooses the names of blobs; thread-safe
-   * @throws IOException when the directory cannot be used
-   */
-  public static Store open(
-      Path directory,
-      Engine engine,
-      StoreOptions options,
-      LogFactory logs,
-      SpaceGuard space,
-      InstantSource clock,
-      RandomGenerator random)
-      throws IOException {
-    return open(
-        directory, engine, options, logs, space, StoreClock.trusted(clock), random, BlobPeers.NONE);
-  }
-
-  /**
-   * Opens a store that has other copies. It sends them requests while it is open.
-   *
-   * @param peers the other copies of the store
+   * @param peers the other copies of the store, to which it sends requests while it is open
    * @throws IOException when the directory cannot be used
    */
   public static Store open(
@@ -91,9 +74,25 @@ public final class Store implements Closeable {
     return parts.values.newValue();
   }
 
-  /** The operations of this store that never block. */
-  public NonBlockingStore nonBlocking() {
-    return parts.nonBlocking;
+  /**
+   * As {@link #get}, without blocking. Also empty for a value that is large or on the disk, or if
+   * another node must be asked. The result need not be closed.
+   */
+  public Optional<OpenValue> getNow(Key key) {
+    return parts.reader.getNow(key.hash());
+  }
+
+  /**
+   * As {@link #put}, without blocking, for a value of at most {@link #inlineMax} bytes. What
+   * follows the result runs on the thread of the log, and must not block.
+   */
+  public CompletableFuture<Stored> putNow(Key key, PutRequest request) {
+    return parts.writer.begin(key, request);
+  }
+
+  /** As {@link StoreOptions#inlineMax}. */
+  public int inlineMax() {
+    return parts.values.inlineMax();
   }
 
   /** The files of large values, which other copies of this store fetch and send. */
@@ -132,20 +131,12 @@ public final class Store implements Closeable {
     return parts.reader.get(key.hash());
   }
 
-  /**
-   * The metadata of a key, without opening its value.
-   *
-   * @throws NotOwnerException when the key's slot is not here
-   */
+  /** As {@link #get}, without opening the value. */
   public Optional<Metadata> metadata(Key key) {
     return metadata(key.hash());
   }
 
-  /**
-   * The metadata of the key with this hash.
-   *
-   * @throws NotOwnerException when the key's slot is not here
-   */
+  /** The same for the key with this hash. */
   public Optional<Metadata> metadata(KeyHash hash) {
     return parts.reader.record(hash).map(StoredRecord::metadata);
   }
@@ -249,7 +240,7 @@ public final class Store implements Closeable {
    * @param limit the maximum number of keys, at least 1
    */
   public Listing list(String prefix, Optional<Key> after, int limit) {
-    return parts.reader.list(prefix, after, limit);
+    return list(ListScope.of(prefix), after, limit, PAGE_BYTES);
   }
 
   /**
@@ -268,7 +259,7 @@ public final class Store implements Closeable {
   /** Opens a consistent view of everything in a slot. The caller closes it. */
   public StoreExport export(int slot) {
     parts.submitter.awaitReadable();
-    return parts.views.export(slot);
+    return parts.export(slot);
   }
 
   /**
@@ -280,7 +271,8 @@ public final class Store implements Closeable {
     // leader's log may begin with such entries, and a copy without them could not continue from
     // there.
     parts.makeDurable();
-    return parts.views.snapshot();
+    return PinnedCursor.open(
+        parts.database, parts.pins, view -> new StoreSnapshot(view, parts.files));
   }
 
   /**
@@ -290,7 +282,7 @@ public final class Store implements Closeable {
    * @throws KittenException CONFLICT while another install is open
    */
   public SnapshotInstall startInstall() {
-    return parts.installs.start(parts.reaper, parts.receiver);
+    return parts.startInstall();
   }
 
   /**
@@ -332,7 +324,7 @@ public final class Store implements Closeable {
    * dropped it.
    */
   public Optional<Checkpoint> checkpoint(long number) {
-    return parts.checkpoints.find(number);
+    return Optional.ofNullable(parts.checkpoints.getIfPresent(number));
   }
 
   /** A description of damaged rows in this copy; empty while none were found. */
@@ -381,19 +373,9 @@ public final class Store implements Closeable {
     return Instant.ofEpochMilli(parts.view.time(0).millis());
   }
 
-  /** Counts the rows of the database, for tests of what is removed from it. */
-  StoreCounts counts() {
-    return new StoreCounts(parts.database);
-  }
-
   /** Waits for running calls, then closes the store. Later calls throw UNAVAILABLE. Idempotent. */
   @Override
   public void close() throws IOException {
     parts.close();
-  }
-
-  /** As {@link CommandLog#makeDurable}. */
-  void makeDurable() {
-    parts.makeDurable();
   }
 }

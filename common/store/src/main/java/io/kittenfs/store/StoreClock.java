@@ -3,7 +3,6 @@ package io.kittenfs.store;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.SystemScheduler;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -24,10 +23,6 @@ public record StoreClock(
     LongSupplier steady,
     Supplier<Optional<String>> objection,
     Scheduler scheduler) {
-  /** A clock that commands may always use, with a scheduler of its own. */
-  public static StoreClock trusted(InstantSource source) {
-    return new StoreClock(source, System::nanoTime, Optional::empty, new SystemScheduler());
-  }
 
   /**
    * The time for a command, in milliseconds since 1970.

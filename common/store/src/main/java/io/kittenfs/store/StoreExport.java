@@ -33,7 +33,7 @@ public final class StoreExport implements Closeable {
 
   private final PinnedCursor pinned;
   private final Cursor cursor;
-  private final BlobOpener blobs;
+  private final BlobKeeper blobs;
   private final int slot;
   private final StoreView view;
   private final SlotState state;
@@ -53,7 +53,7 @@ public final class StoreExport implements Closeable {
   /**
    * @param pinned is closed together with this export
    */
-  StoreExport(PinnedCursor pinned, BlobOpener blobs, int slot) {
+  StoreExport(PinnedCursor pinned, BlobKeeper blobs, int slot) {
     this.pinned = pinned;
     this.cursor = pinned.view();
     this.blobs = blobs;

@@ -1,7 +1,11 @@
 package io.kittenfs.store;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
+import io.kittenfs.files.IoAction;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.Engine;
@@ -19,6 +23,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,28 +33,35 @@ import java.util.random.RandomGenerator;
 final class StoreParts implements Closeable {
   final Database database;
   final BlobReaper reaper;
-  final BlobReceiver receiver;
   final SharedBlobs blobs;
   final BlobKeeper keeper;
   final Janitor janitor;
   final StoreView view;
-  final PinnedViews views;
   final StagedValues values;
   final Submitter submitter;
   final StoreReader reader;
   final StoreWriter writer;
-  final NonBlockingStore nonBlocking;
   final SlotReader slotReader;
   final Slots slots;
-  final Installs installs;
   final CommandLog log;
   final Staleness staleness;
   final BlobPeers peers;
   final Damage damage;
-  final RecentCheckpoints checkpoints = new RecentCheckpoints();
+
+  /** The last checkpoints since this copy was opened, by number. */
+  final Cache<Long, Checkpoint> checkpoints =
+      CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(4).build();
+
+  final ExportPins pins = new ExportPins();
+  final BlobFiles files;
   final RandomGenerator random;
   private final Verification verification;
   private final Scheduler scheduler;
+  private final StoreDatabases databases;
+  private final SpaceGuard space;
+
+  /** While an install runs, files without a record may be about to get one. */
+  private final AtomicBoolean isInstalling = new AtomicBoolean();
 
   /** The files of a store. */
   private record Files(StoreDatabases databases, Database database, BlobFiles blobs) {}
@@ -62,8 +74,9 @@ final class StoreParts implements Closeable {
       StoreClock clock,
       RandomGenerator random,
       BlobPeers peers) {
-    StoreDatabases databases = opened.databases();
-    BlobFiles files = opened.blobs();
+    this.databases = opened.databases();
+    this.files = opened.blobs();
+    this.space = space;
     this.database = opened.database();
     InstantSource time = clock.source();
     this.scheduler = clock.scheduler();
@@ -71,15 +84,14 @@ final class StoreParts implements Closeable {
     this.peers = peers;
     this.random = random;
     this.damage = new Damage(peers.hasOthers());
-    this.installs = new Installs(databases, database, files, space, this::forget);
+
     this.reaper =
         new BlobReaper(
-            database, files, time, this::makeDurable, installs::isOpen, this::isCaughtUp, upkeep);
+            database, files, time, this::makeDurable, isInstalling::get, this::isCaughtUp, upkeep);
     this.values = new StagedValues(options.inlineMax(), files, space, time, random, peers);
-    this.receiver = new BlobReceiver(files, values);
+
     this.keeper =
-        new BlobKeeper(
-            peers, receiver, reaper, new BlobScan(database, files), damage, time, upkeep);
+        new BlobKeeper(peers, values, reaper, new BlobScan(database, files), damage, time, upkeep);
     this.verification =
         new Verification(database, databases::liveTables, files, keeper, damage, clock, options);
     this.log =
@@ -89,18 +101,16 @@ final class StoreParts implements Closeable {
                 new StoreStateMachine(
                     blob -> keeper.committed(BlobContent.of(blob)), reaper::remove, this::reached),
                 damage));
-    ExportPins pins = new ExportPins();
     LiveMoves moves = new LiveMoves();
     this.view = new StoreView(database::get);
     this.slotReader = new SlotReader(database, view, options.slots());
     this.janitor = new Janitor(slotReader, options, log, pins, moves, clock, space);
     this.staleness = new Staleness(log, peers, view, clock);
-    this.views = new PinnedViews(database, files, keeper, pins);
+
     this.submitter = new Submitter(log, clock, janitor);
     this.reader = new StoreReader(options.slots(), database, view, keeper, log, clock, damage);
-    this.blobs = new SharedBlobs(database, files, receiver, reaper, reader);
+    this.blobs = new SharedBlobs(database, files, values, reaper, reader);
     this.writer = new StoreWriter(options, view, reader, values, submitter);
-    this.nonBlocking = new NonBlockingStore(reader, writer, values, new QuickReads(clock.steady()));
 
     this.slots =
         new Slots(
@@ -108,7 +118,7 @@ final class StoreParts implements Closeable {
             slotReader,
             view,
             submitter,
-            new OutgoingMoves(submitter, moves, views),
+            new OutgoingMoves(submitter, moves, this::export),
             new IncomingMoves(submitter, values, view));
   }
 
@@ -156,17 +166,37 @@ final class StoreParts implements Closeable {
   }
 
   private void reached(CheckpointCommand command, Checkpoint answer) {
-    checkpoints.add(answer);
+    checkpoints.put(answer.number(), answer);
     if (command.verify()) {
       verification.begin();
     }
   }
 
-  /** Drops what was known about the database after it was replaced with that of another copy. */
-  private void forget() {
-    damage.forget();
-    checkpoints.forget();
-    keeper.lookAgain();
+  /** As {@link Store#export}. */
+  StoreExport export(int slot) {
+    return PinnedCursor.open(database, pins, view -> new StoreExport(view, keeper, slot));
+  }
+
+  /** As {@link Store#startInstall}. */
+  SnapshotInstall startInstall() {
+    if (!isInstalling.compareAndSet(false, true)) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, "This copy is already being replaced. Wait until that is done.");
+    }
+    return new SnapshotInstall(
+        databases, files, space, values, this::goOnWith, () -> isInstalling.set(false));
+  }
+
+  /** Switches to the database of another copy, and drops what was known about the old one. */
+  private void goOnWith(StoreDatabases.Next next, IoAction check) throws IOException {
+    reaper.whileRemovingNone(
+        () -> {
+          check.run();
+          databases.goOnWith(next, database);
+          damage.forget();
+          checkpoints.invalidateAll();
+          keeper.lookAgain();
+        });
   }
 
   /** Whether this copy has every record that any copy had acknowledged when this was called. */

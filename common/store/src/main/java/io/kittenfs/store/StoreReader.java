@@ -30,15 +30,15 @@ import java.util.function.Function;
  */
 final class StoreReader {
   private static final int READ_ATTEMPTS = 16;
-  private static final long PAGE_BYTES = 1 << 20;
 
   private final int slots;
   private final Database database;
   private final StoreView view;
-  private final BlobOpener blobs;
+  private final BlobKeeper blobs;
   private final CommandLog log;
   private final StoreClock clock;
   private final Damage damage;
+  private final QuickReads quick;
 
   /**
    * @param slots the number of slots among which the keys are divided
@@ -48,7 +48,7 @@ final class StoreReader {
       int slots,
       Database database,
       StoreView view,
-      BlobOpener blobs,
+      BlobKeeper blobs,
       CommandLog log,
       StoreClock clock,
       Damage damage) {
@@ -59,6 +59,7 @@ final class StoreReader {
     this.log = log;
     this.clock = clock;
     this.damage = damage;
+    this.quick = new QuickReads(clock.steady());
   }
 
   /** As {@link Store#get}. */
@@ -101,14 +102,18 @@ final class StoreReader {
         ErrorCode.INTERNAL, "This value's file cannot be read. See this node's log.", failure);
   }
 
-  /** As {@link NonBlockingStore#get}. */
+  /** As {@link Store#getNow}. */
   Optional<OpenValue> getNow(KeyHash hash) {
+    return quick.read(() -> inMemory(hash));
+  }
+
+  private Optional<OpenValue> inMemory(KeyHash hash) {
     Optional<StoredRecord> record =
         damage.watch(() -> log.readNow(() -> stored(hash)).orElse(Optional.empty()));
     if (record.isPresent()
         && record.get().value() instanceof InlineValue inline
         && inline.isWhole()
-        && !isExpired(record.get(), clock.millisForExpiry())) {
+        && !isExpired(record.get())) {
       return Optional.of(new OpenInlineValue(record.get().metadata(), inline));
     }
     return Optional.empty();
@@ -161,7 +166,7 @@ final class StoreReader {
    * nothing.
    */
   Optional<StoredRecord> stale(KeyHash hash) {
-    return stored(hash).filter(record -> !isExpired(record, clock.millisForExpiry()));
+    return stored(hash).filter(record -> !isExpired(record));
   }
 
   /** As {@link Store#copyOf}. */
@@ -185,11 +190,6 @@ final class StoreReader {
     }
   }
 
-  /** As {@link Store#list(String, Optional, int)}. */
-  Listing list(String prefix, Optional<Key> after, int limit) {
-    return list(ListScope.of(prefix), after, limit, PAGE_BYTES);
-  }
-
   /** As {@link Store#list(ListScope, Optional, int, long)}. */
   Listing list(ListScope scope, Optional<Key> after, int limit, long bytes) {
     return log.read(
@@ -203,5 +203,10 @@ final class StoreReader {
 
   private boolean isExpired(StoredRecord record, long nowMillis) {
     return record.metadata().expires().isPresent() && view.time(nowMillis).isOver(record);
+  }
+
+  /** Reads the clock only for a value that expires. */
+  private boolean isExpired(StoredRecord record) {
+    return record.metadata().expires().isPresent() && isExpired(record, clock.millisForExpiry());
   }
 }

@@ -62,7 +62,7 @@ public final class StoreRenewal {
         databases,
         files,
         space,
-        new BlobReceiver(files, values),
+        values,
         (next, check) -> {
           check.run();
           databases.goOnWith(next);

@@ -106,7 +106,7 @@ final class StoreWriter {
     }
   }
 
-  /** As {@link NonBlockingStore#put}. */
+  /** As {@link Store#putNow}. */
   CompletableFuture<Stored> begin(Key key, PutRequest request) {
     checkWritable(key, request);
     return submitter.begin(command(key, request, submitter.nowMillis()));

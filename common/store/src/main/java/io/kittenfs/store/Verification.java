@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Verifies all data of a store on its disk, slowly and repeatedly: the checksums of the database
  * for each row, the counters of each generation against its records, and the SHA-256 of each value.
  * After a loss of power it begins with a {@link CountersCheck} at full speed. Reports damaged rows
- * to {@link Damage}, and damaged files to the {@link BlobOpener}. Thread-safe.
+ * to {@link Damage}, and damaged files to the {@link BlobKeeper}. Thread-safe.
  */
 final class Verification implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Verification.class);
@@ -61,7 +61,7 @@ final class Verification implements AutoCloseable {
   private final Database database;
   private final Tables tables;
   private final BlobFiles files;
-  private final BlobOpener blobs;
+  private final BlobKeeper blobs;
   private final Damage damage;
   private final InstantSource clock;
   private final boolean isOn;
@@ -79,7 +79,7 @@ final class Verification implements AutoCloseable {
       Database database,
       Tables tables,
       BlobFiles files,
-      BlobOpener blobs,
+      BlobKeeper blobs,
       Damage damage,
       StoreClock clock,
       StoreOptions options) {

@@ -152,7 +152,7 @@ class CheckAfterPowerLossTest {
       try {
         Uninterruptibles.awaitUninterruptibly(begun);
         store.clear();
-        await().until(() -> store.counts().generations() == 1);
+        await().until(() -> new StoreCounts(store).generations() == 1);
       } finally {
         mayGoOn.countDown();
       }
@@ -196,7 +196,7 @@ class CheckAfterPowerLossTest {
   }
 
   private Store open(Engine engine, LogFactory logs) throws IOException {
-    return Store.open(
+    return TestStores.open(
         directory.resolve("store"),
         engine,
         StoreOptions.ownStore(),

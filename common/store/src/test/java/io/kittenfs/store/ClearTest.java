@@ -69,6 +69,6 @@ class ClearTest {
   }
 
   private static int generations(Store store) {
-    return store.counts().generations();
+    return new StoreCounts(store).generations();
   }
 }

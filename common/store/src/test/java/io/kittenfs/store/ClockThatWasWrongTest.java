@@ -40,7 +40,7 @@ class ClockThatWasWrongTest {
             StoreOptions.ownStore(),
             TestStores.log(log -> log),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
-            StoreClock.trusted(now::get),
+            TestStores.trusted(now::get),
             new Random(1),
             BlobPeers.NONE);
   }

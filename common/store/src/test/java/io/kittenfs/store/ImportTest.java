@@ -92,7 +92,7 @@ class ImportTest {
     assertThat(target.list("", Optional.empty(), 10).entries())
         .extracting(entry -> entry.key().text())
         .containsExactly("old");
-    await().until(() -> target.counts().generations() == 1);
+    await().until(() -> new StoreCounts(target).generations() == 1);
     assertThat(TestStores.get(target, "old")).contains(bytes("kept"));
   }
 
@@ -152,7 +152,7 @@ class ImportTest {
     unfinished.readFrom(new ByteArrayInputStream(exported()));
     target.close();
     target = TestStores.open(directory.resolve("target"));
-    await().until(() -> target.counts().generations() == 0);
+    await().until(() -> new StoreCounts(target).generations() == 0);
     assertThat(TestStores.get(target, "a")).isEmpty();
     assertThat(target.stats().keys()).isZero();
   }

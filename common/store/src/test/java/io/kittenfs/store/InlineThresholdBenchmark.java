@@ -65,7 +65,7 @@ public final class InlineThresholdBenchmark {
   private static Result round(int size, int inlineMax) throws Exception {
     Path directory = Files.createTempDirectory(Path.of(System.getProperty("bench.dir")), "inline");
     try (Store store =
-        Store.open(
+        TestStores.open(
             directory.resolve("store"),
             TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
             new StoreOptions(1, true, inlineMax),

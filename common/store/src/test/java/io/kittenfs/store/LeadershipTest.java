@@ -61,9 +61,9 @@ class LeadershipTest {
       log.follow();
       store.clear();
       long cleared = log.commandIndex();
-      assertThat(store.counts().generations()).isEqualTo(2);
+      assertThat(new StoreCounts(store).generations()).isEqualTo(2);
       log.lead();
-      await().until(() -> store.counts().generations() == 1);
+      await().until(() -> new StoreCounts(store).generations() == 1);
       assertThat(log.commandIndex()).isGreaterThan(cleared);
     }
   }

@@ -153,7 +153,7 @@ class PowerCutTest {
         store.clear();
       } else {
         submitted.set(command);
-        store.makeDurable();
+        store.parts.makeDurable();
         return true;
       }
       return false;
@@ -177,7 +177,7 @@ class PowerCutTest {
     }
 
     private Store open() throws IOException {
-      return Store.open(
+      return TestStores.open(
           directory.resolve("store"),
           engine,
           StoreOptions.ownStore(),

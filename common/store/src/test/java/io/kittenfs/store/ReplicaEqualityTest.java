@@ -112,12 +112,10 @@ class ReplicaEqualityTest {
     void install(Replica source) throws IOException {
       ByteArrayOutputStream rows = new ByteArrayOutputStream();
       try (StoreSnapshot snapshot =
-              new PinnedViews(
-                      source.database,
-                      source.files,
-                      blob -> source.files.read(blob.id()),
-                      new ExportPins())
-                  .snapshot();
+              PinnedCursor.open(
+                  source.database,
+                  new ExportPins(),
+                  view -> new StoreSnapshot(view, source.files));
           SnapshotInstall install =
               new SnapshotInstall(
                   databases,

@@ -130,7 +130,7 @@ class SlotBetweenStoresTest {
     assertThat(source.list("", Optional.empty(), 10).slots()).isEmpty();
     assertThat(source.slots().digest(SLOT)).isEqualTo(digest);
     source.slots().outgoing().confirm(List.of(move));
-    await().until(() -> source.counts().generations() == 0);
+    await().until(() -> new StoreCounts(source).generations() == 0);
     await().until(() -> blobs("source") == 0);
     assertThatThrownBy(() -> source.slots().digest(SLOT)).isInstanceOf(NotOwnerException.class);
   }
@@ -314,7 +314,7 @@ class SlotBetweenStoresTest {
       refuses(ErrorCode.UNKNOWN_IMPORT, () -> open.readFrom(new ByteArrayInputStream(stream)));
     }
     assertThat(blobs("destination")).isZero();
-    await().until(() -> destination.counts().generations() == 0);
+    await().until(() -> new StoreCounts(destination).generations() == 0);
   }
 
   @Test
@@ -366,12 +366,12 @@ class SlotBetweenStoresTest {
     source.slots().outgoing().abandon(List.of(move));
     SlotArrival next = source.slots().outgoing().beginMove(SLOT, DESTINATION);
     put(source, first, 2);
-    await().until(() -> source.counts().changes() == 1);
+    await().until(() -> new StoreCounts(source).changes() == 1);
     try (StoreExport export = source.slots().outgoing().export(next)) {
       assertThat(export.writeChangesTo(new ByteArrayOutputStream(), 0, 10).records()).isEqualTo(1);
     }
     source.slots().outgoing().freeze(next);
     source.slots().outgoing().release(List.of(next));
-    await().until(() -> source.counts().changes() == 0);
+    await().until(() -> new StoreCounts(source).changes() == 0);
   }
 }

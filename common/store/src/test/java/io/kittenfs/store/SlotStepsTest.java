@@ -161,7 +161,7 @@ class SlotStepsTest {
     assertThat(slots.status(SLOT)).isEqualTo(new SlotStatus(SLOT, SlotRole.OWNED, 7, 0, -1, 0, 0));
     ignores(() -> slots.outgoing().confirm(List.of(move)));
     ignores(() -> slots.outgoing().reclaim(List.of(move)));
-    await().until(() -> store.counts().generations() == 1);
+    await().until(() -> new StoreCounts(store).generations() == 1);
     assertThat(TestStores.get(store, SlotFixture.key(SLOT, 0))).isEmpty();
   }
 
@@ -195,7 +195,7 @@ class SlotStepsTest {
     assertThat(slots.status(SLOT))
         .isEqualTo(new SlotStatus(SLOT, SlotRole.NONE, 6, 0, DESTINATION, 0, 0));
     ignores(() -> slots.outgoing().reclaim(List.of(move)));
-    await().until(() -> store.counts().generations() == 0);
+    await().until(() -> new StoreCounts(store).generations() == 0);
   }
 
   @Test
@@ -268,7 +268,7 @@ class SlotStepsTest {
     ignores(() -> assertThat(own(6, 100)).isFalse());
     slots.incoming().beginImport(arrival(8, 5), SOURCE);
     is(SlotRole.IMPORTING, 8);
-    await().until(() -> store.counts().generations() == 1);
+    await().until(() -> new StoreCounts(store).generations() == 1);
   }
 
   @Test
@@ -286,7 +286,7 @@ class SlotStepsTest {
     slots.incoming().abandonImport(arrival(6, 100));
     slots.incoming().abandonImport(arrival(6, 100));
     is(SlotRole.NONE, 6);
-    await().until(() -> store.counts().generations() == 0);
+    await().until(() -> new StoreCounts(store).generations() == 0);
     refuses(ErrorCode.CONFLICT, () -> slots.incoming().beginImport(arrival(6, 100), SOURCE));
     ignores(() -> assertThat(own(6, 100)).isFalse());
     slots.incoming().beginImport(arrival(6, 101), SOURCE);
@@ -308,7 +308,7 @@ class SlotStepsTest {
     slots.incoming().sealImport(arrival(7, 1));
     assertThat(own(7, 1)).isTrue();
     is(SlotRole.OWNED, 7);
-    await().until(() -> store.counts().generations() == 1);
+    await().until(() -> new StoreCounts(store).generations() == 1);
     assertThat(TestStores.get(store, SlotFixture.key(SLOT, 0))).isEmpty();
   }
 
@@ -343,7 +343,7 @@ class SlotStepsTest {
     revoke(9);
     assertThat(slots.status(SLOT)).isEqualTo(new SlotStatus(SLOT, SlotRole.NONE, 9, 0, -1, 0, 0));
     refuses(ErrorCode.CONFLICT, () -> slots.outgoing().freeze(move));
-    await().until(() -> store.counts().generations() == 0);
+    await().until(() -> new StoreCounts(store).generations() == 0);
     slots.incoming().beginImport(arrival(10, 1), SOURCE);
     revoke(11);
     is(SlotRole.IMPORTING, 10);

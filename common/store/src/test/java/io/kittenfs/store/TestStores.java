@@ -12,7 +12,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.BlobFiles;
-import io.kittenfs.store.blob.StagingWriter;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.Stored;
@@ -27,6 +26,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 
 /** Opens real stores for tests. */
 public final class TestStores {
@@ -58,7 +58,7 @@ public final class TestStores {
       SpaceGuard space) {
     try {
       Engine engine = TestEngine.choose(choice, directory.resolveSibling("native"));
-      return Store.open(
+      return TestStores.open(
           directory,
           engine,
           options.withPause(PAUSE),
@@ -87,7 +87,7 @@ public final class TestStores {
   public static Store open(
       Path directory, Engine engine, StoreOptions options, LogFactory logs, InstantSource clock)
       throws IOException {
-    return Store.open(
+    return TestStores.open(
         directory,
         engine,
         options.withPause(PAUSE),
@@ -123,24 +123,21 @@ public final class TestStores {
   /** Creates a blob of one byte with this id. */
   static void makeBlob(BlobFiles files, BlobId id) {
     SpaceGuard space = new SpaceGuard(() -> Long.MAX_VALUE, 0);
-    try (ValueWriter writer =
-        new StagingWriter(0, files, () -> id, InstantSource.system(), space)) {
+    try (ValueWriter writer = new ValueWriter(0, files, () -> id, InstantSource.system(), space)) {
       writer.write(0);
       writer.finish();
     }
   }
 
   /** Receives files of large values into this directory. */
-  static BlobReceiver receiver(BlobFiles files) {
-    return new BlobReceiver(
+  static StagedValues receiver(BlobFiles files) {
+    return new StagedValues(
+        StoreOptions.DEFAULT_INLINE_MAX,
         files,
-        new StagedValues(
-            StoreOptions.DEFAULT_INLINE_MAX,
-            files,
-            new SpaceGuard(() -> Long.MAX_VALUE, 0),
-            InstantSource.system(),
-            new Random(),
-            BlobPeers.NONE));
+        new SpaceGuard(() -> Long.MAX_VALUE, 0),
+        InstantSource.system(),
+        new Random(),
+        BlobPeers.NONE);
   }
 
   /** The value's bytes, if the key exists. */
@@ -157,5 +154,24 @@ public final class TestStores {
                 throw new UncheckedIOException(e);
               }
             });
+  }
+
+  /** The only copy of a store, with a clock that is always trusted. */
+  public static Store open(
+      Path directory,
+      Engine engine,
+      StoreOptions options,
+      LogFactory logs,
+      SpaceGuard space,
+      InstantSource clock,
+      RandomGenerator random)
+      throws IOException {
+    return Store.open(
+        directory, engine, options, logs, space, trusted(clock), random, BlobPeers.NONE);
+  }
+
+  /** A clock that commands may always use, with a scheduler of its own. */
+  public static StoreClock trusted(InstantSource source) {
+    return new StoreClock(source, System::nanoTime, Optional::empty, new SystemScheduler());
   }
 }

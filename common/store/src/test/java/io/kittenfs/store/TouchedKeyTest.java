@@ -95,14 +95,14 @@ class TouchedKeyTest {
     await()
         .untilAsserted(
             () -> assertThat(FilesBelow.list(directory.resolve("store/blobs"))).isEmpty());
-    assertThat(store.counts().expiries()).isZero();
+    assertThat(new StoreCounts(store).expiries()).isZero();
   }
 
   @Test
   void aLargeValueKeepsItsFile() {
     put(100_000);
     store.touch(KEY, ANY, Optional.empty());
-    assertThat(store.counts().droppedBlobs()).isZero();
+    assertThat(new StoreCounts(store).droppedBlobs()).isZero();
     assertThat(TestStores.get(store, "key")).isPresent();
   }
 

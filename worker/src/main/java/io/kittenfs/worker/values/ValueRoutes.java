@@ -119,15 +119,14 @@ public final class ValueRoutes implements Values {
     boolean isForm = !head.isRaw() && MediaTypes.isForm(head.fields().contentType().orElse(""));
     return stores.call(
         store -> {
-          if (isForm || body.length > store.nonBlocking().maxBytes()) {
+          if (isForm || body.length > store.inlineMax()) {
             return QuickRoute.NEEDS_THREAD;
           }
           try (ValueWriter writer = store.newValue()) {
             RepresentationFields fields =
                 bodies.read(exchange, head, key, () -> new ByteArrayInputStream(body), writer);
             return store
-                .nonBlocking()
-                .put(key, request(writer.finish(), fields, head))
+                .putNow(key, request(writer.finish(), fields, head))
                 .thenApply(stored -> answerNow(exchange, stored));
           }
         });
@@ -184,7 +183,7 @@ public final class ValueRoutes implements Values {
   /** Answers GET and HEAD with a small value; see {@link QuickRoute}. */
   @Override
   public CompletableFuture<Boolean> getNow(Exchange exchange, Key key) throws IOException {
-    Optional<OpenValue> found = stores.call(store -> store.nonBlocking().get(key));
+    Optional<OpenValue> found = stores.call(store -> store.getNow(key));
     if (found.isEmpty()) {
       return QuickRoute.NEEDS_THREAD;
     }

@@ -8,8 +8,8 @@ import io.kittenfs.store.record.RowKeys;
 final class StoreCounts {
   private final Database database;
 
-  StoreCounts(Database database) {
-    this.database = database;
+  StoreCounts(Store store) {
+    this.database = store.parts.database;
   }
 
   /**
