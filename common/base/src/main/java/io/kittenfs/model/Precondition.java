@@ -1,5 +1,6 @@
 package io.kittenfs.model;
 
+import io.kittenfs.error.PreconditionFailedException;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,5 +48,16 @@ public sealed interface Precondition {
       return present.isPresent() && matches.etags().stream().anyMatch(present.get()::isTagged);
     }
     return true;
+  }
+
+  /**
+   * Checks it against the present value of a key.
+   *
+   * @throws PreconditionFailedException when it does not hold
+   */
+  default void require(Optional<Metadata> present) {
+    if (!holds(present)) {
+      throw new PreconditionFailedException(present.map(Metadata::etag));
+    }
   }
 }

@@ -60,9 +60,7 @@ final class StoreWriter {
     values.checkSpace();
     if (!(condition instanceof Precondition.None)) {
       Optional<Metadata> present = reader.record(hash).map(StoredRecord::metadata);
-      if (!condition.holds(present)) {
-        throw new PreconditionFailedException(present.map(Metadata::etag));
-      }
+      condition.require(present);
     }
   }
 
@@ -135,7 +133,7 @@ final class StoreWriter {
                 now));
     // Without a time, other copies may not know the command yet.
     return request.once().isPresent() && keepDeleted.get().isPresent()
-        ? new OnceCommand(slot, request.id(hash), request.digest(), put, now)
+        ? new OnceCommand(slot, request.id(hash), request.digest(), now, put)
         : put;
   }
 

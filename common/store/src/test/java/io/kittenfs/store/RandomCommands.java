@@ -63,7 +63,7 @@ public final class RandomCommands {
     add(KeepingCommand.class, () -> new KeepingCommand<>(put()));
     add(
         OnceCommand.class,
-        () -> new OnceCommand(anyInt(), key(), choices.bytes(32), put(), anyLong()));
+        () -> new OnceCommand(anyInt(), key(), choices.bytes(32), anyLong(), put()));
     add(UndoCommand.class, () -> new UndoCommand(anyInt(), hash(), condition(), anyLong()));
     add(
         ForgetCommand.class,

@@ -191,7 +191,7 @@ final class ScriptedCommands {
       case 47, 48, 49, 50, 51, 52 -> new KeepingCommand<>(put(key));
       case 53, 54, 55, 56, 57 -> {
         Key request = Key.of("request" + random.nextInt(3));
-        yield new OnceCommand(slotOf(key), request, new byte[32], put(key), now);
+        yield new OnceCommand(slotOf(key), request, new byte[32], now, put(key));
       }
       default -> put(key);
     };

@@ -1,5 +1,7 @@
 package io.kittenfs.store.command;
 
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Primitives;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -41,11 +44,35 @@ final class CommandParts {
   /** The maximum number of UTF-8 bytes for each char of a string. */
   private static final int BYTES_OF_CHAR_MAX = 3;
 
-  private CommandParts() {}
+  /** The encodings of components, by their types. The only Optional is a time to live. */
+  static final Map<Class<?>, Part<?>> BY_TYPE =
+      Maps.uniqueIndex(
+          List.of(
+              new Part<>(Integer.class, ByteBuffer::putInt, ByteBuffer::getInt),
+              new Part<>(Long.class, ByteBuffer::putLong, ByteBuffer::getLong),
+              new Part<>(
+                  Boolean.class, (out, flag) -> out.put((byte) (flag ? 1 : 0)), CommandParts::flag),
+              new Part<>(byte[].class, CommandParts::putBytes, CommandParts::bytes),
+              new Part<>(
+                  Key.class, (out, key) -> putBytes(out, key.utf8()), in -> Key.ofUtf8(bytes(in))),
+              new Part<>(KeyHash.class, (out, hash) -> out.put(hash.bytes()), CommandParts::hash),
+              new Part<>(
+                  BlobId.class,
+                  (out, id) -> out.put(id.bytes()),
+                  in -> BlobId.of(bytes(in, BlobId.BYTES))),
+              new Part<>(
+                  Layer.class, (out, layer) -> out.put(layer.code()), in -> Layer.ofCode(in.get())),
+              new Part<>(
+                  SlotRange.class,
+                  (out, range) ->
+                      out.putInt(range.from()).putInt(range.to()).putLong(range.epoch()),
+                  in -> new SlotRange(in.getInt(), in.getInt(), in.getLong())),
+              new Part<>(Optional.class, CommandParts::putTtl, CommandParts::ttl),
+              new Part<>(Precondition.class, CommandParts::putCondition, CommandParts::condition),
+              new Part<>(IncomingRecord.class, CommandParts::putIncoming, CommandParts::incoming)),
+          part -> Primitives.unwrap(part.type()));
 
-  static void putFlag(ByteBuffer out, boolean flag) {
-    out.put((byte) (flag ? 1 : 0));
-  }
+  private CommandParts() {}
 
   static boolean flag(ByteBuffer in) {
     return switch (in.get()) {
@@ -96,32 +123,12 @@ final class CommandParts {
     return List.copyOf(list);
   }
 
-  static void putHash(ByteBuffer out, KeyHash hash) {
-    out.put(hash.bytes());
-  }
-
   static KeyHash hash(ByteBuffer in) {
     return KeyHash.ofBytes(bytes(in, KeyHash.BYTES));
   }
 
-  static void putRange(ByteBuffer out, SlotRange range) {
-    out.putInt(range.from()).putInt(range.to()).putLong(range.epoch());
-  }
-
-  static SlotRange range(ByteBuffer in) {
-    return new SlotRange(in.getInt(), in.getInt(), in.getLong());
-  }
-
-  static void putBlobId(ByteBuffer out, BlobId id) {
-    out.put(id.bytes());
-  }
-
-  static BlobId blobId(ByteBuffer in) {
-    return BlobId.of(bytes(in, BlobId.BYTES));
-  }
-
-  static void putTtl(ByteBuffer out, Optional<Duration> ttl) {
-    out.putLong(ttl.map(Duration::toMillis).orElse(FOREVER));
+  static void putTtl(ByteBuffer out, Optional<?> ttl) {
+    out.putLong(ttl.map(Duration.class::cast).map(Duration::toMillis).orElse(FOREVER));
   }
 
   static Optional<Duration> ttl(ByteBuffer in) {
@@ -191,7 +198,7 @@ final class CommandParts {
     if (incoming.record().isPresent()) {
       putRecord(out.put(incoming.layer().code()), incoming.record().get());
     } else {
-      putHash(out.put(REMOVAL), incoming.hash());
+      out.put(REMOVAL).put(incoming.hash().bytes());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
@@ -30,9 +29,7 @@ public record DeleteCommand(int slot, KeyHash hash, Precondition condition, long
     Optional<StoredRecord> before = transaction.view().record(slot, state.generation(), hash);
     Optional<StoredRecord> deleted = before.filter(record -> !time.isOver(record));
     Optional<Metadata> present = deleted.map(StoredRecord::metadata);
-    if (!condition.holds(present)) {
-      throw new PreconditionFailedException(present.map(Metadata::etag));
-    }
+    condition.require(present);
     Optional<StoredRecord> forgotten =
         transaction.keeps()
             ? Optional.empty()

@@ -40,10 +40,8 @@ public final class MoveInCommand {
       if (state.isIn(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
         return null;
       }
-      if (state.role().isOwner() || !state.isBefore(epoch, move)) {
-        throw state.conflict(slot, "be imported with epoch " + epoch);
-      }
-      if (state.role() == SlotRole.RELEASED && state.epoch() == epoch) {
+      boolean isReleased = state.role() == SlotRole.RELEASED && state.epoch() == epoch;
+      if (state.role().isOwner() || isReleased || !state.isBefore(epoch, move)) {
         throw state.conflict(slot, "be imported with epoch " + epoch);
       }
       if (state.role() != SlotRole.NONE) {

@@ -1,5 +1,6 @@
 package io.kittenfs.store.command;
 
+import com.google.common.base.Preconditions;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
@@ -29,11 +30,11 @@ import java.util.stream.Stream;
  * @param slot the slot of the key
  * @param request identifies the request together with its key; the result is stored under it
  * @param digest of everything that the request contains, 32 bytes
- * @param change stores the value
  * @param nowMillis the leader's clock, in milliseconds since 1970
+ * @param change stores the value
  */
 public record OnceCommand(
-    int slot, Key request, byte[] digest, StoreCommand<Stored> change, long nowMillis)
+    int slot, Key request, byte[] digest, long nowMillis, StoreCommand<Stored> change)
     implements StoreCommand<Stored> {
   /** How long results are kept. */
   public static final Duration REMEMBERED = Duration.ofMinutes(10);
@@ -45,6 +46,12 @@ public record OnceCommand(
 
   /** The maximum size of a result without the fields of its value. */
   private static final int RESULT_BYTES_MAX = 2 * Key.MAX_BYTES + 512;
+
+  /** Checks what is read from a log. */
+  public OnceCommand {
+    StoreCommand<?> put = change instanceof KeepingCommand<?> keeping ? keeping.change() : change;
+    Preconditions.checkArgument(put instanceof PutCommand, "only a put is remembered");
+  }
 
   @Override
   public Stored apply(StoreTransaction transaction) {

@@ -1,7 +1,6 @@
 package io.kittenfs.store.command;
 
 import com.google.common.hash.HashCode;
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
@@ -49,9 +48,7 @@ public record PutCommand(
     Optional<StoredRecord> before = transaction.view().record(slot, state.generation(), hash);
     Optional<StoredRecord> replaced = before.filter(record -> !time.isOver(record));
     Optional<Metadata> present = replaced.map(StoredRecord::metadata);
-    if (!condition.holds(present)) {
-      throw new PreconditionFailedException(present.map(Metadata::etag));
-    }
+    condition.require(present);
     Instant now = Instant.ofEpochMilli(nowMillis);
     StoredRecord record =
         record(

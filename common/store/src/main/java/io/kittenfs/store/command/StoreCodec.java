@@ -1,21 +1,22 @@
 package io.kittenfs.store.command;
 
 import com.google.common.collect.Maps;
+import com.google.common.reflect.TypeToken;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandCodec;
-import io.kittenfs.model.Key;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.Layer;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.Objects;
 
 /**
- * Encodes the commands of a store: version(1) tag(1), then the fields of the command in the order
- * of its {@link Format}, with big-endian numbers.
+ * Encodes the commands of a store: version(1) tag(1), then the components of its record in their
+ * order, with big-endian numbers. So that order must not change.
  *
  * <p>Data that is not needed to apply a command is left out: the hash of a key that is included
  * itself, and the time when a blob was staged, which is checked before.
@@ -38,288 +39,67 @@ public final class StoreCodec implements CommandCodec {
   private static final byte NEWEST_VERSION = 4;
   private static final int HEADER_BYTES = 2;
 
-  private record Format<C extends StoreCommand<?>>(
-      byte version,
-      int tag,
-      Class<C> type,
-      BiConsumer<C, ByteBuffer> writer,
-      Function<ByteBuffer, C> reader) {
-    Format(
-        int tag, Class<C> type, BiConsumer<C, ByteBuffer> writer, Function<ByteBuffer, C> reader) {
-      this(WITHOUT_TOUCH, tag, type, writer, reader);
-    }
+  private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
 
-    void encode(Command<?> command, ByteBuffer out) {
-      writer.accept(type.cast(command), out);
-    }
+  private static final List<Format> FORMATS =
+      List.of(
+          format(WITHOUT_TOUCH, 1, FormatCommand.class),
+          new Format(
+              WITHOUT_TOUCH,
+              2,
+              PutCommand.class,
+              new Part<>(PutCommand.class, (out, put) -> put.encode(out), PutCommand::decode)),
+          format(WITHOUT_TOUCH, 3, DeleteCommand.class),
+          format(WITHOUT_TOUCH, 4, ExpireCommand.class),
+          format(WITHOUT_TOUCH, 5, ClearCommand.class),
+          format(WITHOUT_TOUCH, 6, AssignCommand.class),
+          format(WITHOUT_TOUCH, 7, RevokeCommand.class),
+          format(WITHOUT_TOUCH, 8, DissolveCommand.class),
+          format(WITHOUT_UNDO, 9, TouchCommand.class),
+          format(WITHOUT_TOUCH, 10, MoveOutCommand.Begin.class),
+          format(WITHOUT_TOUCH, 11, MoveOutCommand.Freeze.class),
+          format(WITHOUT_TOUCH, 12, MoveOutCommand.FreezeEmpty.class),
+          format(WITHOUT_TOUCH, 13, MoveOutCommand.Abandon.class),
+          format(WITHOUT_TOUCH, 14, MoveOutCommand.Release.class),
+          format(WITHOUT_TOUCH, 15, MoveOutCommand.Confirm.class),
+          format(WITHOUT_TOUCH, 16, MoveOutCommand.Reclaim.class),
+          format(NEWEST_VERSION, 17, KeepingCommand.class),
+          format(NEWEST_VERSION, 18, UndoCommand.class),
+          format(NEWEST_VERSION, 19, ForgetCommand.class),
+          format(WITHOUT_TOUCH, 20, MoveInCommand.Begin.class),
+          format(WITHOUT_TOUCH, 21, MoveInCommand.BeginEmpty.class),
+          format(WITHOUT_TOUCH, 22, MoveInCommand.Write.class),
+          format(WITHOUT_TOUCH, 23, MoveInCommand.Seal.class),
+          format(WITHOUT_TOUCH, 24, MoveInCommand.Own.class),
+          format(WITHOUT_TOUCH, 25, MoveInCommand.Abandon.class),
+          format(NEWEST_VERSION, 26, OnceCommand.class),
+          format(WITHOUT_TOUCH, 30, ImportCommand.Begin.class),
+          format(WITHOUT_TOUCH, 31, ImportCommand.Write.class),
+          format(WITHOUT_TOUCH, 32, ImportCommand.Commit.class),
+          format(WITHOUT_TOUCH, 33, ImportCommand.Abort.class),
+          format(WITHOUT_TOUCH, 40, SweepCommand.Records.class),
+          format(WITHOUT_TOUCH, 41, SweepCommand.Generation.class),
+          format(WITHOUT_TOUCH, 42, SweepCommand.Changes.class),
+          format(WITHOUT_TOUCH, 43, SweepCommand.Blobs.class),
+          format(WITHOUT_TOUCH, 50, CheckpointCommand.class));
+
+  private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
+  private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);
+
+  private static Format format(byte version, int tag, Class<? extends Record> type) {
+    return new Format(version, tag, type, Part.ofRecord(type, StoreCodec::part));
   }
 
-  private static final List<Format<?>> FORMATS =
-      List.of(
-          new Format<>(
-              1,
-              FormatCommand.class,
-              (it, out) -> CommandParts.putFlag(out.putInt(it.slots()), it.owned()),
-              in -> new FormatCommand(in.getInt(), CommandParts.flag(in))),
-          new Format<>(2, PutCommand.class, PutCommand::encode, PutCommand::decode),
-          new Format<>(
-              3,
-              DeleteCommand.class,
-              (it, out) -> {
-                CommandParts.putHash(out.putInt(it.slot()), it.hash());
-                CommandParts.putCondition(out, it.condition());
-                out.putLong(it.nowMillis());
-              },
-              in ->
-                  new DeleteCommand(
-                      in.getInt(),
-                      CommandParts.hash(in),
-                      CommandParts.condition(in),
-                      in.getLong())),
-          new Format<>(
-              4,
-              ExpireCommand.class,
-              (it, out) -> {
-                CommandParts.putList(out.putInt(it.slot()), it.hashes(), CommandParts::putHash);
-                out.putLong(it.nowMillis());
-              },
-              in ->
-                  new ExpireCommand(
-                      in.getInt(), CommandParts.list(in, CommandParts::hash), in.getLong())),
-          new Format<>(
-              5,
-              ClearCommand.class,
-              (it, out) -> out.putInt(it.slot()),
-              in -> new ClearCommand(in.getInt())),
-          new Format<>(
-              6,
-              AssignCommand.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.epoch()),
-              in -> new AssignCommand(in.getInt(), in.getLong())),
-          new Format<>(
-              7,
-              RevokeCommand.class,
-              (it, out) -> CommandParts.putList(out, it.ranges(), CommandParts::putRange),
-              in -> new RevokeCommand(CommandParts.list(in, CommandParts::range))),
-          new Format<>(
-              8,
-              DissolveCommand.class,
-              (it, out) -> out.putInt(it.slots()),
-              in -> new DissolveCommand(in.getInt())),
-          new Format<>(
-              WITHOUT_UNDO,
-              9,
-              TouchCommand.class,
-              (it, out) -> {
-                CommandParts.putHash(out.putInt(it.slot()), it.hash());
-                CommandParts.putCondition(out, it.condition());
-                CommandParts.putTtl(out, it.ttl());
-                out.putLong(it.nowMillis());
-              },
-              in ->
-                  new TouchCommand(
-                      in.getInt(),
-                      CommandParts.hash(in),
-                      CommandParts.condition(in),
-                      CommandParts.ttl(in),
-                      in.getLong())),
-          new Format<>(
-              10,
-              MoveOutCommand.Begin.class,
-              (it, out) -> out.putInt(it.slot()).putInt(it.peer()).putLong(it.nowMillis()),
-              in -> new MoveOutCommand.Begin(in.getInt(), in.getInt(), in.getLong())),
-          new Format<>(
-              11,
-              MoveOutCommand.Freeze.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.move()),
-              in -> new MoveOutCommand.Freeze(in.getInt(), in.getLong())),
-          new Format<>(
-              12,
-              MoveOutCommand.FreezeEmpty.class,
-              (it, out) -> out.putInt(it.slot()).putInt(it.peer()).putLong(it.nowMillis()),
-              in -> new MoveOutCommand.FreezeEmpty(in.getInt(), in.getInt(), in.getLong())),
-          new Format<>(
-              13,
-              MoveOutCommand.Abandon.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.move()),
-              in -> new MoveOutCommand.Abandon(in.getInt(), in.getLong())),
-          new Format<>(
-              14,
-              MoveOutCommand.Release.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.move()),
-              in -> new MoveOutCommand.Release(in.getInt(), in.getLong())),
-          new Format<>(
-              15,
-              MoveOutCommand.Confirm.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.move()),
-              in -> new MoveOutCommand.Confirm(in.getInt(), in.getLong())),
-          new Format<>(
-              16,
-              MoveOutCommand.Reclaim.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.move()),
-              in -> new MoveOutCommand.Reclaim(in.getInt(), in.getLong())),
-          new Format<>(
-              NEWEST_VERSION,
-              17,
-              KeepingCommand.class,
-              (it, out) -> write(it.change(), out),
-              in -> new KeepingCommand<>(read(in))),
-          new Format<>(
-              NEWEST_VERSION,
-              26,
-              OnceCommand.class,
-              (it, out) -> {
-                CommandParts.putBytes(out.putInt(it.slot()), it.request().utf8());
-                CommandParts.putBytes(out, it.digest());
-                write(it.change(), out.putLong(it.nowMillis()));
-              },
-              StoreCodec::readOnce),
-          new Format<>(
-              NEWEST_VERSION,
-              18,
-              UndoCommand.class,
-              (it, out) -> {
-                CommandParts.putHash(out.putInt(it.slot()), it.hash());
-                CommandParts.putCondition(out, it.condition());
-                out.putLong(it.nowMillis());
-              },
-              in ->
-                  new UndoCommand(
-                      in.getInt(),
-                      CommandParts.hash(in),
-                      CommandParts.condition(in),
-                      in.getLong())),
-          new Format<>(
-              NEWEST_VERSION,
-              19,
-              ForgetCommand.class,
-              (it, out) -> {
-                out.putInt(it.slot()).put(it.layer().code());
-                CommandParts.putList(out, it.hashes(), CommandParts::putHash);
-                out.putLong(it.upToMillis());
-              },
-              in ->
-                  new ForgetCommand(
-                      in.getInt(),
-                      Layer.ofCode(in.get()),
-                      CommandParts.list(in, CommandParts::hash),
-                      in.getLong())),
-          new Format<>(
-              20,
-              MoveInCommand.Begin.class,
-              (it, out) ->
-                  out.putInt(it.slot()).putLong(it.epoch()).putLong(it.move()).putInt(it.peer()),
-              in -> new MoveInCommand.Begin(in.getInt(), in.getLong(), in.getLong(), in.getInt())),
-          new Format<>(
-              21,
-              MoveInCommand.BeginEmpty.class,
-              (it, out) ->
-                  out.putInt(it.slot()).putLong(it.epoch()).putLong(it.move()).putInt(it.peer()),
-              in ->
-                  new MoveInCommand.BeginEmpty(
-                      in.getInt(), in.getLong(), in.getLong(), in.getInt())),
-          new Format<>(
-              22,
-              MoveInCommand.Write.class,
-              (it, out) -> {
-                out.putInt(it.slot()).putLong(it.epoch()).putLong(it.move());
-                CommandParts.putList(out, it.records(), CommandParts::putIncoming);
-              },
-              in ->
-                  new MoveInCommand.Write(
-                      in.getInt(),
-                      in.getLong(),
-                      in.getLong(),
-                      CommandParts.list(in, CommandParts::incoming))),
-          new Format<>(
-              23,
-              MoveInCommand.Seal.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.epoch()).putLong(it.move()),
-              in -> new MoveInCommand.Seal(in.getInt(), in.getLong(), in.getLong())),
-          new Format<>(
-              24,
-              MoveInCommand.Own.class,
-              (it, out) ->
-                  out.putInt(it.slot())
-                      .putLong(it.epoch())
-                      .putLong(it.move())
-                      .putLong(it.lastVersion()),
-              in -> new MoveInCommand.Own(in.getInt(), in.getLong(), in.getLong(), in.getLong())),
-          new Format<>(
-              25,
-              MoveInCommand.Abandon.class,
-              (it, out) -> out.putInt(it.slot()).putLong(it.epoch()).putLong(it.move()),
-              in -> new MoveInCommand.Abandon(in.getInt(), in.getLong(), in.getLong())),
-          new Format<>(
-              30,
-              ImportCommand.Begin.class,
-              (it, out) -> out.putInt(it.slot()),
-              in -> new ImportCommand.Begin(in.getInt())),
-          new Format<>(
-              31,
-              ImportCommand.Write.class,
-              (it, out) -> {
-                out.putInt(it.slot()).putInt(it.generation());
-                CommandParts.putList(out, it.records(), CommandParts::putIncoming);
-                out.putLong(it.nowMillis());
-              },
-              in ->
-                  new ImportCommand.Write(
-                      in.getInt(),
-                      in.getInt(),
-                      CommandParts.list(in, CommandParts::incoming),
-                      in.getLong())),
-          new Format<>(
-              32,
-              ImportCommand.Commit.class,
-              (it, out) ->
-                  CommandParts.putFlag(out.putInt(it.slot()).putInt(it.generation()), it.replace()),
-              in -> new ImportCommand.Commit(in.getInt(), in.getInt(), CommandParts.flag(in))),
-          new Format<>(
-              33,
-              ImportCommand.Abort.class,
-              (it, out) -> out.putInt(it.slot()).putInt(it.generation()),
-              in -> new ImportCommand.Abort(in.getInt(), in.getInt())),
-          new Format<>(
-              40,
-              SweepCommand.Records.class,
-              (it, out) ->
-                  CommandParts.putList(
-                      out.putInt(it.slot()).putInt(it.generation()),
-                      it.hashes(),
-                      CommandParts::putHash),
-              in ->
-                  new SweepCommand.Records(
-                      in.getInt(), in.getInt(), CommandParts.list(in, CommandParts::hash))),
-          new Format<>(
-              41,
-              SweepCommand.Generation.class,
-              (it, out) -> out.putInt(it.slot()).putInt(it.generation()),
-              in -> new SweepCommand.Generation(in.getInt(), in.getInt())),
-          new Format<>(
-              42,
-              SweepCommand.Changes.class,
-              (it, out) ->
-                  CommandParts.putList(
-                      out.putInt(it.slot()).putLong(it.move()),
-                      it.databaseKeys(),
-                      CommandParts::putBytes),
-              in ->
-                  new SweepCommand.Changes(
-                      in.getInt(), in.getLong(), CommandParts.list(in, CommandParts::bytes))),
-          new Format<>(
-              43,
-              SweepCommand.Blobs.class,
-              (it, out) -> CommandParts.putList(out, it.ids(), CommandParts::putBlobId),
-              in -> new SweepCommand.Blobs(CommandParts.list(in, CommandParts::blobId))),
-          new Format<>(
-              50,
-              CheckpointCommand.class,
-              (it, out) -> CommandParts.putFlag(out.putLong(it.number()), it.verify()),
-              in -> new CheckpointCommand(in.getLong(), CommandParts.flag(in))));
-
-  private static final Map<Integer, Format<?>> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
-  private static final Map<Class<?>, Format<?>> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);
+  /** How a component of this type is encoded. */
+  private static Part<?> part(Type type) {
+    Class<?> raw = TypeToken.of(type).getRawType();
+    if (raw == List.class) {
+      return Part.ofList(part(((ParameterizedType) type).getActualTypeArguments()[0]));
+    }
+    return raw == StoreCommand.class
+        ? new Part<>(StoreCommand.class, (out, inner) -> write(inner, out), StoreCodec::read)
+        : Objects.requireNonNull(CommandParts.BY_TYPE.get(raw), type::toString);
+  }
 
   @Override
   public byte[] encode(Command<?> command) {
@@ -329,11 +109,11 @@ public final class StoreCodec implements CommandCodec {
   }
 
   private static void write(Command<?> command, ByteBuffer out) {
-    Format<?> format = BY_TYPE.get(command.getClass());
+    Format format = BY_TYPE.get(command.getClass());
     if (format == null) {
       throw new IllegalArgumentException("not a store's command: " + command.getClass());
     }
-    format.encode(command, out.put(format.version()).put((byte) format.tag()));
+    format.fields().write(out.put(format.version()).put((byte) format.tag()), command);
   }
 
   @Override
@@ -347,29 +127,17 @@ public final class StoreCodec implements CommandCodec {
     return command;
   }
 
-  private static OnceCommand readOnce(ByteBuffer in) {
-    int slot = in.getInt();
-    Key request = Key.ofUtf8(CommandParts.bytes(in));
-    byte[] digest = CommandParts.bytes(in);
-    long nowMillis = in.getLong();
-    StoreCommand<?> change = read(in);
-    boolean keeps = change instanceof KeepingCommand<?>;
-    PutCommand put = (PutCommand) (keeps ? ((KeepingCommand<?>) change).change() : change);
-    return new OnceCommand(
-        slot, request, digest, keeps ? new KeepingCommand<>(put) : put, nowMillis);
-  }
-
   private static StoreCommand<?> read(ByteBuffer in) {
     if (in.remaining() < HEADER_BYTES) {
       throw CommandParts.damaged(null);
     }
     Formats.check(in.get(), OLDEST_VERSION, NEWEST_VERSION);
-    Format<?> format = BY_TAG.get((int) in.get());
+    Format format = BY_TAG.get((int) in.get());
     if (format == null) {
       throw CommandParts.damaged(null);
     }
     try {
-      return format.reader().apply(in);
+      return (StoreCommand<?>) format.fields().reader().apply(in);
     } catch (RuntimeException e) {
       throw CommandParts.damaged(e);
     }

@@ -1,6 +1,5 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
@@ -34,9 +33,7 @@ public record TouchCommand(
             .view()
             .record(slot, state.generation(), hash)
             .filter(record -> !time.isOver(record));
-    if (!condition.holds(present.map(StoredRecord::metadata))) {
-      throw new PreconditionFailedException(present.map(it -> it.metadata().etag()));
-    }
+    condition.require(present.map(StoredRecord::metadata));
     if (present.isEmpty()) {
       return Optional.empty();
     }

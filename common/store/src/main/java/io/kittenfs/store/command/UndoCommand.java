@@ -1,6 +1,5 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
@@ -30,9 +29,7 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     int generation = state.generation();
     Optional<StoredRecord> before = transaction.view().record(slot, generation, hash);
     Optional<StoredRecord> present = before.filter(record -> !time.isOver(record));
-    if (!condition.holds(present.map(StoredRecord::metadata))) {
-      throw new PreconditionFailedException(present.map(it -> it.metadata().etag()));
-    }
+    condition.require(present.map(StoredRecord::metadata));
     Optional<StoredRecord> kept =
         transaction
             .view()

@@ -103,10 +103,10 @@ final class SampleCommands {
     PutCommand put =
         new PutCommand(
             513, key, hash, inline, type, new Precondition.None(), Optional.empty(), now);
-    all.put("OnceCommand", new OnceCommand(513, Key.of("id"), DIGEST, put, now));
+    all.put("OnceCommand", new OnceCommand(513, Key.of("id"), DIGEST, now, put));
     all.put(
         "OnceCommand.keeping",
-        new OnceCommand(513, Key.of("id"), DIGEST, new KeepingCommand<>(put), now));
+        new OnceCommand(513, Key.of("id"), DIGEST, now, new KeepingCommand<>(put)));
     all.put("UndoCommand", new UndoCommand(513, hash, new Precondition.Absent(), now));
     all.put("ForgetCommand", new ForgetCommand(513, Layer.ANSWERS, List.of(hash, other), now));
     all.put("ClearCommand", new ClearCommand(513));

@@ -1,0 +1,58 @@
+package io.kittenfs.store.command;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Writes and reads values of one type in an encoded command. */
+record Part<T>(Class<T> type, BiConsumer<ByteBuffer, T> writer, Function<ByteBuffer, T> reader) {
+  void write(ByteBuffer out, Object value) {
+    writer.accept(out, type.cast(value));
+  }
+
+  /** Lists of these elements. */
+  static Part<?> ofList(Part<?> element) {
+    return new Part<>(
+        List.class,
+        (out, list) -> CommandParts.putList(out, (List<?>) list, element::write),
+        in -> CommandParts.list(in, element.reader()));
+  }
+
+  /** Records of a class: their components, one after the other. */
+  static <R extends Record> Part<R> ofRecord(Class<R> type, Function<Type, Part<?>> partOf) {
+    RecordComponent[] components = type.getRecordComponents();
+    List<Part<?>> parts =
+        Stream.of(components).map(RecordComponent::getGenericType).<Part<?>>map(partOf).toList();
+    Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+    Constructor<R> constructor = call(() -> type.getConstructor(types));
+    return new Part<>(
+        type,
+        (out, record) -> {
+          for (int i = 0; i < components.length; i++) {
+            Method accessor = components[i].getAccessor();
+            parts.get(i).write(out, call(() -> accessor.invoke(record)));
+          }
+        },
+        in -> {
+          Object[] values = new Object[components.length];
+          Arrays.setAll(values, i -> parts.get(i).reader().apply(in));
+          return call(() -> constructor.newInstance(values));
+        });
+  }
+
+  private static <T> T call(Callable<T> reflection) {
+    try {
+      return reflection.call();
+    } catch (Exception e) {
+      throw new IllegalArgumentException("a record refused its components", e);
+    }
+  }
+}
