@@ -266,7 +266,7 @@ class PackageArrowsTest {
         .that()
         .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app")
         .and()
-        .haveNameNotMatching(".*\\.(RequestThread|JettyConnections|Main|SlowAnswer).*")
+        .haveNameNotMatching(".*\\.(RequestThread|JettyConnections|NodeProcess|SlowAnswer).*")
         .should()
         .callConstructorWhere(
             target(owner(assignableTo(Thread.class).or(assignableTo(ThreadPoolExecutor.class)))))

@@ -63,9 +63,9 @@ final class AdminRoutes {
     routes
         .openTo(Access.READERS)
         .get("/", this::status)
-        .get("/problems", exchange -> Json.write(exchange, 200, node.use(MasterStore::problems)))
+        .get("/problems", exchange -> node.answer(exchange, MasterStore::problems))
         .get("/history", exchange -> Json.write(exchange, 200, history.steps()))
-        .get("/stats", exchange -> Json.write(exchange, 200, node.use(this::stats)))
+        .get("/stats", exchange -> node.answer(exchange, this::stats))
         .getMetrics("/metrics", () -> node.find(this::figures).orElse(null));
   }
 
@@ -81,18 +81,17 @@ final class AdminRoutes {
   record Ready(boolean ready, @JsonProperty("short") String shortOf) {}
 
   private void ready(Exchange exchange) throws IOException {
-    Ready ready =
-        node.use(
-            store -> {
-              ClusterFacts facts = store.facts();
-              Readiness.problem(facts)
-                  .ifPresent(
-                      why -> {
-                        throw new KittenException(ErrorCode.UNAVAILABLE, why);
-                      });
-              return new Ready(true, MissingCopies.of(facts).orElse(null));
-            });
-    Json.write(exchange, 200, ready);
+    node.answer(
+        exchange,
+        store -> {
+          ClusterFacts facts = store.facts();
+          Readiness.problem(facts)
+              .ifPresent(
+                  why -> {
+                    throw new KittenException(ErrorCode.UNAVAILABLE, why);
+                  });
+          return new Ready(true, MissingCopies.of(facts).orElse(null));
+        });
   }
 
   /** A browser gets the console. */
@@ -130,13 +129,12 @@ final class AdminRoutes {
   }
 
   private void clear(Exchange exchange) throws IOException {
-    MasterStatus cleared =
-        node.use(
-            store -> {
-              store.registrar().clear();
-              return store.status();
-            });
-    Json.write(exchange, 200, cleared);
+    node.answer(
+        exchange,
+        store -> {
+          store.registrar().clear();
+          return store.status();
+        });
   }
 
   /**

@@ -1,19 +1,23 @@
 package io.kittenfs.master;
 
 import com.google.common.collect.Sets;
-import io.kittenfs.master.ClusterOverview.Life;
-import io.kittenfs.master.ClusterOverview.Moves;
-import io.kittenfs.master.ClusterOverview.Worker;
+import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.rebalance.Obstacles;
+import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -77,14 +81,14 @@ final class ClusterEvents {
 
   /** Reports what changed since the last call. */
   synchronized void observe(ClusterOverview now) {
-    if (!now.session().equals(before.session())) {
+    if (!now.facts().session().equals(before.facts().session())) {
       warn(
           "master-cleared",
           "The master was cleared: it forgot {} workers and the owners of {} slots, and learns them"
               + " again from heartbeats",
           before.workers().size(),
           before.owned());
-      before = ClusterOverview.none(now.session());
+      before = now.cleared();
     }
     before.workers().forEach((index, worker) -> left(index, worker, now));
     now.workers().forEach((index, worker) -> workerChanged(index, worker, now));
@@ -93,10 +97,14 @@ final class ClusterEvents {
     corrupt.keySet().retainAll(now.workers().keySet());
     slotsChanged(now);
     tellOfCopies(before.missing(), now.missing());
-    rebalanceChanged(now.rebalance());
-    now.groups().forEach(this::membersChanged);
-    now.groups().forEach(this::leaderChanged);
-    now.divergentSlots().forEach(this::divergenceChanged);
+    rebalanceChanged(now);
+    List<Group> groups = now.facts().snapshot().view().groups();
+    groups.forEach(this::membersChanged);
+    groups.forEach(this::leaderChanged);
+    groups.forEach(
+        group ->
+            now.divergentSlots(group.id())
+                .ifPresent(slots -> divergenceChanged(group.id(), slots)));
     before = now;
   }
 
@@ -110,23 +118,24 @@ final class ClusterEvents {
         index);
   }
 
-  private void left(int index, Worker worker, ClusterOverview now) {
+  private void left(int index, WorkerStatus worker, ClusterOverview now) {
     if (now.workers().containsKey(index)) {
       return;
     }
-    if (worker.holdings().isNothing()) {
+    if (Discarded.of(worker).isNothing()) {
       info("worker-removed", "Worker {} was removed", index);
     } else {
-      warn("worker-removed", "Worker {} was removed with its data: {}", index, worker.holdings());
+      warn(
+          "worker-removed", "Worker {} was removed with its data: {}", index, Discarded.of(worker));
     }
   }
 
-  private void workerChanged(int index, Worker worker, ClusterOverview now) {
-    Worker earlier = before.workers().get(index);
+  private void workerChanged(int index, WorkerStatus worker, ClusterOverview now) {
+    WorkerStatus earlier = before.workers().get(index);
     if (earlier == null) {
       arrived(index, worker, now);
     } else {
-      lifeChanged(index, earlier, worker);
+      lifeChanged(before.facts().members().get(index), now.facts().members().get(index));
       if (!worker.url().equals(earlier.url())) {
         info(
             "worker-moved",
@@ -137,12 +146,11 @@ final class ClusterEvents {
       }
     }
     drainChanged(index, earlier, worker, now);
-    if (worker.clockSkew() != null) {
-      clockChanged(index, worker.clockSkew());
-    }
-    if (worker.disk() != null) {
-      diskChanged(index, worker.disk());
-      damageChanged(index, worker.disk().corrupt());
+    now.facts().clocks().skew(index).ifPresent(skew -> clockChanged(index, skew));
+    DiskSpace disk = now.facts().members().get(index).disk();
+    if (disk != null) {
+      diskChanged(index, disk);
+      damageChanged(index, disk.corrupt());
     }
   }
 
@@ -190,62 +198,55 @@ final class ClusterEvents {
     }
   }
 
-  private void arrived(int index, Worker worker, ClusterOverview now) {
-    if (worker.life() == Life.PENDING) {
+  private void arrived(int index, WorkerStatus worker, ClusterOverview now) {
+    if (now.facts().members().get(index).isPending()) {
       info(
           "worker-known", "Worker {} at {} is known but has not reported yet", index, worker.url());
-    } else if (before.owned() == 0 && now.assigned() == 0 && worker.holdings().slots() > 0) {
+    } else if (before.owned() == 0 && !now.hasAssigned() && worker.slots() > 0) {
       info(
           "worker-back",
           "Worker {} at {} is back, with {} slots",
           index,
           worker.url(),
-          worker.holdings().slots());
+          worker.slots());
     } else {
       info("worker-joined", "Worker {} joined at {}", index, worker.url());
     }
   }
 
-  private void lifeChanged(int index, Worker earlier, Worker worker) {
-    if (worker.life() == earlier.life()) {
+  private void lifeChanged(MemberFacts earlier, MemberFacts worker) {
+    if (worker.isPending() || (worker.state() == earlier.state() && !earlier.isPending())) {
       return;
     }
-    switch (worker.life()) {
-      case UP ->
+    int index = worker.index();
+    String since =
+        Optional.ofNullable(worker.lastKnown().lastSeen())
+            .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
+            .orElse("this master started");
+    switch (worker.state()) {
+      case SUSPECT ->
+          warn("worker-suspect", "Worker {} is suspect: no heartbeat since {}", index, since);
+      case DOWN -> warn("worker-down", "Worker {} is down: no heartbeat since {}", index, since);
+      default ->
           info(
               "worker-up",
-              earlier.life() == Life.PENDING
-                  ? "Worker {} is up, at {}"
-                  : "Worker {} is up again, at {}",
+              "Worker {} is up{}, at {}",
               index,
-              worker.url());
-      case SUSPECT ->
-          warn(
-              "worker-suspect",
-              "Worker {} is suspect: no heartbeat since {}",
-              index,
-              worker.lastSeen());
-      case DOWN ->
-          warn(
-              "worker-down",
-              "Worker {} is down: no heartbeat {}",
-              index,
-              worker.lastSeen() == null
-                  ? "since this master started"
-                  : "since " + worker.lastSeen());
-      case PENDING -> {}
+              earlier.isPending() ? "" : " again",
+              worker.member().url());
     }
   }
 
-  private void drainChanged(int index, Worker earlier, Worker worker, ClusterOverview now) {
+  private void drainChanged(
+      int index, WorkerStatus earlier, WorkerStatus worker, ClusterOverview now) {
     boolean drained = earlier != null && earlier.draining();
-    int slots = worker.holdings().slots();
+    int slots = worker.slots();
     if (worker.draining() && !drained) {
       info("drain-started", "Worker {} is being drained of {} slots", index, slots);
     } else if (drained && !worker.draining()) {
       info("drain-stopped", "Draining of worker {} was cancelled; it has {} slots", index, slots);
     }
-    boolean hadSlots = earlier != null && (!drained || earlier.holdings().slots() > 0);
+    boolean hadSlots = earlier != null && (!drained || earlier.slots() > 0);
     if (worker.draining() && slots == 0 && hadSlots && now.owned() > 0) {
       info("drain-ended", "Worker {} is drained: it owns no slots", index);
     }
@@ -253,7 +254,7 @@ final class ClusterEvents {
 
   private void slotsChanged(ClusterOverview now) {
     if (before.owned() == 0 && now.owned() > 0) {
-      if (now.assigned() > 0) {
+      if (now.hasAssigned()) {
         info("slots-given", "{} slots were assigned to workers ({})", now.owned(), slots(now));
       } else {
         warn(
@@ -262,21 +263,20 @@ final class ClusterEvents {
             now.owned());
       }
     }
-    boolean complete = now.claimed() == SlotTable.SLOTS;
-    boolean wasComplete = before.claimed() == SlotTable.SLOTS;
-    if (complete && !wasComplete) {
+    if (now.isClaimed() && !before.isClaimed()) {
       info(
           "slots-claimed",
           "All {} slots are claimed by their owners ({})",
-          now.claimed(),
+          SlotTable.SLOTS,
           slots(now));
-    } else if (wasComplete && !complete) {
-      warn("slots-unclaimed", "{}", now.obstacle());
+    } else if (before.isClaimed() && !now.isClaimed()) {
+      warn("slots-unclaimed", "{}", Obstacles.toAnyMove(now.facts()).orElse(null));
     }
   }
 
-  private void membersChanged(int id, Group group) {
-    Optional<Group> earlier = Optional.ofNullable(before.groups().get(id));
+  private void membersChanged(Group group) {
+    int id = group.id();
+    Optional<Group> earlier = before.facts().snapshot().view().group(id);
     Set<PeerId> were = earlier.map(Group::peers).map(Set::copyOf).orElse(Set.of());
     Set<PeerId> are = Set.copyOf(group.peers());
     Set<PeerId> wereToCome = set(earlier.flatMap(Group::joining));
@@ -294,8 +294,9 @@ final class ClusterEvents {
     tell(id, Sets.intersection(Sets.difference(wereToGo, areToGo), are), "remains a member");
   }
 
-  private void leaderChanged(int id, Group group) {
-    Optional<Integer> earlier = Optional.ofNullable(before.groups().get(id)).flatMap(Group::leader);
+  private void leaderChanged(Group group) {
+    int id = group.id();
+    Optional<Integer> earlier = before.facts().snapshot().view().group(id).flatMap(Group::leader);
     group
         .leader()
         .filter(leader -> !earlier.equals(Optional.of(leader)))
@@ -303,7 +304,7 @@ final class ClusterEvents {
   }
 
   private void divergenceChanged(int group, int slots) {
-    int earlier = before.divergentSlots().getOrDefault(group, 0);
+    int earlier = before.divergentSlots(group).orElse(0);
     if (slots > 0 && slots != earlier) {
       warn(
           "copies-differ",
@@ -336,28 +337,30 @@ final class ClusterEvents {
   /** How many slots each worker has, such as "worker 0: 512, worker 1: 512". */
   private static String slots(ClusterOverview now) {
     return now.workers().entrySet().stream()
-        .map(it -> "worker " + it.getKey() + ": " + it.getValue().holdings().slots())
+        .map(it -> "worker " + it.getKey() + ": " + it.getValue().slots())
         .collect(Collectors.joining(", "));
   }
 
-  private void rebalanceChanged(Moves now) {
-    if (now.startedAt() == null) {
+  private void rebalanceChanged(ClusterOverview now) {
+    Instant start = now.rebalanceStart();
+    if (start == null) {
       return;
     }
-    Moves earlier = before.rebalance();
-    boolean started = !now.startedAt().equals(earlier.startedAt());
-    if (started) {
-      info("rebalance-started", "A rebalance of {} slots started", now.planned());
+    Rebalance rebalance = now.facts().snapshot().rebalance();
+    boolean isNew = !start.equals(before.rebalanceStart());
+    if (isNew) {
+      info("rebalance-started", "A rebalance of {} slots started", rebalance.planned());
     }
-    if (now.endedAt() != null && (started || !Objects.equals(now.endedAt(), earlier.endedAt()))) {
+    Instant end = now.rebalanceEnd();
+    if (end != null && (isNew || !end.equals(before.rebalanceEnd()))) {
       info(
           "rebalance-ended",
           "The rebalance {}: {} of {} slots moved, {} bytes in {} s",
-          now.stopped() ? "was stopped" : "ended",
-          now.done(),
-          now.planned(),
-          now.bytes(),
-          Duration.between(now.startedAt(), now.endedAt()).toMillis() / 1000.0);
+          rebalance.state() == Rebalance.State.STOPPED ? "was stopped" : "ended",
+          rebalance.done(now.facts().table()),
+          rebalance.planned(),
+          now.bytesMoved(),
+          Duration.between(start, end).toMillis() / 1000.0);
     }
   }
 }

@@ -23,8 +23,9 @@ import java.util.Optional;
 
 /** The routes for groups: list them, choose a leader, compare copies, recover a group. */
 final class GroupRoutes {
-  private final MasterNode node;
   private static final Duration DEADLINE = Duration.ofSeconds(5);
+
+  private final MasterNode node;
 
   private final NodeClient client;
 
@@ -36,10 +37,7 @@ final class GroupRoutes {
   void addTo(Routes routes) {
     routes
         .openTo(Access.READERS)
-        .get(
-            "/groups",
-            exchange ->
-                Json.write(exchange, 200, node.use(store -> GroupStatus.all(store.facts()))));
+        .get("/groups", exchange -> node.answer(exchange, store -> GroupStatus.all(store.facts())));
     routes.command("/groups/{group}/lead", this::lead, "worker");
     routes.command("/groups/{group}/scrub", this::scrub);
     routes.command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
@@ -77,10 +75,7 @@ final class GroupRoutes {
         worker(exchange, "Set ?worker=INDEX to the worker whose copy the group continues with.");
     boolean acceptLoss = exchange.query().flag("accept_loss");
     Optional<CopyContents> copy = contents(group, worker);
-    Json.write(
-        exchange,
-        200,
-        node.use(store -> store.rebalancer().recover(group, worker, copy, acceptLoss)));
+    node.answer(exchange, store -> store.rebalancer().recover(group, worker, copy, acceptLoss));
   }
 
   /** The contents of a worker's copy of a group; empty when it does not report a copy. */
@@ -100,14 +95,13 @@ final class GroupRoutes {
   private void lead(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
     int worker = worker(exchange, "Set ?worker=INDEX to the member that should lead the group.");
-    GroupStatus led =
-        node.use(
-            store -> {
-              store.rebalancer().prefer(group, worker);
-              ClusterFacts now = store.facts();
-              return GroupStatus.of(now, now.snapshot().view().group(group).orElseThrow());
-            });
-    Json.write(exchange, 200, led);
+    node.answer(
+        exchange,
+        store -> {
+          store.rebalancer().prefer(group, worker);
+          ClusterFacts now = store.facts();
+          return GroupStatus.of(now, now.snapshot().view().group(group).orElseThrow());
+        });
   }
 
   private static int worker(Exchange exchange, String otherwise) {

@@ -128,14 +128,15 @@ final class HeartbeatHandler {
   private List<GroupOrder> groupOrders(
       RegistrySnapshot now, int index, Heartbeat heartbeat, Clocks clocks) {
     List<GroupOrder> usual =
-        GroupOrders.of(
-            now,
-            index,
-            heartbeat,
-            this::copy,
-            clocks,
-            group -> members.isWhole(directory.facts(), group),
-            this::outdated);
+        new GroupOrders(
+                now,
+                index,
+                heartbeat,
+                this::copy,
+                clocks,
+                group -> members.isWhole(directory.facts(), group),
+                this::outdated)
+            .all();
     Stream<GroupOrder> elections =
         heartbeat.groups().stream()
             .filter(GroupReport::leads)

@@ -2,6 +2,7 @@ package io.kittenfs.master;
 
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
+import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.error.ErrorCode;
@@ -12,14 +13,10 @@ import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -103,12 +100,7 @@ public final class Main implements Callable<Integer> {
    * Runs until the process is stopped. The exit code is 2 for wrong flags, 1 when it cannot start.
    */
   public static void main(String[] arguments) {
-    // Programs parse the log, so its dates must not depend on the locale.
-    Locale.setDefault(Locale.ROOT);
-    int exitCode = commandLine(new Main(), System.getenv()).execute(arguments);
-    if (exitCode != CommandLine.ExitCode.OK) {
-      System.exit(exitCode);
-    }
+    NodeProcess.run(() -> commandLine(new Main(), System.getenv()), arguments);
   }
 
   /** The command line of a master, with defaults from this environment. */
@@ -130,7 +122,7 @@ public final class Main implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     MasterServer server = MasterServer.start(settings(), InstantSource.system());
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "shutdown"));
+    NodeProcess.closeAtExit(server);
     new CountDownLatch(1).await();
     return CommandLine.ExitCode.OK;
   }
@@ -139,7 +131,7 @@ public final class Main implements Callable<Integer> {
   MasterServer.Settings settings() {
     options.check();
     return new MasterServer.Settings(
-        options.http(advertisedHost()),
+        options.http(options.advertise().map(NodeUrl::host)),
         options.data(),
         options.engine(),
         options.fsync(),
@@ -161,7 +153,8 @@ public final class Main implements Callable<Integer> {
   }
 
   private int copies(int asked) {
-    return options.parse("--replicas", String.valueOf(asked), text -> Copies.checked(asked));
+    return options.parse(
+        "--replicas", String.valueOf(asked), text -> RebalanceRoutes.checkedCopies(asked));
   }
 
   /** Refuses a time in which a worker is not down yet. */
@@ -176,21 +169,5 @@ public final class Main implements Callable<Integer> {
               + "s or more.");
     }
     return replaceAfter;
-  }
-
-  private Optional<String> advertisedHost() {
-    return options.advertise().map(NodeUrl::host);
-  }
-
-  private static void stop(MasterServer server) {
-    try {
-      server.close();
-    } catch (IOException e) {
-      logger().error("The master did not close cleanly", e);
-    }
-  }
-
-  private static Logger logger() {
-    return LoggerFactory.getLogger(Main.class);
   }
 }

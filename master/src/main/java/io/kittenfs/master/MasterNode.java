@@ -3,12 +3,16 @@ package io.kittenfs.master;
 import io.kittenfs.api.Openable;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.wire.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -51,6 +55,14 @@ final class MasterNode implements Closeable {
   }
 
   /**
+   * Answers a request with the JSON of what a function of the store returns; refuses as {@link
+   * #use}.
+   */
+  void answer(Exchange exchange, Function<MasterStore, ?> document) throws IOException {
+    Json.write(exchange, 200, use(document));
+  }
+
+  /**
    * Calls a function with the store, which stays open meanwhile; empty when the store is closed.
    */
   <R> Optional<R> find(Function<MasterStore, R> use) {
@@ -61,6 +73,13 @@ final class MasterNode implements Closeable {
   ClusterView view() {
     Registry known = lastKnown;
     return known == null ? ClusterView.EMPTY : known.snapshot().view();
+  }
+
+  /** Since when a worker is down; empty while it is not, or the store is closed. */
+  Optional<Instant> downSince(int worker) {
+    return find(store -> store.directory().member(worker))
+        .flatMap(known -> known)
+        .flatMap(MemberFacts::downSince);
   }
 
   /**

@@ -2,15 +2,21 @@ package io.kittenfs.master;
 
 import com.google.common.io.Closer;
 import io.kittenfs.api.ApiDescription;
+import io.kittenfs.api.KvRoutes;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.client.routed.MapCache;
+import io.kittenfs.client.routed.OwnSlots;
+import io.kittenfs.client.routed.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
+import io.kittenfs.http.server.Routes;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
@@ -18,10 +24,10 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.WorkerProbe;
-import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.s3.S3Routes;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.tls.NodeTls;
@@ -33,6 +39,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -192,18 +199,11 @@ public final class MasterServer implements Closeable {
         parts.register(
             new MasterNode(
                 new MasterStore.Dependencies(
-                    settings.data(),
+                    settings,
                     engine,
-                    settings.fsync(),
                     SpaceGuard.of(settings.data(), settings.minFree()),
                     clock,
-                    new RebalanceRules(
-                        settings.autoRebalance(), settings.maxGroups(), settings.times()),
-                    settings.newCluster(),
                     machine::newUuid,
-                    settings.replaceAfter(),
-                    settings.replicas(),
-                    settings.keepDeleted(),
                     history,
                     worker -> requestHeartbeat(client, worker),
                     new ConnectionFaults(
@@ -243,8 +243,7 @@ public final class MasterServer implements Closeable {
                           hasSecret)
                       .addTo(routes);
                   new EventRoutes(history, ofEvents).addTo(routes);
-                  new ClusterRouter(node, client, clock, new Jitter(machine.random()), scheduler)
-                      .addTo(routes);
+                  addKeys(routes, node, client, clock, machine);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(routes);
                 }));
     // Closed first, because the HTTP service waits for open feeds.
@@ -260,6 +259,22 @@ public final class MasterServer implements Closeable {
             engine.name(),
             fsync);
     return server;
+  }
+
+  /** Forwards requests for cluster keys, by the last known map while the store is closed. */
+  private static void addKeys(
+      Routes routes, MasterNode node, NodeClient nodes, InstantSource clock, Machine machine) {
+    ClusterClient client =
+        new ClusterClient(
+            nodes,
+            new MapCache(node::view),
+            List.of(),
+            OwnSlots.NONE,
+            new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),
+            new Jitter(machine.random()));
+    KvRoutes keys = new KvRoutes(client, Optional.empty(), clock, machine.scheduler());
+    keys.addTo(routes);
+    S3Routes.addTo(routes, client, keys, clock);
   }
 
   /** The URL at which it listens. */

@@ -4,7 +4,6 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.Engine;
-import io.kittenfs.log.Fsync;
 import io.kittenfs.log.LocalLog;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.Liveness;
@@ -28,7 +27,6 @@ import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -65,7 +63,8 @@ final class MasterStore implements Closeable {
   private boolean toldOfCopies;
 
   private MasterStore(Dependencies parts, Database database, LocalLog log) {
-    MasterTimes times = parts.rules().times();
+    MasterServer.Settings settings = parts.settings();
+    MasterTimes times = settings.times();
     this.database = database;
     this.log = log;
     this.connections = parts.connections();
@@ -84,11 +83,11 @@ final class MasterStore implements Closeable {
             persister,
             parts.clock(),
             times.grace(),
-            parts.newCluster(),
+            settings.newCluster(),
             parts.newUuid());
     Orders orders = new Orders(registry, liveness, parts.scheduler());
     MemberPlan members =
-        new MemberPlan(parts.clock(), parts.replaceAfter(), parts.rules().automatic());
+        new MemberPlan(parts.clock(), settings.replaceAfter(), settings.autoRebalance());
     heartbeats =
         new HeartbeatHandler(
             registry,
@@ -97,7 +96,7 @@ final class MasterStore implements Closeable {
             orders,
             members,
             new HeartbeatHandler.Settings(
-                parts.keepDeleted(), parts.clock(), parts.scheduler()::nanoTime));
+                settings.keepDeleted(), parts.clock(), parts.scheduler()::nanoTime));
     rebalancer =
         new Rebalancer(
             registry,
@@ -107,11 +106,11 @@ final class MasterStore implements Closeable {
             members,
             new Rebalancer.Settings(
                 parts.clock(),
-                parts.rules(),
+                new RebalanceRules(settings.autoRebalance(), settings.maxGroups(), times),
                 parts.requestHeartbeat(),
                 parts.newUuid(),
                 parts.scheduler()));
-    askedCopies = parts.replicas();
+    askedCopies = settings.replicas();
     beginWithCopies();
     events = new ClusterEvents(overview(), parts.history());
     steps.start(rhythm.lively());
@@ -120,34 +119,20 @@ final class MasterStore implements Closeable {
   /**
    * The dependencies of a store; the same each time it is opened.
    *
-   * @param directory the master's data directory
    * @param engine the LevelDB engine
-   * @param fsync when changes become durable
    * @param space refuses changes while the disk is nearly full
    * @param clock the wall clock, which decides when a worker is down
-   * @param rules when slots move, and to how many groups
-   * @param newCluster whether an empty registry means that the cluster never had a worker, so that
-   *     new workers are registered at once
    * @param newUuid creates the ids of clusters and replicated groups
-   * @param replaceAfter how long a member of a replicated group may be silent before it is replaced
-   * @param replicas how many copies of each value a new cluster keeps; empty for the default
-   * @param keepDeleted how long deleted and replaced values are kept
    * @param history stores the events of the cluster
    * @param requestHeartbeat asks a worker for a heartbeat now, without waiting
    * @param connections finds workers to which nobody can connect
    */
   record Dependencies(
-      Path directory,
+      MasterServer.Settings settings,
       Engine engine,
-      Fsync fsync,
       SpaceGuard space,
       InstantSource clock,
-      RebalanceRules rules,
-      boolean newCluster,
       Supplier<UUID> newUuid,
-      Duration replaceAfter,
-      OptionalInt replicas,
-      Duration keepDeleted,
       EventHistory history,
       Consumer<NodeAddress> requestHeartbeat,
       ConnectionFaults connections,
@@ -161,11 +146,15 @@ final class MasterStore implements Closeable {
    */
   static MasterStore open(Dependencies parts) throws IOException {
     Database database =
-        Registry.openDatabase(parts.directory().resolve("registry"), parts.engine());
+        Registry.openDatabase(parts.settings().data().resolve("registry"), parts.engine());
     try {
       LocalLog log =
           new LocalLog(
-              database, new RegistryStateMachine(), parts.fsync(), "master-log", parts.scheduler());
+              database,
+              new RegistryStateMachine(),
+              parts.settings().fsync(),
+              "master-log",
+              parts.scheduler());
       return new MasterStore(parts, database, log);
     } catch (RuntimeException e) {
       database.close();
@@ -255,7 +244,7 @@ final class MasterStore implements Closeable {
 
   private ClusterOverview overview() {
     // Not facts(): in the middle of a clear all workers would seem to be removed.
-    return ClusterOverview.of(directory.consistentFacts(), rebalancer.moved());
+    return ClusterOverview.of(directory.consistentFacts(), rebalancer.moved().bytes());
   }
 
   private static boolean isBusy(RegistrySnapshot now) {

@@ -37,13 +37,12 @@ final class MembershipRoutes {
 
   private void drain(Exchange exchange, boolean draining) throws IOException {
     int index = NamedIds.workerInPath(exchange);
-    WorkerStatus drained =
-        node.use(
-            store -> {
-              store.rebalancer().drain(index, draining);
-              return store.facts().status(index);
-            });
-    Json.write(exchange, 200, drained);
+    node.answer(
+        exchange,
+        store -> {
+          store.rebalancer().drain(index, draining);
+          return store.facts().status(index);
+        });
   }
 
   /**
@@ -57,16 +56,15 @@ final class MembershipRoutes {
   private void remove(Exchange exchange) throws IOException {
     int index = NamedIds.workerInPath(exchange);
     boolean discard = exchange.query().flag("discard");
-    Removed removed =
-        node.use(
-            store -> {
-              if (!discard && store.facts().groupsWith(index).isEmpty()) {
-                requireEmpty(store.facts().status(index));
-              }
-              Discarded given = store.rebalancer().remove(index, discard);
-              return new Removed(index, discard ? given : null);
-            });
-    Json.write(exchange, 200, removed);
+    node.answer(
+        exchange,
+        store -> {
+          if (!discard && store.facts().groupsWith(index).isEmpty()) {
+            requireEmpty(store.facts().status(index));
+          }
+          Discarded given = store.rebalancer().remove(index, discard);
+          return new Removed(index, discard ? given : null);
+        });
   }
 
   private static void requireEmpty(WorkerStatus worker) {

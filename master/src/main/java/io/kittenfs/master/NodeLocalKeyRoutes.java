@@ -50,7 +50,7 @@ final class NodeLocalKeyRoutes {
   private void delete(Exchange exchange, Key key, AccessControl control) throws IOException {
     Conditions.refuse(exchange);
     boolean mayBeHash = KeyHash.isHex(key.text()) && control.isForAllKeys(exchange);
-    Deletion deletion = fanOut.delete(workers(), key.text(), mayBeHash);
+    WorkerFanOut.Deletion deletion = fanOut.delete(workers(), key.text(), mayBeHash);
     if (!deletion.unreachable().isEmpty()) {
       Problem.of(
               ErrorCode.BAD_GATEWAY,

@@ -16,6 +16,7 @@ import io.kittenfs.model.Member;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The routes that show, start and stop the moving of slots, and that set the number of copies. */
 final class RebalanceRoutes {
@@ -32,7 +33,7 @@ final class RebalanceRoutes {
   void addTo(Routes routes) {
     routes.openTo(Access.READERS).get("/rebalance", this::show);
     routes.command("/rebalance", this::start, "dry_run", "accept_loss");
-    routes.delete("/rebalance", this::stop);
+    routes.delete("/rebalance", exchange -> change(exchange, Rebalancer::stop));
     routes.set("/replicas", this::replicate, "n");
   }
 
@@ -40,8 +41,18 @@ final class RebalanceRoutes {
     if (LiveFeeds.areAskedFor(exchange)) {
       feed(exchange);
     } else {
-      Json.write(exchange, 200, node.use(store -> store.rebalancer().status()));
+      node.answer(exchange, store -> store.rebalancer().status());
     }
+  }
+
+  /** Makes a change, and answers with the status after it. */
+  private void change(Exchange exchange, Consumer<Rebalancer> change) throws IOException {
+    node.answer(
+        exchange,
+        store -> {
+          change.accept(store.rebalancer());
+          return store.rebalancer().status();
+        });
   }
 
   private void start(Exchange exchange) throws IOException {
@@ -56,13 +67,7 @@ final class RebalanceRoutes {
       Json.write(exchange, 200, dryRun());
       return;
     }
-    RebalanceStatus started =
-        node.use(
-            store -> {
-              store.rebalancer().start(acceptLoss);
-              return store.rebalancer().status();
-            });
-    Json.write(exchange, 200, started);
+    change(exchange, rebalancer -> rebalancer.start(acceptLoss));
   }
 
   private void replicate(Exchange exchange) throws IOException {
@@ -71,14 +76,24 @@ final class RebalanceRoutes {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST, "Set the number of copies of each value with ?n=1 or ?n=3.");
     }
-    int copies = Copies.checked(Integer.parseInt(text));
-    RebalanceStatus begun =
-        node.use(
-            store -> {
-              store.rebalancer().replicate(copies);
-              return store.rebalancer().status();
-            });
-    Json.write(exchange, 200, begun);
+    int copies = checkedCopies(Integer.parseInt(text));
+    change(exchange, rebalancer -> rebalancer.replicate(copies));
+  }
+
+  /**
+   * Returns a number of copies if it is supported.
+   *
+   * @throws KittenException INVALID_REQUEST when it is not
+   */
+  static int checkedCopies(int asked) {
+    if (asked == 1 || asked == 3) {
+      return asked;
+    }
+    throw new KittenException(
+        ErrorCode.INVALID_REQUEST,
+        asked > 0 && asked % 2 == 0
+            ? "An even number of copies survives no more failures than one copy fewer. Use 1 or 3."
+            : "This version supports 1 or 3 copies of each value.");
   }
 
   private DryRun dryRun() {
@@ -86,16 +101,6 @@ final class RebalanceRoutes {
     Plan plan =
         node.use(store -> new Plan(store.rebalancer().dryRun(), store.registry().snapshot()));
     return DryRun.of(plan.moves(), group -> plan.now().leader(group).map(Member::address), client);
-  }
-
-  private void stop(Exchange exchange) throws IOException {
-    RebalanceStatus stopped =
-        node.use(
-            store -> {
-              store.rebalancer().stop();
-              return store.rebalancer().status();
-            });
-    Json.write(exchange, 200, stopped);
   }
 
   /** Sends one event per second until slots and members of groups no longer move. */

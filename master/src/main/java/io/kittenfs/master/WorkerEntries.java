@@ -7,6 +7,7 @@ import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A worker in the answer to {@code GET /gets}.
@@ -35,23 +36,11 @@ record WorkerEntries(
     List<EntryInfo> entries,
     String next) {
 
-  /** A worker that did not answer, with its last known figures. */
-  static WorkerEntries lastKnown(WorkerStatus status) {
-    return of(
-        status, new UsageStats(status.keys(), status.bytes(), status.workerSize()), null, null);
-  }
-
-  /** A worker that answered. */
-  static WorkerEntries live(WorkerStatus status, EntriesPage page) {
-    if (page.figures() == null) {
-      UsageStats figures = new UsageStats(status.keys(), status.bytes(), status.workerSize());
-      return of(status, figures, page.entries(), page.next());
-    }
-    return of(status, page.figures(), page.entries(), page.next());
-  }
-
-  private static WorkerEntries of(
-      WorkerStatus status, UsageStats figures, List<EntryInfo> entries, String next) {
+  /** A worker with its answer, or else with its last known figures. */
+  static WorkerEntries of(WorkerStatus status, Optional<EntriesPage> page) {
+    UsageStats figures =
+        page.map(EntriesPage::figures)
+            .orElseGet(() -> new UsageStats(status.keys(), status.bytes(), status.workerSize()));
     return new WorkerEntries(
         status.index(),
         status.url(),
@@ -61,7 +50,7 @@ record WorkerEntries(
         figures.workerSize(),
         status.createdAt(),
         status.lastSeen(),
-        entries,
-        next);
+        page.map(EntriesPage::entries).orElse(null),
+        page.map(EntriesPage::next).orElse(null));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -23,6 +24,14 @@ final class WorkerFanOut {
 
   private final NodeClient client;
   private final Executor executor;
+
+  /**
+   * The result of deleting a key on all workers.
+   *
+   * @param deletedFrom indices of the workers that deleted the key
+   * @param unreachable indices of the workers that did not answer and may still have it
+   */
+  record Deletion(List<Integer> deletedFrom, List<Integer> unreachable) {}
 
   /**
    * Asks through this client.
@@ -44,13 +53,14 @@ final class WorkerFanOut {
   }
 
   private WorkerEntries entries(WorkerStatus worker, int limit) {
-    if (worker.state() == MemberState.DOWN) {
-      return WorkerEntries.lastKnown(worker);
-    }
     try {
-      return WorkerEntries.live(worker, client.entries(worker.address(), limit, null, DEADLINE));
+      return WorkerEntries.of(
+          worker,
+          worker.state() == MemberState.DOWN
+              ? Optional.empty()
+              : Optional.of(client.entries(worker.address(), limit, DEADLINE)));
     } catch (KittenException unanswered) {
-      return WorkerEntries.lastKnown(worker);
+      return WorkerEntries.of(worker, Optional.empty());
     }
   }
 

@@ -53,21 +53,16 @@ final class WorkerRoutes {
     routes.changingGetOrBody("/add_worker", this::addWorker, "url");
     routes
         .openTo(Access.READERS)
-        .get(
-            "/workers",
-            exchange -> Json.write(exchange, 200, node.use(store -> store.facts().statuses())))
+        .get("/workers", exchange -> node.answer(exchange, store -> store.facts().statuses()))
         .get(
             "/map",
             exchange ->
-                Json.write(
-                    exchange,
-                    200,
-                    node.use(store -> ClusterMap.of(store.registry().snapshot().view()))))
+                node.answer(exchange, store -> ClusterMap.of(store.registry().snapshot().view())))
         .get(
             "/workers/{index}",
             exchange -> {
               int index = NamedIds.workerInPath(exchange);
-              Json.write(exchange, 200, node.use(store -> store.facts().status(index)));
+              node.answer(exchange, store -> store.facts().status(index));
             })
         .get("/workers/{index}/stats", this::stats);
   }

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.LogOutput;
-import io.kittenfs.master.membership.Discarded;
-import io.kittenfs.model.ClockSkew;
+import io.kittenfs.master.membership.Clocks;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.HeartbeatReply;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,27 +156,10 @@ class ClocksOfWorkersTest {
     assertThat(log.count(AGREES)).isEqualTo(1);
   }
 
-  private ClusterOverview clockAhead(Long millis) {
-    ClusterOverview none = ClusterOverview.none("session");
-    ClusterOverview.Worker worker =
-        new ClusterOverview.Worker(
-            "http://127.0.0.1:1",
-            ClusterOverview.Life.UP,
-            clock.instant(),
-            false,
-            new Discarded(0, 0L, 0L),
-            millis == null ? null : new ClockSkew(millis),
-            null);
-    return new ClusterOverview(
-        none.session(),
-        new TreeMap<>(Map.of(0, worker)),
-        0,
-        0,
-        0,
-        null,
-        null,
-        none.rebalance(),
-        none.groups(),
-        none.divergentSlots());
+  private static ClusterOverview clockAhead(Long millis) {
+    ClusterFacts one = new ClusterFactsFixture(1).facts();
+    Clocks clocks = new Clocks(millis == null ? Map.of() : Map.of(0, millis), 0L);
+    return ClusterOverview.of(
+        new ClusterFacts(one.session(), one.snapshot(), one.members(), clocks), 0);
   }
 }

@@ -3,14 +3,18 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.LogOutput;
-import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.ClusterFactsFixture;
+import io.kittenfs.master.registry.ChangeRebalance;
+import io.kittenfs.master.registry.Drain;
+import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.wire.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -187,35 +191,21 @@ class ClusterEventsTest {
 
   @Test
   void whatStaysAsItIsIsToldOnce() {
-    ClusterOverview none = ClusterOverview.none("session");
-    ClusterOverview facts =
-        new ClusterOverview(
-            "session",
-            new TreeMap<>(
-                Map.of(
-                    77,
-                    new ClusterOverview.Worker(
-                        "http://127.0.0.1:1",
-                        ClusterOverview.Life.DOWN,
-                        clock.instant(),
-                        true,
-                        new Discarded(3, 4L, 5L),
-                        null,
-                        null))),
-            3,
-            3,
-            0,
-            null,
-            null,
-            new ClusterOverview.Moves(clock.instant(), clock.instant(), false, 4321, 4321, 6),
-            new TreeMap<>(),
-            new TreeMap<>());
-    ClusterEvents events = new ClusterEvents(none, new EventHistory(clock));
+    ClusterFactsFixture drained = new ClusterFactsFixture(3);
+    drained.bootstrap(0, 1, 2);
+    drained.apply(new Drain(2, true, new TreeSet<>(Set.of(0, 1)), Instant.EPOCH));
+    Rebalance ended =
+        new Rebalance(
+            Rebalance.State.IDLE, new TreeSet<>(), List.of(), 4321, Instant.EPOCH, Instant.EPOCH);
+    drained.apply(new ChangeRebalance(drained.snapshot().rebalance(), ended));
+    List.of(0, 1, 2).forEach(drained::down);
+    ClusterOverview facts = ClusterOverview.of(drained.facts(), 6);
+    ClusterEvents events = new ClusterEvents(facts.cleared(), new EventHistory(clock));
     events.observe(facts);
     events.observe(facts);
     events.observe(facts);
-    assertThat(log.count("Worker 77 at")).isEqualTo(1);
-    assertThat(log.count("Worker 77 is")).isEqualTo(1);
+    assertThat(log.count("Worker 2 joined")).isEqualTo(1);
+    assertThat(log.count("Worker 2 is being drained")).isEqualTo(1);
     assertThat(log.count("4321 slots started")).isEqualTo(1);
     assertThat(log.count("4321 of 4321 slots moved")).isEqualTo(1);
   }

@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.ProcessProbe;
-import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -50,18 +49,18 @@ class HeartbeatsTest {
     node =
         new MasterNode(
             new MasterStore.Dependencies(
-                data,
+                new MasterServer.Settings(
+                    LoopbackSettings.anyPort(),
+                    data,
+                    TestEngine.choice(),
+                    Fsync.OFF,
+                    0,
+                    MasterTimes.USUAL.withGrace(graceTime),
+                    true),
                 Engine.choose(TestEngine.choice(), data.resolve("native")),
-                Fsync.OFF,
                 new SpaceGuard(() -> Long.MAX_VALUE, 0),
                 clock,
-                new RebalanceRules(
-                    true, MasterServer.Settings.MAX_GROUPS, MasterTimes.USUAL.withGrace(graceTime)),
-                false,
                 UUID::randomUUID,
-                MasterServer.Settings.REPLACE_AFTER,
-                OptionalInt.empty(),
-                MasterServer.Settings.KEEP_DELETED,
                 new EventHistory(clock),
                 worker -> {},
                 new ConnectionFaults(

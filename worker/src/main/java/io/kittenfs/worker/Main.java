@@ -2,6 +2,7 @@ package io.kittenfs.worker;
 
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
+import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.UserHome;
 import io.kittenfs.worker.groups.Rehearsal;
@@ -9,7 +10,6 @@ import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -45,12 +45,7 @@ public final class Main implements Callable<Integer> {
 
   /** Runs a worker until the process is stopped. */
   public static void main(String[] arguments) {
-    // Programs read the log, so its dates must not depend on the locale.
-    Locale.setDefault(Locale.ROOT);
-    int exitCode = commandLine(System.getenv(), MoveObserver.NONE).execute(arguments);
-    if (exitCode != ExitCode.OK) {
-      System.exit(exitCode);
-    }
+    NodeProcess.run(() -> commandLine(System.getenv(), MoveObserver.NONE), arguments);
   }
 
   /**
@@ -95,15 +90,7 @@ public final class Main implements Callable<Integer> {
               end.complete(ExitCode.USAGE);
             },
             WorkerMachine.ofSystem(observer));
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, logger), "shutdown"));
+    NodeProcess.closeAtExit(server);
     return end.join();
-  }
-
-  private static void stop(WorkerServer server, Logger logger) {
-    try {
-      server.close();
-    } catch (IOException e) {
-      logger.error("The worker did not stop cleanly", e);
-    }
   }
 }

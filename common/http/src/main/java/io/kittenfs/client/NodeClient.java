@@ -172,16 +172,9 @@ public final class NodeClient implements Closeable {
     return http.call(get(master, url), deadline);
   }
 
-  /**
-   * Node-local keys of a worker in order: {@code GET /entries}.
-   *
-   * @param after only keys after this one; null for the first page
-   */
-  public EntriesPage entries(NodeAddress worker, int limit, String after, Duration deadline) {
+  /** The first node-local keys of a worker: {@code GET /entries}. */
+  public EntriesPage entries(NodeAddress worker, int limit, Duration deadline) {
     Target url = Target.of("/entries").with("limit", limit);
-    if (after != null) {
-      url.with("after", after);
-    }
     return http.call(get(worker, url), deadline, EntriesPage.class);
   }
 

@@ -27,10 +27,15 @@ public final class Registrar {
   private final Registry registry;
   private final MemberDirectory directory;
   private final StatsPersister persister;
-  private final GracePeriod gracePeriod;
+  private final Duration graceTime;
   private final InstantSource clock;
   private final Supplier<UUID> newUuid;
   private volatile Instant lastJoin;
+
+  /**
+   * Until then a master that knows nothing waits for existing workers, and assigns no new index.
+   */
+  private volatile Instant graceEnd = Instant.MIN;
 
   /**
    * Creates the registrar of a registry that was just opened.
@@ -56,9 +61,9 @@ public final class Registrar {
     this.clock = clock;
     this.newUuid = newUuid;
     this.lastJoin = clock.instant();
-    this.gracePeriod = new GracePeriod(clock, graceTime);
+    this.graceTime = graceTime;
     if (registry.snapshot().isEmpty() && !newCluster) {
-      gracePeriod.begin();
+      graceEnd = clock.instant().plus(graceTime);
     }
   }
 
@@ -98,7 +103,7 @@ public final class Registrar {
   }
 
   private Register registration(Heartbeat heartbeat, String silent) {
-    return new Register(heartbeat, silent, gracePeriod.isOver(), newUuid.get());
+    return new Register(heartbeat, silent, isGraceOver(), newUuid.get());
   }
 
   private void hear(RegisterOutcome outcome, Heartbeat heartbeat) {
@@ -132,7 +137,7 @@ public final class Registrar {
    * @throws KittenException CONFLICT when no index is left
    */
   public Optional<Integer> reserve(String url) {
-    if (!gracePeriod.isOver()) {
+    if (!isGraceOver()) {
       return Optional.empty();
     }
     return directory
@@ -148,15 +153,19 @@ public final class Registrar {
           registry.change(new Clear());
           directory.reset();
           persister.reset();
-          gracePeriod.begin();
+          graceEnd = clock.instant().plus(graceTime);
           return null;
         });
   }
 
   /** How long ago the last new worker joined; empty during the grace period. */
   public Optional<Duration> settledFor() {
-    return gracePeriod.isOver()
+    return isGraceOver()
         ? Optional.of(Duration.between(lastJoin, clock.instant()))
         : Optional.empty();
+  }
+
+  private boolean isGraceOver() {
+    return !clock.instant().isBefore(graceEnd);
   }
 }

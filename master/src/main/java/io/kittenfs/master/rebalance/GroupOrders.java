@@ -23,57 +23,29 @@ import java.util.stream.Stream;
 /**
  * The orders of a worker for its replicated groups: a pure function of the registry and the
  * workers' reports.
+ *
+ * @param copies returns the last report of a worker on its copy of a group, given worker and group
+ *     id; empty when the worker is not up, or has no copy
+ * @param clocks the clocks of all workers
+ * @param isWhole whether the staying members of a group have all its data; until then a leaving
+ *     member stays, and a former one keeps its copy
+ * @param outdated returns the outdated claims, as {@link ClusterFacts#outdated} does, given the id
+ *     of a group and its claims
  */
-public final class GroupOrders {
-  private final RegistrySnapshot now;
-  private final int worker;
-  private final Heartbeat heartbeat;
-  private final BiFunction<Integer, Integer, Optional<GroupReport>> copies;
-  private final Clocks clocks;
-  private final Predicate<Group> isWhole;
-  private final BiFunction<Integer, List<SlotRange>, List<SlotRange>> outdated;
-
-  private GroupOrders(
-      RegistrySnapshot now,
-      int worker,
-      Heartbeat heartbeat,
-      BiFunction<Integer, Integer, Optional<GroupReport>> copies,
-      Clocks clocks,
-      Predicate<Group> isWhole,
-      BiFunction<Integer, List<SlotRange>, List<SlotRange>> outdated) {
-    this.now = now;
-    this.worker = worker;
-    this.heartbeat = heartbeat;
-    this.copies = copies;
-    this.clocks = clocks;
-    this.isWhole = isWhole;
-    this.outdated = outdated;
-  }
+public record GroupOrders(
+    RegistrySnapshot now,
+    int worker,
+    Heartbeat heartbeat,
+    BiFunction<Integer, Integer, Optional<GroupReport>> copies,
+    Clocks clocks,
+    Predicate<Group> isWhole,
+    BiFunction<Integer, List<SlotRange>, List<SlotRange>> outdated) {
 
   /**
-   * The orders for the sender of a heartbeat, by rising id of the group. Groups without work are
+   * The orders for the sender of the heartbeat, by rising id of the group. Groups without work are
    * left out.
-   *
-   * @param copies returns the last report of a worker on its copy of a group, given worker and
-   *     group id; empty when the worker is not up, or has no copy
-   * @param clocks the clocks of all workers
-   * @param isWhole whether the staying members of a group have all its data; until then a leaving
-   *     member stays, and a former one keeps its copy
-   * @param outdated returns the outdated claims, as {@link ClusterFacts#outdated} does, given the
-   *     id of a group and its claims
    */
-  public static List<GroupOrder> of(
-      RegistrySnapshot now,
-      int worker,
-      Heartbeat heartbeat,
-      BiFunction<Integer, Integer, Optional<GroupReport>> copies,
-      Clocks clocks,
-      Predicate<Group> isWhole,
-      BiFunction<Integer, List<SlotRange>, List<SlotRange>> outdated) {
-    return new GroupOrders(now, worker, heartbeat, copies, clocks, isWhole, outdated).all();
-  }
-
-  private List<GroupOrder> all() {
+  public List<GroupOrder> all() {
     SortedMap<Integer, SlotReport> reports = now.countingReports(worker, heartbeat);
     List<GroupOrder> orders = new ArrayList<>();
     for (GroupRow row : now.groups()) {

@@ -8,27 +8,16 @@ import java.util.Optional;
 /**
  * Plans a change of the members of a replicated group, or cancels it. Returns false, and does
  * nothing, when another change is planned by now, or when this one is impossible.
+ *
+ * @param group the id of the group
+ * @param before the present planned change; null for none
+ * @param after the new planned change; null for none
  */
-public final class ChangeMembers extends RegistryCommand<Boolean> {
-  private final int group;
-  private final Group.Change before;
-  private final Group.Change after;
-
-  /**
-   * Replaces the planned change of a group.
-   *
-   * @param group the id of the group
-   * @param before the present planned change; null for none
-   * @param after the new planned change; null for none
-   */
-  public ChangeMembers(int group, Group.Change before, Group.Change after) {
-    this.group = group;
-    this.before = before;
-    this.after = after;
-  }
+public record ChangeMembers(int group, Group.Change before, Group.Change after)
+    implements RegistryCommand<Boolean> {
 
   @Override
-  Applied<Boolean> applyTo(RegistrySnapshot now) {
+  public Applied<Boolean> applyTo(RegistrySnapshot now) {
     GroupRow row = now.groupRow(group).orElse(null);
     if (row == null
         || !Objects.equals(row.group().change(), before)

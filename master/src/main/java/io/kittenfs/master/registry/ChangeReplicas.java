@@ -5,24 +5,14 @@ import java.time.Instant;
 /**
  * Sets the number of copies of each value, and requests a new plan of the rebalance, which moves
  * the slots to groups with as many members. Does nothing when the number is the same.
+ *
+ * @param copies an odd number
+ * @param now the time of the request
  */
-public final class ChangeReplicas extends RegistryCommand<Void> {
-  private final int copies;
-  private final Instant now;
-
-  /**
-   * Sets this number of copies.
-   *
-   * @param copies an odd number
-   * @param now the time of the request
-   */
-  public ChangeReplicas(int copies, Instant now) {
-    this.copies = copies;
-    this.now = now;
-  }
+public record ChangeReplicas(int copies, Instant now) implements RegistryCommand<Void> {
 
   @Override
-  Applied<Void> applyTo(RegistrySnapshot before) {
+  public Applied<Void> applyTo(RegistrySnapshot before) {
     return before.cluster().copies() == copies
         ? before.answer(null)
         : before.with(before.cluster().withCopies(copies)).replanned(now).answer(null);

@@ -5,9 +5,9 @@ package io.kittenfs.master.registry;
  * copies, the tokens and the id of the cluster, so that no index is used twice, and workers that
  * are stopped now can register later.
  */
-public final class Clear extends RegistryCommand<Void> {
+public record Clear() implements RegistryCommand<Void> {
   @Override
-  Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot now) {
     return now.cleared().answer(null);
   }
 }

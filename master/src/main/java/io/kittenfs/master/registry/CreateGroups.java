@@ -16,35 +16,28 @@ import java.util.stream.Stream;
  * are the workers that belong to the fewest groups; among equal ones, those that follow the leader
  * in the ring of workers. Returns false, and does nothing, when there are other groups by now, when
  * too few workers can vote, or when a known worker has not reported yet and may know more groups.
+ *
+ * @param groupsBefore the expected number of existing replicated groups
+ * @param leaders the indices of the preferred leaders, one for each new group
+ * @param workers the indices of the workers that may be members, including the leaders; at least as
+ *     many as the cluster keeps copies
+ * @param names the permanent ids of the groups, in the order of the leaders
  */
-public final class CreateGroups extends RegistryCommand<Boolean> {
-  private final int groupsBefore;
-  private final List<Integer> leaders;
-  private final List<Integer> workers;
-  private final List<UUID> names;
+public record CreateGroups(
+    int groupsBefore, List<Integer> leaders, List<Integer> workers, List<UUID> names)
+    implements RegistryCommand<Boolean> {
 
-  /**
-   * Creates groups.
-   *
-   * @param groupsBefore the expected number of existing replicated groups
-   * @param leaders the indices of the preferred leaders, one for each new group
-   * @param workers the indices of the workers that may be members, including the leaders; at least
-   *     as many as the cluster keeps copies
-   * @param names the permanent ids of the groups, in the order of the leaders
-   */
-  public CreateGroups(
-      int groupsBefore, List<Integer> leaders, List<Integer> workers, List<UUID> names) {
-    this.groupsBefore = groupsBefore;
-    this.leaders = leaders.stream().sorted().distinct().toList();
-    this.workers = workers.stream().sorted().distinct().toList();
-    this.names = List.copyOf(names);
-    if (this.leaders.size() != names.size() || !workers.containsAll(leaders)) {
+  /** Sorts the workers. */
+  public CreateGroups {
+    leaders = leaders.stream().sorted().distinct().toList();
+    workers = workers.stream().sorted().distinct().toList();
+    if (leaders.size() != names.size() || !workers.containsAll(leaders)) {
       throw new IllegalArgumentException("not one worker and one name for each group");
     }
   }
 
   @Override
-  Applied<Boolean> applyTo(RegistrySnapshot now) {
+  public Applied<Boolean> applyTo(RegistrySnapshot now) {
     ClusterRow cluster = now.cluster();
     SortedMap<Integer, PeerId> peers = peers(now);
     List<Group> before = now.view().groups();

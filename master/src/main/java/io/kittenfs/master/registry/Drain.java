@@ -5,34 +5,20 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Group;
 import java.time.Instant;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * Starts or cancels the draining of a worker: its slots and its copies of replicated groups move to
  * other workers. Requests a new plan of the rebalance if that is a change.
+ *
+ * @param index of the worker
+ * @param available the groups that can take slots now
+ * @param now the time of the request
  */
-public final class Drain extends RegistryCommand<Void> {
-  private final int index;
-  private final boolean draining;
-  private final SortedSet<Integer> available;
-  private final Instant now;
-
-  /**
-   * Starts or cancels the draining of a worker.
-   *
-   * @param index of the worker
-   * @param available the groups that can take slots now
-   * @param now the time of the request
-   */
-  public Drain(int index, boolean draining, SortedSet<Integer> available, Instant now) {
-    this.index = index;
-    this.draining = draining;
-    this.available = new TreeSet<>(available);
-    this.now = now;
-  }
+public record Drain(int index, boolean draining, SortedSet<Integer> available, Instant now)
+    implements RegistryCommand<Void> {
 
   @Override
-  Applied<Void> applyTo(RegistrySnapshot before) {
+  public Applied<Void> applyTo(RegistrySnapshot before) {
     MemberRecord member = before.requireWorker(index);
     boolean isToGoOn = draining && before.rebalance().state() == Rebalance.State.STOPPED;
     if (member.draining() == draining && !isToGoOn) {

@@ -4,24 +4,16 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Group;
 
-/** Sets the preferred leader of a replicated group. */
-public final class PreferLeader extends RegistryCommand<Void> {
-  private final int group;
-  private final int worker;
-
-  /**
-   * Makes a worker the preferred leader of a group.
-   *
-   * @param group the id of the group
-   * @param worker the index of the worker
-   */
-  public PreferLeader(int group, int worker) {
-    this.group = group;
-    this.worker = worker;
-  }
+/**
+ * Sets the preferred leader of a replicated group.
+ *
+ * @param group the id of the group
+ * @param worker the index of the worker
+ */
+public record PreferLeader(int group, int worker) implements RegistryCommand<Void> {
 
   @Override
-  Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot now) {
     GroupRow row =
         now.groupRow(group)
             .filter(known -> !known.group().isDissolved())

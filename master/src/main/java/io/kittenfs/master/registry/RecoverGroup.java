@@ -9,28 +9,17 @@ import java.util.UUID;
 /**
  * Recovers a replicated group with the copy of one member. The group gets a new id, so that the
  * other copies are ignored, and owns the slots that it claims afterwards.
+ *
+ * @param before the group at the time of the decision
+ * @param member the member whose copy is used: a present one, or one from before an earlier
+ *     recovery
+ * @param name the new id of the group
  */
-public final class RecoverGroup extends RegistryCommand<Void> {
-  private final Group before;
-  private final PeerId member;
-  private final UUID name;
-
-  /**
-   * Recovers a group.
-   *
-   * @param before the group at the time of the decision
-   * @param member the member whose copy is used: a present one, or one from before an earlier
-   *     recovery
-   * @param name the new id of the group
-   */
-  public RecoverGroup(Group before, PeerId member, UUID name) {
-    this.before = before;
-    this.member = member;
-    this.name = name;
-  }
+public record RecoverGroup(Group before, PeerId member, UUID name)
+    implements RegistryCommand<Void> {
 
   @Override
-  Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot now) {
     boolean isSame =
         now.groupRow(before.id())
             .map(GroupRow::group)

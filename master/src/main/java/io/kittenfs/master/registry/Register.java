@@ -9,30 +9,18 @@ import java.util.UUID;
 /**
  * Registers a worker, or updates its record. Applying it again changes nothing. The registry takes
  * over what it does not know yet from the worker's view of the cluster.
+ *
+ * @param silentProcess the earlier process of this worker that a probe found to be gone; null when
+ *     none was probed
+ * @param mayAssign whether new workers may get an index; false during the grace period
+ * @param freshCluster the id of the cluster if this worker is its first
  */
-public final class Register extends RegistryCommand<RegisterOutcome> {
-  private final Heartbeat heartbeat;
-  private final String silentProcess;
-  private final boolean mayAssign;
-  private final UUID freshCluster;
-
-  /**
-   * Registers the sender of a heartbeat.
-   *
-   * @param silentProcess the earlier process of this worker that a probe found to be gone; null
-   *     when none was probed
-   * @param mayAssign whether new workers may get an index; false during the grace period
-   * @param freshCluster the id of the cluster if this worker is its first
-   */
-  public Register(Heartbeat heartbeat, String silentProcess, boolean mayAssign, UUID freshCluster) {
-    this.heartbeat = heartbeat;
-    this.silentProcess = silentProcess;
-    this.mayAssign = mayAssign;
-    this.freshCluster = freshCluster;
-  }
+public record Register(
+    Heartbeat heartbeat, String silentProcess, boolean mayAssign, UUID freshCluster)
+    implements RegistryCommand<RegisterOutcome> {
 
   @Override
-  Applied<RegisterOutcome> applyTo(RegistrySnapshot now) {
+  public Applied<RegisterOutcome> applyTo(RegistrySnapshot now) {
     ClusterRow cluster = now.cluster();
     checkSameCluster(cluster);
     MemberRecord known = now.memberOf(heartbeat.uuid());

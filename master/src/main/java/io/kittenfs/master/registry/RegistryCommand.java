@@ -7,24 +7,7 @@ import io.kittenfs.log.Command;
  *
  * @param <R> the type of its result
  */
-public abstract sealed class RegistryCommand<R> implements Command<R>
-    permits Register,
-        Reserve,
-        Clear,
-        SetReplicas,
-        CreateGroups,
-        ChangeMembers,
-        PreferLeader,
-        RecoverGroup,
-        BootstrapMap,
-        AcceptLoss,
-        Drain,
-        Remove,
-        ChangeRebalance,
-        ChangeReplicas,
-        CreateToken,
-        DeleteToken {
-
+public interface RegistryCommand<R> extends Command<R> {
   /**
    * The result of a command.
    *
@@ -37,10 +20,10 @@ public abstract sealed class RegistryCommand<R> implements Command<R>
    * Applies this command to the registry, under the contract of {@link
    * io.kittenfs.log.StateMachine}.
    */
-  abstract Applied<R> applyTo(RegistrySnapshot now);
+  Applied<R> applyTo(RegistrySnapshot now);
 
   /** Whether this command is refused while the disk is nearly full. */
-  boolean needsSpace() {
+  default boolean needsSpace() {
     return true;
   }
 }

@@ -168,7 +168,7 @@ public final class RegistrySnapshot {
   }
 
   /** Forgets the workers, the groups and the slots. */
-  RegistrySnapshot cleared() {
+  public RegistrySnapshot cleared() {
     return new RegistrySnapshot(
         cluster.cleared(),
         new TreeMap<>(),

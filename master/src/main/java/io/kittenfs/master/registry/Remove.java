@@ -10,28 +10,17 @@ import java.util.TreeSet;
 /**
  * Removes a worker and its solo group for good, and leaves a tombstone. Returns how many slots were
  * assigned to other groups.
+ *
+ * @param index of the worker
+ * @param discard whether the slots of its group are assigned to others, empty; otherwise a worker
+ *     with slots is not removed
+ * @param available the groups that can take slots now
  */
-public final class Remove extends RegistryCommand<Integer> {
-  private final int index;
-  private final boolean discard;
-  private final SortedSet<Integer> available;
-
-  /**
-   * Removes a worker.
-   *
-   * @param index of the worker
-   * @param discard whether the slots of its group are assigned to others, empty; otherwise a worker
-   *     with slots is not removed
-   * @param available the groups that can take slots now
-   */
-  public Remove(int index, boolean discard, SortedSet<Integer> available) {
-    this.index = index;
-    this.discard = discard;
-    this.available = new TreeSet<>(available);
-  }
+public record Remove(int index, boolean discard, SortedSet<Integer> available)
+    implements RegistryCommand<Integer> {
 
   @Override
-  Applied<Integer> applyTo(RegistrySnapshot now) {
+  public Applied<Integer> applyTo(RegistrySnapshot now) {
     MemberRecord member = now.requireWorker(index);
     requireNoMemberOfGroups(now);
     List<Integer> slots = now.slots().table().slotsOf(Group.solo(index).id()).boxed().toList();

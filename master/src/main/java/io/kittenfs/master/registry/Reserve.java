@@ -5,16 +5,10 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Member;
 
 /** Reserves an index for the worker that will register from an address, and returns it. */
-public final class Reserve extends RegistryCommand<Integer> {
-  private final String url;
-
-  /** Reserves an index for the worker at this {@link io.kittenfs.model.NodeUrl}. */
-  public Reserve(String url) {
-    this.url = url;
-  }
+public record Reserve(String url) implements RegistryCommand<Integer> {
 
   @Override
-  Applied<Integer> applyTo(RegistrySnapshot now) {
+  public Applied<Integer> applyTo(RegistrySnapshot now) {
     MemberRecord reserved = now.reservedFor(url);
     if (reserved != null) {
       return now.answer(reserved.index());

@@ -4,16 +4,10 @@ package io.kittenfs.master.registry;
  * Sets the number of copies of each value in a new cluster. Does nothing once the cluster has an
  * id.
  */
-public final class SetReplicas extends RegistryCommand<Void> {
-  private final int copies;
-
-  /** Sets this number of copies, which must be odd. */
-  public SetReplicas(int copies) {
-    this.copies = copies;
-  }
+public record SetReplicas(int copies) implements RegistryCommand<Void> {
 
   @Override
-  Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot now) {
     // The version stays what it is: the view of any worker with a cluster is newer.
     return now.cluster().cluster() == null
         ? now.with(now.cluster().withCopies(copies)).answer(null)

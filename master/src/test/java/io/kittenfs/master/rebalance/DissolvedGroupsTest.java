@@ -42,14 +42,15 @@ class DissolvedGroupsTest {
 
   private List<GroupOrder> orders(int worker) {
     ClusterFacts facts = cluster.facts();
-    return GroupOrders.of(
-        cluster.snapshot(),
-        worker,
-        cluster.heartbeat(worker),
-        facts::reportOf,
-        facts.clocks(),
-        group -> false,
-        facts::outdated);
+    return new GroupOrders(
+            cluster.snapshot(),
+            worker,
+            cluster.heartbeat(worker),
+            facts::reportOf,
+            facts.clocks(),
+            group -> false,
+            facts::outdated)
+        .all();
   }
 
   /** Gives all slots to one group, and sets the number of copies to one. */

@@ -33,14 +33,15 @@ class OrdersAfterARecoveryTest {
   }
 
   private List<GroupOrder> orders() {
-    return GroupOrders.of(
-        cluster.snapshot(),
-        0,
-        cluster.heartbeat(0),
-        cluster.facts()::reportOf,
-        cluster.facts().clocks(),
-        group -> false,
-        cluster.facts()::outdated);
+    return new GroupOrders(
+            cluster.snapshot(),
+            0,
+            cluster.heartbeat(0),
+            cluster.facts()::reportOf,
+            cluster.facts().clocks(),
+            group -> false,
+            cluster.facts()::outdated)
+        .all();
   }
 
   @Test

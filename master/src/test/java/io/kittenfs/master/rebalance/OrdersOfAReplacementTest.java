@@ -47,14 +47,15 @@ class OrdersOfAReplacementTest {
 
   private List<GroupOrder> orders(int worker) {
     ClusterFacts facts = cluster.facts();
-    return GroupOrders.of(
-        cluster.snapshot(),
-        worker,
-        cluster.heartbeat(worker),
-        facts::reportOf,
-        facts.clocks(),
-        group -> isWhole,
-        facts::outdated);
+    return new GroupOrders(
+            cluster.snapshot(),
+            worker,
+            cluster.heartbeat(worker),
+            facts::reportOf,
+            facts.clocks(),
+            group -> isWhole,
+            facts::outdated)
+        .all();
   }
 
   /** Reports that the group has agreed on these members, as its leader. */

@@ -58,7 +58,7 @@ class NodesNameWhomTheyAskTest {
     calls.put("workers", node -> client.workers(node, DEADLINE));
     calls.put("worker", node -> client.worker(node, 1, DEADLINE));
     calls.put("gets", node -> client.gets(node, 1, DEADLINE));
-    calls.put("entries", node -> client.entries(node, 1, "a", DEADLINE));
+    calls.put("entries", node -> client.entries(node, 1, DEADLINE));
     calls.put("deleteKey", node -> client.deleteKey(node, "a", DEADLINE));
     calls.put("deleteHash", node -> client.deleteHash(node, "ab", DEADLINE));
     calls.put("open", node -> client.open(node, "/export", DEADLINE).close());
