@@ -21,8 +21,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import okhttp3.Request;
-import okhttp3.RequestBody;
 
 /** Starts and stops the nodes of one home, each as a process that outlives this one. */
 final class Background {
@@ -30,7 +28,6 @@ final class Background {
 
   private static final Pattern PID_FILE = Pattern.compile("(master|worker)-([0-9]{1,5})\\.pid");
   private static final int LAST_LINES = 20;
-  private static final RequestBody NOTHING = RequestBody.create(new byte[0]);
 
   private final Home home;
   private final Duration patience;
@@ -308,7 +305,7 @@ final class Background {
   private void close(BackgroundNode node) throws IOException {
     RemoteKeys client = client(url(node.port()));
     try {
-      client.ask(new Request.Builder().url(client.url("/close").build()).post(NOTHING).build());
+      client.ask("POST", client.url("/close"));
     } catch (Refusal killedAnyway) {
       out.printf("The %s could not close its store: %s%n", node, killedAnyway.getMessage());
     }

@@ -91,7 +91,7 @@ final class Backup extends ClientCommand {
     if (known.filter(etag::equals).isPresent()) {
       unchanged++;
     } else {
-      try (Response value = keys.send("GET", entry.key(), null, Map.of())) {
+      try (Response value = keys.send("GET", entry.key())) {
         etag = value.header("ETag");
         write(entry.key(), value, tar);
       } catch (Refusal refusal) {

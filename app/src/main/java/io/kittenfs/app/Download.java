@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Map;
 import okhttp3.Response;
 
 /**
@@ -55,7 +54,7 @@ record Download(RemoteKeys keys, RemoteKeys.Entry entry, Path root, Path file)
   /** Writes a value, and compares its digest at the end. */
   static void write(RemoteKeys keys, String key, OutputStream out) throws IOException {
     HashingOutputStream hashing = new HashingOutputStream(Hashing.sha256(), out);
-    try (Response answer = keys.send("GET", key, null, Map.of())) {
+    try (Response answer = keys.send("GET", key)) {
       answer.body().byteStream().transferTo(hashing);
       hashing.flush();
       if (!Metadata.reprDigestOf(hashing.hash()).equals(answer.header("Repr-Digest"))) {

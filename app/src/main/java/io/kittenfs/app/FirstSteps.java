@@ -1,14 +1,10 @@
 package io.kittenfs.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import okhttp3.MediaType;
-import okhttp3.Request;
-import okhttp3.RequestBody;
 
 /** Explains how to use a cluster from other machines, and how they join it. */
 final class FirstSteps {
@@ -42,13 +38,7 @@ final class FirstSteps {
   }
 
   private static String newToken(RemoteKeys cluster) throws IOException {
-    byte[] wanted = cluster.json(Map.of("name", "owner", "rights", List.of("admin")));
-    JsonNode made =
-        cluster.ask(
-            new Request.Builder()
-                .url(cluster.url("/tokens").build())
-                .post(RequestBody.create(wanted, MediaType.get("application/json")))
-                .build());
-    return made.path("token").asText();
+    Map<String, Object> wanted = Map.of("name", "owner", "rights", List.of("admin"));
+    return cluster.post("/tokens", wanted).path("token").asText();
   }
 }

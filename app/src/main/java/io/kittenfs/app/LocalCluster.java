@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import okhttp3.HttpUrl;
-import okhttp3.Request;
 
 /** The workers that run in the background on this machine, and their master. */
 final class LocalCluster {
@@ -66,8 +65,7 @@ final class LocalCluster {
         // It may have an index, which it must register before new workers get theirs.
         background.start(node, flag);
       } else {
-        HttpUrl announcement = cluster.url("/add_worker").addQueryParameter("url", url).build();
-        cluster.ask(new Request.Builder().url(announcement).build());
+        cluster.ask("GET", cluster.url("/add_worker").addQueryParameter("url", url));
       }
     }
     for (int number = 0; number < nodes.size() + AT_ONCE; number++) {

@@ -2,14 +2,13 @@ package io.kittenfs.app;
 
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
+import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Map;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 
 /** Runs the command named by the first argument. */
 @Command(
@@ -43,12 +42,7 @@ public final class Main {
         if (!isNode && System.getProperty(LOG_LEVEL) == null) {
           System.setProperty(LOG_LEVEL, "warn");
         }
-        // Programs read the log, so its dates must not depend on the locale.
-        Locale.setDefault(Locale.ROOT);
-        int exitCode = commandLine(System.getenv()).execute(arguments);
-        if (exitCode != ExitCode.OK) {
-          System.exit(exitCode);
-        }
+        NodeProcess.run(() -> commandLine(System.getenv()), arguments);
       }
     }
   }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 import okhttp3.HttpUrl;
+import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
@@ -144,7 +145,7 @@ final class RemoteKeys {
             .addQueryParameter("limit", Integer.toString(PAGE));
     after.ifPresent(key -> url.addQueryParameter("after", key));
     parameters.forEach(url::addQueryParameter);
-    try (Response answer = sendPatiently(new Request.Builder().url(url.build()).build())) {
+    try (Response answer = sendPatiently(request("GET", url))) {
       return JSON.readTree(answer.body().byteStream());
     }
   }
@@ -165,26 +166,39 @@ final class RemoteKeys {
   }
 
   /** Sends a request about one key. The caller closes the response. */
-  Response send(String method, String key, RequestBody body, Map<String, String> headers)
-      throws IOException {
-    Request.Builder request =
-        new Request.Builder()
-            .url(url("/kv").addQueryParameter("key", key).build())
-            .method(method, body);
-    headers.forEach(request::header);
-    return sendPatiently(request.build());
+  Response send(String method, String key) throws IOException {
+    return sendPatiently(request(method, url("/kv").addQueryParameter("key", key)));
   }
 
   /** Returns the JSON at a path. */
   JsonNode ask(String path) throws IOException {
-    return ask(new Request.Builder().url(url(path).build()).build());
+    return ask("GET", url(path));
   }
 
-  /** Sends a request and returns the JSON of the response. */
-  JsonNode ask(Request request) throws IOException {
+  /** Sends a request without a body, and returns the JSON of the response. */
+  JsonNode ask(String method, HttpUrl.Builder url) throws IOException {
+    return ask(request(method, url));
+  }
+
+  /** Posts a document as JSON, and returns the JSON of the response. */
+  JsonNode post(String path, Object document) throws IOException {
+    RequestBody body =
+        RequestBody.create(JSON.writeValueAsBytes(document), MediaType.get("application/json"));
+    return ask(new Request.Builder().url(url(path).build()).post(body).build());
+  }
+
+  private JsonNode ask(Request request) throws IOException {
     try (Response answer = send(request)) {
       return JSON.readTree(answer.body().string());
     }
+  }
+
+  /** A request without content. */
+  private static Request request(String method, HttpUrl.Builder url) {
+    return new Request.Builder()
+        .url(url.build())
+        .method(method, method.equals("POST") ? RequestBody.create(new byte[0]) : null)
+        .build();
   }
 
   /**
@@ -193,8 +207,8 @@ final class RemoteKeys {
    *
    * @param done what that line calls the keys that were changed
    */
-  long changeMany(Request request, String done) throws IOException {
-    try (Response answer = send(request)) {
+  long changeMany(String method, HttpUrl.Builder url, String done) throws IOException {
+    try (Response answer = send(request(method, url))) {
       String last = answer.body().string().lines().reduce("", (before, line) -> line);
       JsonNode tally = JSON.readTree(last);
       if (!tally.has(done)) {
@@ -202,11 +216,6 @@ final class RemoteKeys {
       }
       return tally.path(done).asLong();
     }
-  }
-
-  /** Converts a document to JSON for the body of a request. */
-  byte[] json(Object document) throws IOException {
-    return JSON.writeValueAsBytes(document);
   }
 
   private Response sendPatiently(Request request) throws IOException {

@@ -8,7 +8,6 @@ import java.nio.charset.Charset;
 import java.util.Locale;
 import java.util.Map;
 import okhttp3.HttpUrl;
-import okhttp3.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -38,7 +37,7 @@ final class Rm extends ClientCommand {
     String key = keyOrFolder(place);
     if (!key.endsWith("/")) {
       try {
-        keys.send("DELETE", key, null, Map.of()).close();
+        keys.send("DELETE", key).close();
       } catch (Refusal refusal) {
         throw refusal.exitCode() == Refusal.NOT_FOUND
             ? new Refusal(
@@ -49,8 +48,8 @@ final class Rm extends ClientCommand {
       return ExitCode.OK;
     }
     HttpUrl below = keys.url("/kv").addQueryParameter("prefix", key).build();
-    HttpUrl count = below.newBuilder().addQueryParameter("dry_run", "true").build();
-    JsonNode found = keys.ask(new Request.Builder().url(count).delete().build());
+
+    JsonNode found = keys.ask("DELETE", below.newBuilder().addQueryParameter("dry_run", "true"));
     if (found.path("keys").asLong() == 0) {
       throw new Refusal("There is nothing below kv:" + key + ".", Refusal.NOT_FOUND);
     }
@@ -58,7 +57,7 @@ final class Rm extends ClientCommand {
       messages().println("Nothing was deleted.");
       return Refusal.FAILED;
     }
-    keys.changeMany(new Request.Builder().url(below).delete().build(), "deleted");
+    keys.changeMany("DELETE", below.newBuilder(), "deleted");
     return ExitCode.OK;
   }
 

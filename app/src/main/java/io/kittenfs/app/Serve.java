@@ -3,6 +3,7 @@ package io.kittenfs.app;
 import com.google.common.io.Closer;
 import com.google.common.net.InetAddresses;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
@@ -113,7 +114,8 @@ final class Serve implements Callable<Integer> {
     Home home = new Home(directory);
     CompletableFuture<Integer> end = new CompletableFuture<>();
     Closer running = Closer.create();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> close(running), "shutdown"));
+    // Closes the workers first, because they report their stop to the master.
+    NodeProcess.closeAtExit(running);
     if (join == null) {
       serve(home, running, end);
     } else {
@@ -233,14 +235,5 @@ final class Serve implements Callable<Integer> {
 
   private ParameterException wrong(String message) {
     return new ParameterException(command.commandLine(), message);
-  }
-
-  /** Closes the workers first, because they report their stop to the master. */
-  private static void close(Closer running) {
-    try {
-      running.close();
-    } catch (IOException e) {
-      System.err.println("KittenFS did not close cleanly: " + e);
-    }
   }
 }

@@ -5,9 +5,6 @@ import io.kittenfs.cli.TimeSpan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import okhttp3.MediaType;
-import okhttp3.Request;
-import okhttp3.RequestBody;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Help.Visibility;
@@ -17,7 +14,6 @@ import picocli.CommandLine.Parameters;
 /** Prints a URL with which one key can be read without a token. */
 @Command(name = "share", description = "Prints a URL that lets anyone read a key for some time.")
 final class Share extends ClientCommand {
-  private static final MediaType JSON = MediaType.get("application/json");
 
   @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
   private String place;
@@ -41,7 +37,7 @@ final class Share extends ClientCommand {
     if (key(place).endsWith("/")) {
       throw wrong("A folder has no URL. Share its keys one by one.");
     }
-    keys.send("HEAD", key(place), null, Map.of()).close();
+    keys.send("HEAD", key(place)).close();
     if (!keys.hasToken()) {
       // The key can be read without a token, so anyone can read it.
       out().println(keys.url("/kv/").addPathSegments(key(place)).build());
@@ -51,14 +47,9 @@ final class Share extends ClientCommand {
                   + " can be reached.");
       return ExitCode.OK;
     }
-    byte[] wanted =
-        keys.json(Map.of("key", key(place), "method", "GET", "ttl", time.toSeconds() + "s"));
     JsonNode signed =
-        keys.ask(
-            new Request.Builder()
-                .url(keys.url("/kv:sign").build())
-                .post(RequestBody.create(wanted, JSON))
-                .build());
+        keys.post(
+            "/kv:sign", Map.of("key", key(place), "method", "GET", "ttl", time.toSeconds() + "s"));
     out().println(keys.url("/").build().resolve(signed.path("url").asText()));
     return ExitCode.OK;
   }

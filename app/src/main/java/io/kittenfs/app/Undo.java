@@ -3,8 +3,6 @@ package io.kittenfs.app;
 import java.io.IOException;
 import java.util.Map;
 import okhttp3.HttpUrl;
-import okhttp3.Request;
-import okhttp3.RequestBody;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -38,22 +36,18 @@ final class Undo extends ClientCommand {
       if (since != null) {
         throw wrong("--since is for folders, which end in a slash.");
       }
-      keys.ask(post(url.addQueryParameter("key", key)));
+      keys.ask("POST", url.addQueryParameter("key", key));
       return ExitCode.OK;
     }
     url.addQueryParameter("prefix", key);
     if (since != null) {
       url.addQueryParameter("since", since);
     }
-    long restored = keys.changeMany(post(url), "restored");
+    long restored = keys.changeMany("POST", url, "restored");
     if (restored == 0) {
       throw new Refusal("No deleted keys are kept below kv:" + key + ".", Refusal.NOT_FOUND);
     }
     messages().printf("Restored %,d %s.%n", restored, restored == 1 ? "key" : "keys");
     return ExitCode.OK;
-  }
-
-  private static Request post(HttpUrl.Builder url) {
-    return new Request.Builder().url(url.build()).post(RequestBody.create(new byte[0])).build();
   }
 }

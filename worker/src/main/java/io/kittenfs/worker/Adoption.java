@@ -15,7 +15,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
-import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,7 +27,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
@@ -54,8 +53,6 @@ final class Adoption {
   private static final Duration SAME_TIME = Duration.ofSeconds(10);
 
   private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7f]+");
-
-  private static final String NO_REASON = "The cluster refused this key.";
 
   /** The status reported for a value that cannot be read on this worker. */
   private static final int UNREADABLE = ErrorCode.INTERNAL.status();
@@ -188,7 +185,7 @@ final class Adoption {
    */
   private KeyRefusedException refusal(Key key, NodeStream answer) throws IOException {
     int status = answer.status();
-    String detail = detail(answer);
+    String detail = ProblemDocument.parse(answer.body().readNBytes(PROBLEM_BYTES_MAX)).detail();
     if (OF_THE_CLUSTER.contains(status)) {
       throw new KittenException(
           ErrorCode.BAD_GATEWAY,
@@ -201,15 +198,6 @@ final class Adoption {
               + " The keys before it are adopted; repeat the request for the others.");
     }
     return new KeyRefusedException(status, detail);
-  }
-
-  private String detail(NodeStream answer) throws IOException {
-    byte[] body = answer.body().readNBytes(PROBLEM_BYTES_MAX);
-    try {
-      return Objects.requireNonNullElse(WireJson.read(body, Problem.class).detail(), NO_REASON);
-    } catch (IOException itIsNoProblemDocument) {
-      return NO_REASON;
-    }
   }
 
   private static List<Map.Entry<String, String>> headers(Metadata metadata) {
@@ -257,9 +245,6 @@ final class Adoption {
     Instant end = HttpDateTime.parse(expires).toInstant();
     return own.expires().filter(mine -> end.isAfter(mine.minus(SAME_TIME))).isPresent();
   }
-
-  /** The part of a problem document that is reported. */
-  private record Problem(String detail) {}
 
   /** This key cannot be adopted; others may be. */
   private static final class KeyRefusedException extends Exception {

@@ -25,10 +25,10 @@ final class BlobFanOut {
   private final int needed;
   private final Scheduler scheduler;
   private final Signal ended = new Signal();
-  private final List<BlobUpload> uploads = new ArrayList<>();
+  private final List<Sending> uploads = new ArrayList<>();
 
   /** Uploads to copies that do not count towards the majority. */
-  private final List<BlobUpload> further = new ArrayList<>();
+  private final List<Sending> further = new ArrayList<>();
 
   /**
    * @param bytes size of the file
@@ -41,27 +41,50 @@ final class BlobFanOut {
     this.needed = needed;
   }
 
-  /** Starts the upload to a member; see {@link BlobUpload}. */
-  void start(Executor executor, BiConsumer<Runnable, CancellableCalls> call) {
-    start(executor, call, uploads);
+  private enum State {
+    RUNNING,
+    /** The member has the file durably. */
+    STORED,
+    /** The member's disk is nearly full. */
+    FULL,
+    FAILED
+  }
+
+  /** The upload to one worker. */
+  private final class Sending {
+    private final CancellableCalls calls = new CancellableCalls();
+    private volatile State state = State.RUNNING;
+    private volatile long movedAt = scheduler.nanoTime();
+
+    void run(BiConsumer<Runnable, CancellableCalls> call) {
+      State end = State.FAILED;
+      try {
+        call.accept(() -> movedAt = scheduler.nanoTime(), calls);
+        end = State.STORED;
+      } catch (KittenException e) {
+        end = e.code() == ErrorCode.DISK_FULL ? State.FULL : State.FAILED;
+      } finally {
+        state = end;
+        ended.raise();
+      }
+    }
   }
 
   /**
-   * Starts the upload to a worker that is joining the group. It is cancelled when the wait for the
-   * members ends.
+   * Starts an upload.
+   *
+   * @param isMember false for a worker that is joining: its upload is cancelled when the wait for
+   *     the members ends
+   * @param call sends the file and returns when the worker has it; runs its first argument whenever
+   *     bytes were sent
    */
-  void startForNoMember(Executor executor, BiConsumer<Runnable, CancellableCalls> call) {
-    start(executor, call, further);
-  }
-
-  private void start(
-      Executor executor, BiConsumer<Runnable, CancellableCalls> call, List<BlobUpload> to) {
-    BlobUpload upload = new BlobUpload(call, ended::raise, scheduler::nanoTime);
-    to.add(upload);
+  void start(Executor executor, boolean isMember, BiConsumer<Runnable, CancellableCalls> call) {
+    Sending upload = new Sending();
+    (isMember ? uploads : further).add(upload);
     try {
-      executor.execute(upload);
+      executor.execute(() -> upload.run(call));
     } catch (RejectedExecutionException tooMuchIsSentAlready) {
-      upload.refuse();
+      upload.state = State.FAILED;
     }
   }
 
@@ -77,8 +100,8 @@ final class BlobFanOut {
     } catch (InterruptedException e) {
       throw new IllegalStateException("a thread of a request was interrupted", e);
     } finally {
-      uploads.forEach(BlobUpload::cancel);
-      further.forEach(BlobUpload::cancel);
+      uploads.forEach(upload -> upload.calls.cancelAll());
+      further.forEach(upload -> upload.calls.cancelAll());
     }
   }
 
@@ -91,10 +114,10 @@ final class BlobFanOut {
   }
 
   private boolean hasMajority(long start) {
-    if (count(BlobUpload.State.STORED) >= needed) {
+    if (count(State.STORED) >= needed) {
       return true;
     }
-    int full = count(BlobUpload.State.FULL);
+    int full = count(State.FULL);
     if (full > 0 && uploads.size() - full < needed) {
       throw new KittenException(
           ErrorCode.DISK_FULL,
@@ -102,7 +125,7 @@ final class BlobFanOut {
               + " Nothing was stored.");
     }
     boolean isOver =
-        uploads.size() - full - count(BlobUpload.State.FAILED) < needed
+        uploads.size() - full - count(State.FAILED) < needed
             || isOver(start, limits.deadline(bytes))
             || isOver(lastMoved(), limits.silence(bytes));
     if (isOver) {
@@ -115,13 +138,13 @@ final class BlobFanOut {
   }
 
   private boolean isRestOver(long start) {
-    return count(BlobUpload.State.RUNNING) == 0
+    return count(State.RUNNING) == 0
         || isOver(start, limits.rest())
         || isOver(lastMoved(), limits.restSilence());
   }
 
-  private int count(BlobUpload.State state) {
-    return (int) uploads.stream().filter(upload -> upload.state() == state).count();
+  private int count(State state) {
+    return (int) uploads.stream().filter(upload -> upload.state == state).count();
   }
 
   /** When bytes were last sent to a member that does not have the file yet. */
@@ -129,8 +152,8 @@ final class BlobFanOut {
     long now = scheduler.nanoTime();
     long shortest =
         uploads.stream()
-            .filter(upload -> upload.state() == BlobUpload.State.RUNNING)
-            .mapToLong(upload -> now - upload.movedAt())
+            .filter(upload -> upload.state == State.RUNNING)
+            .mapToLong(upload -> now - upload.movedAt)
             .min()
             .orElse(0);
     return now - shortest;

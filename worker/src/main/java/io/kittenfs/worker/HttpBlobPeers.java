@@ -95,12 +95,11 @@ final class HttpBlobPeers implements BlobPeers {
 
   private void send(CopyAddresses copies, BlobContent blob, Source file) {
     BlobFanOut fanOut = new BlobFanOut(limits, blob.size(), copies.needed(), http.scheduler());
-    for (NodeAddress member : copies.members()) {
-      fanOut.start(executor, (moved, running) -> upload(member, blob, file, moved, running));
-    }
-    for (NodeAddress joining : copies.joining()) {
-      fanOut.startForNoMember(
-          executor, (moved, running) -> upload(joining, blob, file, moved, running));
+    for (NodeAddress worker : copies.copies()) {
+      fanOut.start(
+          executor,
+          copies.members().contains(worker),
+          (moved, running) -> upload(worker, blob, file, moved, running));
     }
     fanOut.await();
   }

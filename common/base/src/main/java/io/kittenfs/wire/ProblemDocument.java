@@ -1,5 +1,6 @@
 package io.kittenfs.wire;
 
+import java.io.IOException;
 import java.util.UUID;
 
 /**
@@ -40,5 +41,14 @@ public record ProblemDocument(
   /** Adds a detail if the document has none. */
   public ProblemDocument {
     detail = detail == null ? "Another node refused the request without giving a reason." : detail;
+  }
+
+  /** Reads a document; {@link #EMPTY} if the bytes are none. */
+  public static ProblemDocument parse(byte[] body) {
+    try {
+      return WireJson.read(body, ProblemDocument.class);
+    } catch (IOException e) {
+      return EMPTY;
+    }
   }
 }

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
-/** The beginning and the end of the process of a master or a worker. */
+/** The beginning and the end of a process of KittenFS. */
 public final class NodeProcess {
   private NodeProcess() {}
 
@@ -30,7 +30,7 @@ public final class NodeProcess {
     try {
       node.close();
     } catch (IOException e) {
-      LoggerFactory.getLogger(NodeProcess.class).error("This node did not stop cleanly", e);
+      LoggerFactory.getLogger(NodeProcess.class).error("KittenFS did not stop cleanly", e);
     }
   }
 }

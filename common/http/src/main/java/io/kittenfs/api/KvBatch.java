@@ -188,21 +188,13 @@ final class KvBatch {
     Optional.ofNullable(exchange.answered().get("ETag"))
         .ifPresent(etag -> answer.put("etag", etag));
     if (exchange.status() >= 400) {
-      answer.put("detail", detail(exchange.answeredBody().toByteArray()));
+      answer.put("detail", ProblemDocument.parse(exchange.answeredBody().toByteArray()).detail());
     } else if (line.method().equals("GET")) {
       Optional.ofNullable(exchange.answered().get("Content-Type"))
           .ifPresent(type -> answer.put("content_type", type));
       addValue(answer, exchange.answeredBody().toByteArray());
     }
     return WireJson.write(answer);
-  }
-
-  private String detail(byte[] problem) {
-    try {
-      return WireJson.read(problem, ProblemDocument.class).detail();
-    } catch (IOException itIsNone) {
-      return ProblemDocument.EMPTY.detail();
-    }
   }
 
   private static void addValue(Map<String, Object> answer, byte[] value) {

@@ -39,7 +39,7 @@ final class NodeAnswers {
     if (status == ErrorCode.UNAUTHENTICATED.status()) {
       throw strange(response.getRequest(), STRANGER);
     }
-    ProblemDocument problem = problem(body);
+    ProblemDocument problem = ProblemDocument.parse(body);
     if (ErrorCode.ofAnswer(status, problem.reason()) == ErrorCode.MISDIRECTED) {
       throw NodeUnreachableException.somebodyElse(nodeOf(response.getRequest()), problem.detail());
     }
@@ -52,15 +52,6 @@ final class NodeAnswers {
       return WireJson.read(answer, type);
     } catch (IOException e) {
       throw strange(request, "sent an unexpected response: it may be another kind of node.");
-    }
-  }
-
-  /** Parses a problem; one without content when it is none. */
-  static ProblemDocument problem(byte[] body) {
-    try {
-      return WireJson.read(body, ProblemDocument.class);
-    } catch (IOException e) {
-      return ProblemDocument.EMPTY;
     }
   }
 

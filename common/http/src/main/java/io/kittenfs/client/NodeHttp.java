@@ -3,7 +3,6 @@ package io.kittenfs.client;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.Closeable;
 import java.io.IOException;
@@ -250,11 +249,6 @@ public final class NodeHttp implements Closeable {
     } catch (IOException e) {
       throw unreachable(request, e);
     }
-  }
-
-  /** Parses the body of a refusal; a problem without content when it is none. */
-  public ProblemDocument problem(byte[] body) {
-    return NodeAnswers.problem(body);
   }
 
   /** Aborts running requests. */

@@ -148,7 +148,7 @@ final class FirstAttempt {
             body, OwnerClient.LONGEST_REFUSAL, Promise.Invocable.toPromise(refusal));
         Future<?> unused =
             refusal
-                .thenAccept(bytes -> learn(calls.refusal(status, bytes)))
+                .thenAccept(bytes -> learn(OwnerClient.refusal(status, bytes)))
                 .whenComplete((nothing, failure) -> done.complete(false));
       } else if (!OwnerClient.isWorkers(status, fields.contains(NodeIdentity.CLUSTER))) {
         Content.Source.consumeAll(body, Callback.NOOP);

@@ -164,8 +164,8 @@ public final class OwnerClient {
   }
 
   /** The meaning of a 421 or 503 with this body. */
-  AttemptResult refusal(int status, byte[] body) {
-    ProblemDocument problem = http.problem(body);
+  static AttemptResult refusal(int status, byte[] body) {
+    ProblemDocument problem = ProblemDocument.parse(body);
     return switch (ErrorCode.ofAnswer(status, problem.reason())) {
       case MISDIRECTED ->
           new AttemptResult.Failed(
