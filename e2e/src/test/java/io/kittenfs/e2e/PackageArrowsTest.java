@@ -325,6 +325,8 @@ class PackageArrowsTest {
         .callConstructorWhere(
             target(owner(equivalentTo(KittenException.class)))
                 .as("makes a KittenException, by which a log takes it for a failure of the node"))
+        .orShould()
+        .callMethod(KittenException.class, "invalid", String.class)
         .check(CLASSES);
   }
 }

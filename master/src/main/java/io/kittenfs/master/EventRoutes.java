@@ -1,7 +1,7 @@
 package io.kittenfs.master;
 
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
@@ -46,8 +46,7 @@ final class EventRoutes {
   private static long lastId(Exchange exchange) {
     String id = exchange.header(LAST_ID).orElse("0");
     if (!id.matches("[0-9]{1,18}")) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           LAST_ID + " must be the id of an event, which is a number. Omit it to get all events.");
     }
     return Long.parseLong(id);

@@ -1,5 +1,7 @@
 package io.kittenfs.master;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeRefusedException;
@@ -109,7 +111,7 @@ final class GroupRoutes {
         .query()
         .wholeNumber("worker")
         .filter(index -> index <= Member.MAX_INDEX)
-        .orElseThrow(() -> new KittenException(ErrorCode.INVALID_REQUEST, otherwise))
+        .orElseThrow(() -> invalid(otherwise))
         .intValue();
   }
 }

@@ -1,12 +1,12 @@
 package io.kittenfs.master;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.TimeSpan;
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.model.NodeUrl;
@@ -147,7 +147,7 @@ public final class Main implements Callable<Integer> {
 
   private int atLeastOneGroup() {
     if (maxGroups < 1) {
-      throw new KittenException(ErrorCode.INVALID_REQUEST, "A cluster needs at least one group.");
+      throw invalid("A cluster needs at least one group.");
     }
     return maxGroups;
   }
@@ -160,8 +160,7 @@ public final class Main implements Callable<Integer> {
   /** Refuses a time in which a worker is not down yet. */
   private Duration longEnough() {
     if (replaceAfter.compareTo(Liveness.DOWN_AFTER) < 0) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "A worker is down after "
               + Liveness.DOWN_AFTER.toSeconds()
               + "s without a heartbeat, and cannot be replaced earlier. Use "

@@ -1,6 +1,7 @@
 package io.kittenfs.master;
 
-import io.kittenfs.error.ErrorCode;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
@@ -97,9 +98,5 @@ final class NewTokens {
         .filter(time -> !time.isZero() && time.compareTo(LONGEST) <= 0)
         .orElseThrow(
             () -> invalid("The ttl must be a time such as 12h or 30d, at most ten years (3650d)."));
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 }

@@ -1,7 +1,8 @@
 package io.kittenfs.master;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -59,9 +60,7 @@ final class RebalanceRoutes {
     boolean dryRun = exchange.query().flag("dry_run");
     boolean acceptLoss = exchange.query().flag("accept_loss");
     if (dryRun && acceptLoss) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "dry_run and accept_loss exclude each other. Send one of them.");
+      throw invalid("dry_run and accept_loss exclude each other. Send one of them.");
     }
     if (dryRun) {
       Json.write(exchange, 200, dryRun());
@@ -73,8 +72,7 @@ final class RebalanceRoutes {
   private void replicate(Exchange exchange) throws IOException {
     String text = exchange.query().get("n").orElse("");
     if (!text.matches("[0-9]{1,6}")) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST, "Set the number of copies of each value with ?n=1 or ?n=3.");
+      throw invalid("Set the number of copies of each value with ?n=1 or ?n=3.");
     }
     int copies = checkedCopies(Integer.parseInt(text));
     change(exchange, rebalancer -> rebalancer.replicate(copies));
@@ -89,8 +87,7 @@ final class RebalanceRoutes {
     if (asked == 1 || asked == 3) {
       return asked;
     }
-    throw new KittenException(
-        ErrorCode.INVALID_REQUEST,
+    throw invalid(
         asked > 0 && asked % 2 == 0
             ? "An even number of copies survives no more failures than one copy fewer. Use 1 or 3."
             : "This version supports 1 or 3 copies of each value.");

@@ -1,5 +1,7 @@
 package io.kittenfs.master;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.api.Bulkhead;
 import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
@@ -124,8 +126,7 @@ final class WorkerRoutes {
             ? JsonBodies.body(exchange, ADD_WORKER_LIMIT, NO_URL)
             : new byte[0];
     if (parameter.isPresent() && body.length > 0) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST, "Send the url in the query or in the body, not in both.");
+      throw invalid("Send the url in the query or in the body, not in both.");
     }
     return body.length == 0 ? parameter.orElse(null) : url(body);
   }
@@ -141,6 +142,6 @@ final class WorkerRoutes {
     if (members.size() == 1 && members.get("url") instanceof String url) {
       return url;
     }
-    throw new KittenException(ErrorCode.INVALID_REQUEST, NO_URL);
+    throw invalid(NO_URL);
   }
 }

@@ -1,5 +1,7 @@
 package io.kittenfs.worker;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.NamedIds;
@@ -168,9 +170,5 @@ final class GroupBlobRoutes {
       throw invalid("The parameters ?term= and ?index= must both be numbers, 0 or higher.");
     }
     return entry;
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 }

@@ -1,5 +1,7 @@
 package io.kittenfs.worker;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -38,9 +40,7 @@ final class PeerDirectory {
    */
   NodeAddress find(int index) {
     if (identity.hasIndex(index)) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "This worker itself has index " + index + ". Other workers: " + others() + ".");
+      throw invalid("This worker itself has index " + index + ". Other workers: " + others() + ".");
     }
     return askMaster(index)
         .or(() -> remembered(index))

@@ -33,6 +33,11 @@ public class KittenException extends RuntimeException {
     this.code = Objects.requireNonNull(code);
   }
 
+  /** The refusal of a request that is wrong in itself. */
+  public static KittenException invalid(String detail) {
+    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
+  }
+
   /** The kind of failure. */
   public ErrorCode code() {
     return code;

@@ -1,8 +1,9 @@
 package io.kittenfs.model;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -33,13 +34,10 @@ public final class ClusterSecret {
    */
   public static ClusterSecret of(String text) {
     if (text.length() < MIN_LENGTH) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "A cluster secret must have at least " + MIN_LENGTH + " characters.");
+      throw invalid("A cluster secret must have at least " + MIN_LENGTH + " characters.");
     }
     if (!text.chars().allMatch(letter -> letter > ' ' && letter < 0x7f)) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "A cluster secret must be one line of ASCII letters, digits and symbols, without"
               + " spaces.");
     }

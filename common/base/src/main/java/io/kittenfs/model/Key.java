@@ -1,5 +1,7 @@
 package io.kittenfs.model;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.primitives.UnsignedBytes;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -61,13 +63,11 @@ public final class Key implements Comparable<Key> {
 
   private static byte[] checkLength(byte[] utf8) {
     if (utf8.length == 0) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "The key is empty. Give 1 to " + MAX_BYTES + " bytes after the route, or ?key=.");
     }
     if (utf8.length > MAX_BYTES) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "The key has " + utf8.length + " bytes of UTF-8; at most " + MAX_BYTES + " are allowed.");
     }
     return utf8;

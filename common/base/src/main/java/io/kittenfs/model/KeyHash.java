@@ -1,7 +1,8 @@
 package io.kittenfs.model;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -48,7 +49,7 @@ public final class KeyHash {
    */
   public static KeyHash ofHex(String text) {
     if (!isHex(text)) {
-      throw new KittenException(ErrorCode.INVALID_REQUEST, "A hash is 64 lower-case hex digits.");
+      throw invalid("A hash is 64 lower-case hex digits.");
     }
     return new KeyHash(HEX.decode(text));
   }

@@ -1,6 +1,5 @@
 package io.kittenfs.model;
 
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -71,8 +70,7 @@ public record NodeUrl(Scheme scheme, String host, int port) {
   }
 
   private static KittenException invalid(String what) {
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST,
+    return KittenException.invalid(
         what + " Give url=http://host:port, such as url=http://127.0.0.1:3001.");
   }
 

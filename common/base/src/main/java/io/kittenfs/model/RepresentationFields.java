@@ -1,7 +1,8 @@
 package io.kittenfs.model;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.hash.HashCode;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -106,10 +107,6 @@ public record RepresentationFields(Map<String, String> values) {
               + most
               + " bytes. Send a shorter one; nothing was stored.");
     }
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.kittenfs.cli;
 
-import io.kittenfs.error.ErrorCode;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.TextFile;
@@ -49,9 +50,5 @@ final class SecretFile {
     if (rights.isPresent() && !OF_OWNER.containsAll(rights.get().readAttributes().permissions())) {
       throw invalid("Other users of this machine may read it. Run chmod 600 " + file);
     }
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 }

@@ -1,7 +1,8 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.client.ReplayableBody;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.BodySource;
@@ -55,8 +56,7 @@ final class ClientBody extends ReplayableBody implements BodySource {
       byte[] bytes = new byte[(int) exchange.contentLength()];
       int read = exchange.body().readNBytes(bytes, 0, bytes.length);
       if (read < bytes.length) {
-        throw new KittenException(
-            ErrorCode.INVALID_REQUEST,
+        throw invalid(
             "The body is shorter than its Content-Length. Nothing was stored; send it again.");
       }
       kept = bytes;

@@ -1,7 +1,8 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.hash.HashCode;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.StructuredDictionary;
@@ -45,8 +46,7 @@ public final class DigestClaims {
   static DigestClaims of(Exchange exchange) {
     for (String trailer : exchange.headers("Trailer")) {
       if (NAMES.stream().anyMatch(it -> contains(trailer, it))) {
-        throw new KittenException(
-            ErrorCode.INVALID_REQUEST,
+        throw invalid(
             "Digests in trailers are not supported. Send them as header fields; nothing was"
                 + " stored.");
       }
@@ -101,8 +101,7 @@ public final class DigestClaims {
         field.equals("Content-MD5")
             ? "16 bytes in Base64"
             : "a dictionary such as sha-256=:BASE64:, with sha-256 or sha-512 (RFC 9530)";
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST, "The " + field + " is not " + form + ". Nothing was stored.");
+    return invalid("The " + field + " is not " + form + ". Nothing was stored.");
   }
 
   public List<Claim> ofBody() {

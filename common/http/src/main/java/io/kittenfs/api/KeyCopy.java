@@ -1,5 +1,7 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.collect.Iterables;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
@@ -87,8 +89,7 @@ final class KeyCopy {
         || exchange.header("Transfer-Encoding").isPresent()
         || Iterables.any(
             ofBodies, name -> exchange.header(name).isPresent() && !isOfBrowser(exchange, name))) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "A request with "
               + FROM
               + " takes one key, no body and no content headers: the copy keeps those of the source."
@@ -128,9 +129,7 @@ final class KeyCopy {
           "The key " + from + " has another value now. Nothing was stored.");
     }
     return status == ErrorCode.INVALID_REQUEST.status()
-        ? new KittenException(
-            ErrorCode.INVALID_REQUEST,
-            IF_MATCH + " must be an ETag with its quotes. Nothing was stored.")
+        ? invalid(IF_MATCH + " must be an ETag with its quotes. Nothing was stored.")
         : new KittenException(
             ErrorCode.BAD_GATEWAY,
             "The key " + from + " cannot be read: status " + status + ". Nothing was stored.");

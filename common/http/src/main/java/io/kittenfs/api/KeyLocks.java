@@ -1,5 +1,7 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
@@ -125,7 +127,7 @@ final class KeyLocks {
   private String requiredId(byte[] document) {
     String id = id(JsonBodies.parse(document, JsonNode.class, EXPECTED));
     if (id.isEmpty()) {
-      throw new KittenException(ErrorCode.INVALID_REQUEST, EXPECTED);
+      throw invalid(EXPECTED);
     }
     return id;
   }

@@ -1,5 +1,7 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -107,8 +109,7 @@ final class KvBatch {
   }
 
   private static KittenException wrongNumber() {
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST,
+    return invalid(
         "A batch has 1 to " + LINES + " lines, such as {\"get\": \"KEY\"}. Nothing was done.");
   }
 

@@ -1,6 +1,5 @@
 package io.kittenfs.api;
 
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -56,7 +55,7 @@ final class KvSign {
   }
 
   private static KittenException invalid() {
-    return new KittenException(ErrorCode.INVALID_REQUEST, EXPLANATION);
+    return KittenException.invalid(EXPLANATION);
   }
 
   private static String url(String key, UrlSignature signature) {

@@ -1,6 +1,7 @@
 package io.kittenfs.api;
 
-import io.kittenfs.error.ErrorCode;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
@@ -67,9 +68,5 @@ public final class ListQuery {
   /** The maximum number of keys to list, if the request has no limit. */
   public int limit(int missing) {
     return query.number("limit", missing, 1, LARGEST_LIMIT);
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 }

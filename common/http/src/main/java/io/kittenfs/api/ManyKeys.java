@@ -127,7 +127,7 @@ final class ManyKeys {
   }
 
   private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail + " Nothing was changed.");
+    return KittenException.invalid(detail + " Nothing was changed.");
   }
 
   /** Changes a key; returns whether there was something to change. */

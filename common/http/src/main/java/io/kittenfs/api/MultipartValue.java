@@ -1,5 +1,7 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.base.Throwables;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -131,10 +133,6 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
           "The multipart form has no part named file or value. Use -F file=@FILE or -F value=TEXT.");
     }
     return Optional.ofNullable(valueType);
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 
   @Override

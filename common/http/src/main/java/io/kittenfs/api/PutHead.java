@@ -1,7 +1,8 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.client.KvRequest;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Precondition;
@@ -113,9 +114,5 @@ public record PutHead(
               + " stored.");
     }
     return Optional.of(lines.get(0));
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 }

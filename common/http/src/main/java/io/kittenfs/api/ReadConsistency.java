@@ -1,7 +1,8 @@
 package io.kittenfs.api;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.client.KvRequest;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
@@ -54,10 +55,6 @@ public record ReadConsistency(Optional<Duration> maxStale) {
                 invalid(
                     "The parameter ?max_stale= must be a time such as 500ms, 30s, 10min, 1h or 2d,"
                         + " or a number of milliseconds."));
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 
   /** These as query parameters. */

@@ -1,6 +1,5 @@
 package io.kittenfs.api;
 
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.model.DurationText;
@@ -67,8 +66,7 @@ public final class TimeToLive {
   }
 
   private static KittenException invalid(String name, String more) {
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST,
+    return KittenException.invalid(
         "The parameter ?"
             + name
             + "= must be a time such as 30s, 10m, 2h or 7d, or a number of seconds, and"

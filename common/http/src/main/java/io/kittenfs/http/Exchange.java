@@ -1,6 +1,7 @@
 package io.kittenfs.http;
 
-import io.kittenfs.error.ErrorCode;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.KittenException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,8 +42,7 @@ public interface Exchange {
   default int pathNumber(String name, int largest, String what) {
     String text = pathParameter(name);
     if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > largest) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST, what + " must be a number from 0 to " + largest + ".");
+      throw invalid(what + " must be a number from 0 to " + largest + ".");
     }
     return Integer.parseInt(text);
   }

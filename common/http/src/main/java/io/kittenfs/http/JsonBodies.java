@@ -1,5 +1,7 @@
 package io.kittenfs.http;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.wire.WireJson;
@@ -47,14 +49,11 @@ public final class JsonBodies {
     Map<?, ?> sent = parse(body, Map.class, whatIsWrong);
     for (Object field : sent.keySet()) {
       if (!fields.contains(field)) {
-        throw new KittenException(
-            ErrorCode.INVALID_REQUEST, "There is no field \"" + field + "\". " + whatIsWrong);
+        throw invalid("There is no field \"" + field + "\". " + whatIsWrong);
       }
     }
     if (sent.containsValue(null)) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "A field is null. Omit it, or give it a value. " + whatIsWrong);
+      throw invalid("A field is null. Omit it, or give it a value. " + whatIsWrong);
     }
     return parse(body, type, whatIsWrong);
   }
@@ -73,7 +72,7 @@ public final class JsonBodies {
     try (InputStream in = exchange.body()) {
       byte[] body = in.readNBytes(limit + 1);
       if (body.length > limit) {
-        throw new KittenException(ErrorCode.INVALID_REQUEST, whatIsWrong);
+        throw invalid(whatIsWrong);
       }
       return body;
     }

@@ -1,5 +1,7 @@
 package io.kittenfs.http;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.io.ByteArrayOutputStream;
@@ -70,8 +72,7 @@ public final class PercentDecoding {
         && HexFormat.isHexDigit(raw.charAt(position + 2))) {
       return HexFormat.fromHexDigits(raw, position + 1, position + 3);
     }
-    throw new KittenException(
-        ErrorCode.INVALID_REQUEST,
+    throw invalid(
         "The " + what + " has a % without two hex digits after it. Write %25 for a percent sign.");
   }
 }

@@ -1,8 +1,9 @@
 package io.kittenfs.http;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Longs;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.util.Collection;
 import java.util.List;
@@ -182,9 +183,5 @@ public final class Query {
     }
     throw invalid(
         "The parameter ?" + name + "= must be a number from " + minimum + " to " + maximum + ".");
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 }

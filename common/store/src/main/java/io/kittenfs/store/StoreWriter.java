@@ -1,5 +1,7 @@
 package io.kittenfs.store;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -147,9 +149,7 @@ final class StoreWriter {
 
   private static void checkTtl(Duration ttl) {
     if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "The time to live must be 1 ms to 100 years. Nothing was stored.");
+      throw invalid("The time to live must be 1 ms to 100 years. Nothing was stored.");
     }
   }
 

@@ -1,5 +1,7 @@
 package io.kittenfs.master.rebalance;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -78,8 +80,7 @@ public record GroupRecovery(
         contents.filter(copy -> !copy.name().equals(group.uuid())).isPresent()
             && facts.member(worker).flatMap(MemberFacts::vote).isPresent();
     if (group.peerOf(worker).isEmpty() && !isFormer) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "Worker "
               + worker
               + " is not a member of group "

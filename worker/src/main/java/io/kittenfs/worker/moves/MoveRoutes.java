@@ -1,9 +1,9 @@
 package io.kittenfs.worker.moves;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.KvRequest;
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
@@ -91,8 +91,7 @@ public final class MoveRoutes {
       session.readFrom(body);
       // To its very end: a connection with unread bytes cannot be used again.
       if (body.read() >= 0) {
-        throw new KittenException(
-            ErrorCode.INVALID_REQUEST, "The body continues after the end mark.");
+        throw invalid("The body continues after the end mark.");
       }
     }
   }
@@ -145,7 +144,7 @@ public final class MoveRoutes {
         JsonBodies.read(exchange, SlotArrival[].class, ARRIVALS_BYTES, NO_ARRIVALS);
     for (SlotArrival arrival : arrivals) {
       if (arrival == null || arrival.slot() >= SlotTable.SLOTS) {
-        throw new KittenException(ErrorCode.INVALID_REQUEST, NO_ARRIVALS);
+        throw invalid(NO_ARRIVALS);
       }
     }
     return List.of(arrivals);

@@ -1,5 +1,7 @@
 package io.kittenfs.worker.registration;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
@@ -169,14 +171,12 @@ public final class WorkerIdentity {
    */
   public synchronized void claim(int index) {
     if (index < 0 || index > Member.MAX_INDEX) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "The index must be a number from 0 to " + Member.MAX_INDEX + ", such as POST /worker/0.");
     }
     Integer own = identity.index();
     if (own == null && index > HIGHEST_CLAIM) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "The index can be at most "
               + HIGHEST_CLAIM
               + ", because later workers get higher ones. Choose a lower index, or let the master"

@@ -1,9 +1,10 @@
 package io.kittenfs.worker.values;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.api.MediaTypes;
 import io.kittenfs.api.MultipartValue;
 import io.kittenfs.api.PutHead;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
@@ -179,9 +180,5 @@ public final class BodyRules {
     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
       out.write(buffer, 0, read);
     }
-  }
-
-  private static KittenException invalid(String detail) {
-    return new KittenException(ErrorCode.INVALID_REQUEST, detail);
   }
 }

@@ -1,9 +1,10 @@
 package io.kittenfs.worker.values;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.hash.HashCode;
 import io.kittenfs.api.DigestClaims;
 import io.kittenfs.api.PutHead;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.RepresentationFields;
 import java.io.InputStream;
@@ -85,8 +86,7 @@ final class DigestCheck implements AutoCloseable {
         (claim, digest) -> {
           byte[] found = digest.digest();
           if (!Arrays.equals(found, claim.digest().asBytes())) {
-            throw new KittenException(
-                ErrorCode.INVALID_REQUEST,
+            throw invalid(
                 "The received bytes do not match the "
                     + claim.field()
                     + ": their "

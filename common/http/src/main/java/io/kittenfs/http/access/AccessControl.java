@@ -1,5 +1,7 @@
 package io.kittenfs.http.access;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -174,8 +176,7 @@ public final class AccessControl {
   }
 
   private static KittenException nothingToSignWith() {
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST,
+    return invalid(
         "Signing needs a token; the cluster secret cannot sign. Create a token with POST /tokens on"
             + " the master, and send that.");
   }

@@ -1,5 +1,7 @@
 package io.kittenfs.http.access;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
@@ -36,8 +38,7 @@ final class SignedUrls {
    */
   UrlSignature sign(AccessToken token, String method, String key, Duration ttl) {
     if (ttl.isZero() || ttl.compareTo(LONGEST) > 0) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "The ttl of a signed URL must be a time such as 1h or 7d, and at most "
               + LONGEST.toDays()
               + "d.");

@@ -1,6 +1,7 @@
 package io.kittenfs.http.request;
 
-import io.kittenfs.error.ErrorCode;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import java.util.ArrayList;
@@ -63,9 +64,7 @@ public record EntityTags(boolean any, List<String> tags) {
   }
 
   private static KittenException malformed(String header) {
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST,
-        header + " must be * or a list of ETags in double quotes, such as \"4f2a\".");
+    return invalid(header + " must be * or a list of ETags in double quotes, such as \"4f2a\".");
   }
 
   /** The tags that can be equal to another by the strong comparison. */

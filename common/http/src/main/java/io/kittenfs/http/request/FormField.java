@@ -1,6 +1,7 @@
 package io.kittenfs.http.request;
 
-import io.kittenfs.error.ErrorCode;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.error.KittenException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,8 +68,7 @@ public final class FormField {
   }
 
   private static KittenException refusal(String what) {
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST,
+    return invalid(
         "The form has "
             + what
             + ". Send a file with -T FILE, or text with --data-urlencode value=TEXT. Nothing was stored.");

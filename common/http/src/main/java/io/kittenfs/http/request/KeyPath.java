@@ -1,8 +1,9 @@
 package io.kittenfs.http.request;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
@@ -44,8 +45,7 @@ public final class KeyPath {
    */
   public static Key ofCopy(String field) {
     if (!CharMatcher.ascii().matchesAllOf(field)) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "The key in "
               + COPY_FROM
               + " is not ASCII. Percent-encode its UTF-8 bytes, as in a path.");
@@ -67,9 +67,7 @@ public final class KeyPath {
     String rawKey = rawKey(path, route);
     Optional<String> parameter = exchange.query().get("key");
     if (parameter.isPresent() && !rawKey.isEmpty()) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "The key is given twice, in the path and as ?key=. Give it once.");
+      throw invalid("The key is given twice, in the path and as ?key=. Give it once.");
     }
     return Key.of(parameter.orElseGet(() -> PercentDecoding.decode(rawKey, "key")));
   }

@@ -1,7 +1,7 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
+import static io.kittenfs.error.KittenException.invalid;
+
 import io.kittenfs.http.Exchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +28,7 @@ final class EmptyBody {
     long length = exchange.contentLength();
     boolean isRead = mayWait && (isChunked || (length > 0 && length <= NOTHING_BYTES));
     if (isRead ? !saysNothing(exchange.body().readNBytes(NOTHING_BYTES + 1)) : length > 0) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "This route accepts no body. Put parameters into the query, such as ?name=value. Nothing"
               + " was changed.");
     }

@@ -1,5 +1,7 @@
 package io.kittenfs.http.server;
 
+import static io.kittenfs.error.KittenException.invalid;
+
 import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
@@ -44,9 +46,7 @@ final class Guards {
    */
   void check(Exchange exchange, String route) {
     if (exchange.header("X-HTTP-Method-Override").isPresent()) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
-          "X-HTTP-Method-Override is not supported. Send the method itself.");
+      throw invalid("X-HTTP-Method-Override is not supported. Send the method itself.");
     }
     TransferCodings.check(exchange);
     requireUtf8(exchange);
@@ -61,8 +61,7 @@ final class Guards {
   private static void requireUtf8(Exchange exchange) {
     if (exchange.rawPath().indexOf(REPLACEMENT) >= 0
         || exchange.query().raw().indexOf(REPLACEMENT) >= 0) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST,
+      throw invalid(
           "The request target is not valid UTF-8. Percent-encode its UTF-8 bytes, those of"
               + " U+FFFD too.");
     }
