@@ -3,12 +3,12 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.LogOutput;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.ChangeRebalance;
 import io.kittenfs.master.registry.Drain;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,12 +150,12 @@ class ClusterEventsTest {
   }
 
   private void tellOfDamage(long values) {
-    one.disk = new DiskSpace(5 << 20, 10 << 20, false).with(values, false);
+    one.disk = Samples.diskSpace(5 << 20, 10 << 20, false).with(values, false);
     cluster.heartbeat();
   }
 
   private void tellOfDisk(long mebibytes, boolean nearlyFull) {
-    one.disk = new DiskSpace(mebibytes << 20, 10 << 20, nearlyFull);
+    one.disk = Samples.diskSpace(mebibytes << 20, 10 << 20, nearlyFull);
     cluster.heartbeat();
   }
 

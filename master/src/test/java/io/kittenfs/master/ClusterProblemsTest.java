@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.fixture.Samples;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +70,7 @@ class ClusterProblemsTest {
 
   @Test
   void aDiskThatFailed() {
-    one.disk = new DiskSpace(50, 900, false).with(0, true);
+    one.disk = Samples.diskSpace(50, 900, false).with(0, true);
     cluster.heartbeat(0);
     assertThat(sentences("disk-failed"))
         .containsExactly(

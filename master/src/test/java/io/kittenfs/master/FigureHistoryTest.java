@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.DiskSpace;
-import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.Traffic;
 import io.kittenfs.wire.UsageStats;
 import java.nio.file.Path;
@@ -100,7 +99,7 @@ class FigureHistoryTest {
   @Test
   void theFullestDiskIsShown() {
     clock.move(STEP);
-    worker.disk = new DiskSpace(25, 100, false);
+    worker.disk = Samples.diskSpace(25, 100, false);
     worker.register(master.server());
 
     assertThat(steps().path(1).path("fullest_disk").asDouble()).isEqualTo(0.75);
@@ -112,7 +111,7 @@ class FigureHistoryTest {
     for (int i = 0; i < 400; i++) {
       clock.move(STEP);
       history.add(
-          new Heartbeat(
+          Samples.heartbeat(
               UUID.randomUUID(),
               "process",
               1,

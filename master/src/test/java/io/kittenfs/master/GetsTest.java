@@ -3,6 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
@@ -99,7 +100,7 @@ class GetsTest {
   @ValueSource(strings = {"http://my..host:3001", "http://[::::]:3001", "http://1.2.3.999:3001"})
   void aWorkerWhoseAddressIsNoneShowsItsLastFigures(String url) {
     Heartbeat heartbeat =
-        new Heartbeat(
+        Samples.heartbeat(
             UUID.randomUUID(),
             "process",
             1,

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.TestEngine;
@@ -78,7 +79,7 @@ class HeartbeatsTest {
   }
 
   private static Heartbeat heartbeat(String process, long incarnation) {
-    return new Heartbeat(
+    return Samples.heartbeat(
         WORKER,
         process,
         incarnation,

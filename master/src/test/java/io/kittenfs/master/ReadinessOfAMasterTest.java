@@ -2,6 +2,7 @@ package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.wire.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,7 @@ class ReadinessOfAMasterTest {
       cluster.heartbeat(0);
       assertThat(problem(master)).contains("512 of 1024 slots take no writes", "group 0");
 
-      cluster.workers.get(0).disk = new DiskSpace(50, 900, true);
+      cluster.workers.get(0).disk = Samples.diskSpace(50, 900, true);
       cluster.heartbeat(0);
       assertThat(master.get("/ready").status()).isEqualTo(200);
     }

@@ -2,6 +2,7 @@ package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Group;
@@ -109,7 +110,7 @@ class ViewChangesTest {
   }
 
   private static Member member(int index, int choice) {
-    return new Member(
+    return Samples.member(
         index, new UUID(1, index), "http://a:" + (1 + choice % 9), Instant.EPOCH, false);
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.fixture.Samples;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,7 +119,7 @@ class WorkerStateTest {
     assertThat(before.path("disk_free").isNull()).isTrue();
 
     worker.version = "1.2.3";
-    worker.disk = new DiskSpace(5, 9, false);
+    worker.disk = Samples.diskSpace(5, 9, false);
     worker.register(master.server());
     JsonNode now = master.get("/workers").body().path(0);
     assertThat(now.path("version").asText()).isEqualTo("1.2.3");

@@ -2,7 +2,7 @@ package io.kittenfs.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.fixture.Samples;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class DiskWatchTest {
   void itIsNearlyFullBelowTwiceMinFreeUntilThreeTimesThatIsFree() {
     DiskWatch disk = new DiskWatch(free::get, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 200)).isFalse();
-    assertThat(disk.look()).isEqualTo(new DiskSpace(200, 9000, false));
+    assertThat(disk.look()).isEqualTo(Samples.diskSpace(200, 9000, false));
     assertThat(isNearlyFull(disk, 199)).isTrue();
     assertThat(isNearlyFull(disk, 299)).isTrue();
     assertThat(isNearlyFull(disk, 300)).isFalse();

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.store.OutgoingMoves;
-import io.kittenfs.wire.SlotReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ class SlotReportTest {
           .untilAsserted(
               () ->
                   assertThat(workers.master.reportOf(0))
-                      .isEqualTo(SlotReport.of(List.of(new SlotRange(0, 511, 1)))));
+                      .isEqualTo(Samples.slotReport(List.of(new SlotRange(0, 511, 1)))));
     }
   }
 

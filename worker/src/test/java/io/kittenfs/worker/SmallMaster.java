@@ -2,6 +2,7 @@ package io.kittenfs.worker;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.HttpService;
@@ -18,7 +19,6 @@ import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.WireJson;
-import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -89,13 +89,13 @@ final class SmallMaster implements AutoCloseable {
 
   /** The last report of a worker about its slots. */
   synchronized SlotReport reportOf(int index) {
-    return reports.getOrDefault(index, SlotReport.of(List.of()));
+    return reports.getOrDefault(index, Samples.slotReport(List.of()));
   }
 
   /** Reports this URL for an index from now on, even if no worker is there. */
   synchronized void pretend(int index, String url) {
     members.computeIfPresent(
-        index, (i, was) -> new Member(i, was.uuid(), url, was.createdAt(), was.removed()));
+        index, (i, was) -> Samples.member(i, was.uuid(), url, was.createdAt(), was.removed()));
     version++;
   }
 
@@ -112,7 +112,8 @@ final class SmallMaster implements AutoCloseable {
             .findAny()
             .orElse(heartbeat.index() == null ? members.size() : heartbeat.index());
     members.putIfAbsent(
-        index, new Member(index, heartbeat.uuid(), heartbeat.url(), heartbeat.createdAt(), false));
+        index,
+        Samples.member(index, heartbeat.uuid(), heartbeat.url(), heartbeat.createdAt(), false));
     if (heartbeat.slots() != null) {
       reports.put(index, heartbeat.slots());
     }
@@ -150,7 +151,7 @@ final class SmallMaster implements AutoCloseable {
     }
     answer(
         exchange,
-        new WorkerStatus(
+        Samples.workerStatus(
             member.index(),
             member.uuid(),
             member.url(),

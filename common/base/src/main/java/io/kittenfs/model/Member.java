@@ -56,17 +56,6 @@ public record Member(
     url = NodeUrl.parse(url).toString();
   }
 
-  /** A member that takes part in no replicated group. */
-  public Member(
-      int index, UUID uuid, String url, Instant createdAt, boolean removed, boolean draining) {
-    this(index, uuid, url, createdAt, removed, draining, null);
-  }
-
-  /** A member that keeps its slots. */
-  public Member(int index, UUID uuid, String url, Instant createdAt, boolean removed) {
-    this(index, uuid, url, createdAt, removed, false, null);
-  }
-
   /** How it takes part in replicated groups; empty while it takes part in none. */
   public Optional<Vote> voting() {
     return Optional.ofNullable(vote);

@@ -104,16 +104,6 @@ public record ClusterMap(
     }
   }
 
-  /** A map of a cluster of solo groups. */
-  public ClusterMap(
-      long version,
-      SortedMap<Integer, String> workers,
-      SortedMap<Integer, UUID> uuids,
-      List<Integer> slots,
-      List<Long> epochs) {
-    this(version, workers, uuids, slots, epochs, null, null, null);
-  }
-
   /** The map of this view of a cluster. */
   public static ClusterMap of(ClusterView view) {
     SortedMap<Integer, String> workers = new TreeMap<>();

@@ -30,11 +30,6 @@ public record DiskSpace(
     this(free, total, nearlyFull, 0, full, false);
   }
 
-  /** A disk without faults that accepts writes. */
-  public DiskSpace(long free, long total, boolean nearlyFull) {
-    this(free, total, nearlyFull, false);
-  }
-
   /** This state with these faults. */
   public DiskSpace with(long damagedValues, boolean hasFailed) {
     return new DiskSpace(free, total, nearlyFull, damagedValues, full, hasFailed);

@@ -54,24 +54,6 @@ public record GroupReport(
     Group.requireId(group);
   }
 
-  /** A report without the voting members. */
-  public GroupReport(
-      int group, long term, SlotReport slots, long applied, long missingBlobs, String problem) {
-    this(group, term, slots, applied, missingBlobs, problem, null);
-  }
-
-  /** A report of copies that are not known to differ. */
-  public GroupReport(
-      int group,
-      long term,
-      SlotReport slots,
-      long applied,
-      long missingBlobs,
-      String problem,
-      Configuration agreed) {
-    this(group, term, slots, applied, missingBlobs, problem, agreed, false, 0, false, false, null);
-  }
-
   /** This report with other voting members; null if the copy does not know them. */
   public GroupReport withAgreed(Configuration configuration) {
     return with(slots, configuration);

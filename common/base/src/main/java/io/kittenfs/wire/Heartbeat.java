@@ -111,54 +111,6 @@ public record Heartbeat(
     groups = groups == null ? List.of() : List.copyOf(groups);
   }
 
-  /** A heartbeat of a worker that takes part in no replicated group. */
-  public Heartbeat(
-      UUID uuid,
-      String process,
-      long incarnation,
-      Integer index,
-      String url,
-      Instant createdAt,
-      UsageStats figures,
-      ClusterView view,
-      AcknowledgedView heard,
-      SlotReport slots,
-      MoveProgress moves) {
-    this(
-        uuid,
-        process,
-        incarnation,
-        index,
-        url,
-        createdAt,
-        figures,
-        view,
-        heard,
-        slots,
-        moves,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
-  }
-
-  /** A heartbeat of a worker that has no store of cluster keys. */
-  public Heartbeat(
-      UUID uuid,
-      String process,
-      long incarnation,
-      Integer index,
-      String url,
-      Instant createdAt,
-      UsageStats figures,
-      ClusterView view) {
-    this(uuid, process, incarnation, index, url, createdAt, figures, view, null, null, null);
-  }
-
   /** The id under which the worker votes in replicated groups; null while it cannot vote. */
   public PeerId voter() {
     return vote == null ? null : vote.peer();

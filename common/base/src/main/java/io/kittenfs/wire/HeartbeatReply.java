@@ -86,32 +86,4 @@ public record HeartbeatReply(
     }
     return since == null ? view : known.with(view);
   }
-
-  /** A reply without orders for replicated groups, and without a clock. */
-  public HeartbeatReply(
-      Integer index,
-      ClusterView view,
-      String session,
-      List<SlotRange> assignments,
-      List<SlotRange> revoked,
-      List<MoveOrder> orders,
-      Map<Integer, Instant> down) {
-    this(index, view, null, session, assignments, revoked, orders, down, null, null, null);
-  }
-
-  /** A reply without workers that are down. */
-  public HeartbeatReply(
-      Integer index,
-      ClusterView view,
-      String session,
-      List<SlotRange> assignments,
-      List<SlotRange> revoked,
-      List<MoveOrder> orders) {
-    this(index, view, session, assignments, revoked, orders, null);
-  }
-
-  /** A reply without slots. */
-  public HeartbeatReply(Integer index, ClusterView view) {
-    this(index, view, null, null, null, null);
-  }
 }

@@ -45,11 +45,6 @@ public record KeyReplica(
     }
   }
 
-  /** The copy of a key that has no other copy. */
-  public KeyReplica(int index, String role, long epoch, String etag, String digest, Long size) {
-    this(index, role, epoch, etag, digest, size, null, null, null);
-  }
-
   /** This copy, compared with a leader's copy that has this many entries. */
   public KeyReplica behind(long leader) {
     return applied == null

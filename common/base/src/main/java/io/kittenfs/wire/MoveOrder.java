@@ -28,11 +28,6 @@ public record MoveOrder(
     }
   }
 
-  /** An order to move a slot of the worker's solo group. */
-  public MoveOrder(int slot, int to, String url) {
-    this(slot, to, url, null);
-  }
-
   /** Whether the order is for this group of the worker that receives it. */
   public boolean isFrom(int group) {
     return from == null ? Group.soloWithId(group).isPresent() : from == group;

@@ -44,17 +44,7 @@ public record SlotReport(
     }
   }
 
-  /** A report of a worker about its solo group, which has given nothing away. */
-  public SlotReport(List<SlotRange> owned, List<SlotRange> lost, Set<Integer> sendingTo) {
-    this(owned, lost, List.of(), sendingTo, null);
-  }
-
   private static boolean isNone(SlotRange range) {
     return range.to() >= SlotTable.SLOTS;
-  }
-
-  /** A report of a worker whose solo group moves no slots and has lost none. */
-  public static SlotReport of(List<SlotRange> owned) {
-    return new SlotReport(owned, List.of(), Set.of());
   }
 }

@@ -55,37 +55,6 @@ public record WorkerStatus(
     String version,
     Long diskFree,
     Long diskTotal) {
-  /** A worker without slots. */
-  public WorkerStatus(
-      int index,
-      UUID uuid,
-      String url,
-      MemberState state,
-      long keys,
-      long bytes,
-      long workerSize,
-      Instant createdAt,
-      Instant lastSeen) {
-    this(
-        index,
-        uuid,
-        url,
-        state,
-        keys,
-        bytes,
-        workerSize,
-        createdAt,
-        lastSeen,
-        0,
-        0,
-        0,
-        false,
-        null,
-        null,
-        null,
-        null,
-        null);
-  }
 
   /** Its URL and identity. */
   public NodeAddress address() {

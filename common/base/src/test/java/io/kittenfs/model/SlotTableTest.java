@@ -3,6 +3,7 @@ package io.kittenfs.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Choices;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;
@@ -38,7 +39,7 @@ class SlotTableTest {
             new UUID(1, 2),
             1,
             5,
-            List.of(new Member(4, new UUID(3, 4), "http://a:1", Instant.EPOCH, false)),
+            List.of(Samples.member(4, new UUID(3, 4), "http://a:1", Instant.EPOCH, false)),
             table);
     ClusterMap map = ClusterMap.of(view);
     assertThat(map.table()).isEqualTo(table);

@@ -3,6 +3,7 @@ package io.kittenfs.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
@@ -32,8 +33,8 @@ class GroupsOfAClusterTest {
   private static ClusterView view(long version, SlotTable slots, Group... groups) {
     List<Member> members =
         List.of(
-            new Member(0, new UUID(1, 0), "http://a:1", Instant.EPOCH, false),
-            new Member(1, new UUID(1, 1), "http://b:1", Instant.EPOCH, false));
+            Samples.member(0, new UUID(1, 0), "http://a:1", Instant.EPOCH, false),
+            Samples.member(1, new UUID(1, 1), "http://b:1", Instant.EPOCH, false));
     return new ClusterView(CLUSTER, version, 2, members, slots, List.of(groups), null);
   }
 
@@ -141,7 +142,7 @@ class GroupsOfAClusterTest {
 
     assertThat(report.group()).isEqualTo(65_536);
     assertThat(WireJson.write(report)).isEqualTo(written);
-    assertThat(SlotReport.of(List.of()).group()).isNull();
+    assertThat(Samples.slotReport(List.of()).group()).isNull();
     byte[] beyond = text.replace("65536", "131072").getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> WireJson.read(beyond, SlotReport.class))
         .isInstanceOf(IOException.class);
@@ -149,8 +150,8 @@ class GroupsOfAClusterTest {
 
   @Test
   void anOrderGoesToAGroupThatThereMayBe() {
-    assertThat(new MoveOrder(1, Group.MAX_ID, "http://a:1").to()).isEqualTo(131_071);
-    assertThatThrownBy(() -> new MoveOrder(1, Group.MAX_ID + 1, "http://a:1"))
+    assertThat(Samples.moveOrder(1, Group.MAX_ID, "http://a:1").to()).isEqualTo(131_071);
+    assertThatThrownBy(() -> Samples.moveOrder(1, Group.MAX_ID + 1, "http://a:1"))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }

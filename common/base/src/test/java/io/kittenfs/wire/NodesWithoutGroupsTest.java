@@ -2,7 +2,7 @@ package io.kittenfs.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.Member;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import java.io.IOException;
@@ -34,8 +34,8 @@ class NodesWithoutGroupsTest {
           5,
           2,
           List.of(
-              new Member(0, ONE, "http://a:1", Instant.EPOCH, false),
-              new Member(1, new UUID(0, 2), "http://b:2", Instant.EPOCH, false, true)),
+              Samples.member(0, ONE, "http://a:1", Instant.EPOCH, false),
+              Samples.member(1, new UUID(0, 2), "http://b:2", Instant.EPOCH, false, true)),
           table());
 
   private static SlotTable table() {
@@ -63,7 +63,7 @@ class NodesWithoutGroupsTest {
   void aReport() throws IOException {
     isWrittenAs(
         "{'owned':[[0,511,1]],'lost':[[600,600,4]],'sending_to':[1,3]}",
-        new SlotReport(
+        Samples.slotReport(
             List.of(new SlotRange(0, 511, 1)), List.of(new SlotRange(600, 600, 4)), Set.of(1, 3)),
         SlotReport.class);
   }
@@ -76,13 +76,13 @@ class NodesWithoutGroupsTest {
             + ",'session':'s','assignments':[[0,5,1]],'revoked':[[7,7,3]],"
             + "'orders':[{'slot':9,'to':1,'url':'http://b:2'}],"
             + "'down':{'3':'1970-01-01T00:00:00Z'}}",
-        new HeartbeatReply(
+        Samples.heartbeatReply(
             1,
             view,
             "s",
             List.of(new SlotRange(0, 5, 1)),
             List.of(new SlotRange(7, 7, 3)),
-            List.of(new MoveOrder(9, 1, "http://b:2")),
+            List.of(Samples.moveOrder(9, 1, "http://b:2")),
             Map.of(3, Instant.EPOCH)),
         HeartbeatReply.class);
   }

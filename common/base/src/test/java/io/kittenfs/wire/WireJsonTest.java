@@ -3,8 +3,8 @@ package io.kittenfs.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WireJsonTest {
   private static final UUID ONE = new UUID(0, 1);
   private final Heartbeat heartbeat =
-      new Heartbeat(
+      Samples.heartbeat(
           ONE,
           "p",
           3,
@@ -34,10 +34,10 @@ class WireJsonTest {
               ONE,
               5,
               8,
-              List.of(new Member(7, ONE, "http://b:2", Instant.EPOCH, true, true)),
+              List.of(Samples.member(7, ONE, "http://b:2", Instant.EPOCH, true, true)),
               SlotTable.EMPTY.change().set(1, 7, 4).set(2, 7, 4).set(9, 3, 1).build()),
           new Heartbeat.AcknowledgedView("s", 5),
-          new SlotReport(
+          Samples.slotReport(
               List.of(new SlotRange(1, 2, 4)), List.of(new SlotRange(5, 5, 6)), Set.of(3)),
           new MoveProgress(List.of(new MoveProgress.MovingSlot(1, 3, 1, 2, 3)), 4, 5, 6, "late"));
 
@@ -101,7 +101,7 @@ class WireJsonTest {
         read(
             "{'index':2,'view':{'cluster':null,'version':0,'next_index':0,'members':[]}}",
             HeartbeatReply.class);
-    assertThat(reply).isEqualTo(new HeartbeatReply(2, ClusterView.EMPTY));
+    assertThat(reply).isEqualTo(Samples.heartbeatReply(2, ClusterView.EMPTY));
     assertThat(reply.orders()).isEmpty();
 
     ClusterMap map =
@@ -121,13 +121,13 @@ class WireJsonTest {
   @Test
   void aReplyIsReadAsItWasWritten() throws IOException {
     HeartbeatReply reply =
-        new HeartbeatReply(
+        Samples.heartbeatReply(
             2,
             null,
             "s",
             List.of(new SlotRange(0, 5, 1)),
             List.of(new SlotRange(7, 7, 3)),
-            List.of(new MoveOrder(9, 1, "http://a:1")),
+            List.of(Samples.moveOrder(9, 1, "http://a:1")),
             Map.of(3, Instant.parse("2026-11-25T11:42:03.25Z")));
 
     assertThat(WireJson.read(WireJson.write(reply), HeartbeatReply.class)).isEqualTo(reply);

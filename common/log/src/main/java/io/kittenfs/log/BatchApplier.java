@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,11 +21,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A refused command changes nothing, and does not affect the others of its batch. The same holds
  * for a command that fails with a plain RuntimeException: that is a defect of KittenFS, the same on
- * every copy, and is logged and counted. Any other failure, such as an unreadable disk, concerns
- * only this node: it is thrown at once, and nothing of the batch is written. If there are other
- * copies, they have the batch, so this applier must not be used again.
+ * every copy, and is logged. Any other failure, such as an unreadable disk, concerns only this
+ * node: it is thrown at once, and nothing of the batch is written. If there are other copies, they
+ * have the batch, so this applier must not be used again.
  *
- * <p>Not thread-safe, except for {@link #index} and {@link #defects}.
+ * <p>Not thread-safe, except for {@link #index} .
  */
 public final class BatchApplier {
   private static final Logger LOGGER = LoggerFactory.getLogger(BatchApplier.class);
@@ -35,7 +34,6 @@ public final class BatchApplier {
 
   private final Database database;
   private final StateMachine machine;
-  private final AtomicLong defects = new AtomicLong();
 
   /**
    * The outcome of one command.
@@ -111,11 +109,6 @@ public final class BatchApplier {
     return position();
   }
 
-  /** The number of commands that failed because of a defect since this was opened. */
-  public long defects() {
-    return defects.get();
-  }
-
   /**
    * Applies commands without writing anything yet.
    *
@@ -167,7 +160,7 @@ public final class BatchApplier {
       throw failureOfThisNode;
     } catch (RuntimeException e) {
       writes.rollback();
-      defects.incrementAndGet();
+
       LOGGER.error("A command failed and changed nothing: {}", command.getClass(), e);
       return new Outcome(
           null,

@@ -1,5 +1,6 @@
 package io.kittenfs.master.membership;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.registry.BootstrapMap;
 import io.kittenfs.master.registry.CreateGroups;
 import io.kittenfs.master.registry.FakeMember;
@@ -85,7 +86,7 @@ public final class ClusterFactsFixture {
   public static GroupReport copy(int group, boolean leads, long applied, long missingBlobs) {
     SlotReport slots =
         leads ? new SlotReport(List.of(), List.of(), List.of(), Set.of(), group) : null;
-    return new GroupReport(group, 1, slots, applied, missingBlobs, null);
+    return Samples.groupReport(group, 1, slots, applied, missingBlobs, null);
   }
 
   /** Adds a worker. */
@@ -207,7 +208,7 @@ public final class ClusterFactsFixture {
     Liveness.Heard last =
         new Liveness.Heard(
             moving(workers.get(index).heartbeat(), progress.get(index)),
-            closed.contains(index) ? null : SlotReport.of(List.of()),
+            closed.contains(index) ? null : Samples.slotReport(List.of()),
             FIGURES,
             absences,
             Instant.EPOCH);

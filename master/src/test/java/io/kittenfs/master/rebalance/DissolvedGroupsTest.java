@@ -4,6 +4,7 @@ import static io.kittenfs.master.membership.ClusterFactsFixture.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.membership.MasterTimes;
@@ -63,7 +64,7 @@ class DissolvedGroupsTest {
 
   private static GroupReport claiming(int group, SlotRange slots) {
     SlotReport owned = new SlotReport(List.of(slots), List.of(), List.of(), Set.of(), group);
-    return new GroupReport(group, 1, owned, 10, 0, null);
+    return Samples.groupReport(group, 1, owned, 10, 0, null);
   }
 
   /** The report of a member whose log has the end of the group. */

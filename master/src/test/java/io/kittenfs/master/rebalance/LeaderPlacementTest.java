@@ -2,6 +2,7 @@ package io.kittenfs.master.rebalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.Clocks;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
@@ -29,7 +30,7 @@ class LeaderPlacementTest {
   private final Map<Integer, Long> offsets = new HashMap<>();
 
   private void up(int worker, long applied, String problem) {
-    reports.put(worker, new GroupReport(GROUP, 3, null, applied, 0, problem));
+    reports.put(worker, Samples.groupReport(GROUP, 3, null, applied, 0, problem));
   }
 
   private Optional<Integer> successorOf(int leader) {
@@ -58,7 +59,7 @@ class LeaderPlacementTest {
   @Test
   void oneThatHasNotHeardOfTheLeaderMayBeDead() {
     up(0, 5_000, null);
-    reports.put(1, new GroupReport(GROUP, 2, null, 5_000, 0, null));
+    reports.put(1, Samples.groupReport(GROUP, 2, null, 5_000, 0, null));
     assertThat(successorOf(0)).isEmpty();
 
     up(1, 5_000, null);

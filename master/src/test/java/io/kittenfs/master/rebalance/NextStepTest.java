@@ -2,6 +2,7 @@ package io.kittenfs.master.rebalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.plan.Move;
@@ -9,7 +10,6 @@ import io.kittenfs.master.registry.ChangeRebalance;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.registry.Remove;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.SlotReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,8 +79,8 @@ class NextStepTest {
     int group = ClusterFactsFixture.FIRST_GROUP;
     assertThat(NextStep.isNewLeaderToChange(copies.facts(), true)).isFalse();
     SlotReport none = ClusterFactsFixture.copy(group, true, 10, 0).slots();
-    copies.report(1, new GroupReport(group, 2, none, 10, 0, null));
-    copies.report(0, new GroupReport(group, 2, null, 10, 0, null));
+    copies.report(1, Samples.groupReport(group, 2, none, 10, 0, null));
+    copies.report(0, Samples.groupReport(group, 2, null, 10, 0, null));
     assertThat(NextStep.isNewLeaderToChange(copies.facts(), false)).isTrue();
     copies.giveUp(0, group);
     assertThat(NextStep.isNewLeaderToChange(copies.facts(), false)).isFalse();

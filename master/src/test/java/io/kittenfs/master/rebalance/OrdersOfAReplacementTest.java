@@ -4,6 +4,7 @@ import static io.kittenfs.master.membership.ClusterFactsFixture.FIRST_GROUP;
 import static io.kittenfs.master.membership.ClusterFactsFixture.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.ChangeMembers;
@@ -11,7 +12,6 @@ import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.wire.GroupReport;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,7 +78,7 @@ class OrdersOfAReplacementTest {
   @Test
   void theLeaderIsToldWhenTheNewMemberHasOpenedItsCopy() {
     assertThat(orders(1)).isEmpty();
-    cluster.report(3, new GroupReport(GROUP, 0, null, 0, 0, "closed"));
+    cluster.report(3, Samples.groupReport(GROUP, 0, null, 0, 0, "closed"));
     assertThat(orders(1)).isEmpty();
     cluster.report(3, copy(GROUP, false, 0, 0));
     assertThat(orders(1)).containsExactly(GroupOrder.ofMembers(group()));
@@ -90,7 +90,7 @@ class OrdersOfAReplacementTest {
    */
   @Test
   void theLeaderIsToldOfALaterTermThatTheNewMemberHeardOf() {
-    cluster.report(3, new GroupReport(GROUP, 1_000, null, 0, 0, null));
+    cluster.report(3, Samples.groupReport(GROUP, 1_000, null, 0, 0, null));
     assertThat(orders(1)).containsExactly(GroupOrder.ofMembers(group()).withTerm(1_000));
   }
 

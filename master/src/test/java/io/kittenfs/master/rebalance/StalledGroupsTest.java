@@ -3,6 +3,7 @@ package io.kittenfs.master.rebalance;
 import static io.kittenfs.master.membership.ClusterFactsFixture.FIRST_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
@@ -40,7 +41,7 @@ class StalledGroupsTest {
   }
 
   private static GroupReport copy(long term, long applied, long missingBlobs) {
-    return new GroupReport(FIRST_GROUP, term, null, applied, missingBlobs, null, AGREED);
+    return Samples.groupReport(FIRST_GROUP, term, null, applied, missingBlobs, null, AGREED);
   }
 
   @BeforeEach

@@ -1,5 +1,6 @@
 package io.kittenfs.master.registry;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.wire.ClusterView;
@@ -78,7 +79,7 @@ public final class FakeMember {
         UsageStats.NONE,
         view,
         null,
-        report == null && claims != null ? SlotReport.of(claims) : report,
+        report == null && claims != null ? Samples.slotReport(claims) : report,
         null,
         vote,
         groups,

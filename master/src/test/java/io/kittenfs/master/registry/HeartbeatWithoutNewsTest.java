@@ -3,6 +3,7 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.TestEngine;
@@ -46,7 +47,7 @@ class HeartbeatWithoutNewsTest {
     log =
         new LocalLog(database, new RegistryStateMachine(), Fsync.OFF, "log", new SystemScheduler());
     registry = new Registry(database, log, new SpaceGuard(() -> Long.MAX_VALUE, 0), () -> {});
-    worker.report = SlotReport.of(List.of(new SlotRange(0, 9, 2)));
+    worker.report = Samples.slotReport(List.of(new SlotRange(0, 9, 2)));
     assertThat(registry.change(worker.registration(null, true))).isEqualTo(FIRST);
     worker.index = 0;
     worker.view = registry.snapshot().view();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.Refusal;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
@@ -46,7 +47,7 @@ class MembersOfGroupsChangeTest {
     Configuration agreed = configuration(term * 10, voters);
     cluster.report(
         leader,
-        new GroupReport(
+        Samples.groupReport(
             GROUP,
             term,
             ReplicatedRegistry.slots(GROUP, cluster.assigned(GROUP)),
@@ -57,7 +58,7 @@ class MembersOfGroupsChangeTest {
   }
 
   private static GroupReport followerWith(Configuration agreed) {
-    return new GroupReport(GROUP, 1, null, 20, 0, null, agreed);
+    return Samples.groupReport(GROUP, 1, null, 20, 0, null, agreed);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.registry.RegisterOutcome.Probe;
 import io.kittenfs.master.registry.RegisterOutcome.Registered;
 import io.kittenfs.master.registry.RegisterOutcome.Wait;
@@ -69,7 +70,7 @@ class RegistrationRulesTest {
   @Test
   void tombstonesComeBackFromViews() {
     FakeMember worker = new FakeMember("http://a:1");
-    Member removed = new Member(7, UUID.randomUUID(), "http://gone:1", Instant.EPOCH, true);
+    Member removed = Samples.member(7, UUID.randomUUID(), "http://gone:1", Instant.EPOCH, true);
     worker.view = new ClusterView(UUID.randomUUID(), 3, 8, List.of(removed));
     worker.index = 2;
 

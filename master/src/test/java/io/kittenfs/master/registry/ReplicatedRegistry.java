@@ -1,5 +1,6 @@
 package io.kittenfs.master.registry;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
@@ -97,7 +98,7 @@ final class ReplicatedRegistry {
 
   /** Sends a heartbeat of a worker that leads this group, without reports on others. */
   void lead(int worker, int group, long term, List<SlotRange> owned) {
-    report(worker, new GroupReport(group, term, slots(group, owned), 10, 0, null));
+    report(worker, Samples.groupReport(group, term, slots(group, owned), 10, 0, null));
   }
 
   static SlotReport slots(int group, List<SlotRange> owned) {

@@ -2,6 +2,7 @@ package io.kittenfs.master.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
@@ -27,7 +28,7 @@ class ReportsOfCopiesTest {
   }
 
   private void follows(int worker, long term) {
-    cluster.report(worker, new GroupReport(GROUP, term, null, 10, 0, null));
+    cluster.report(worker, Samples.groupReport(GROUP, term, null, 10, 0, null));
   }
 
   @Test
@@ -71,7 +72,7 @@ class ReportsOfCopiesTest {
           worker.groups.stream()
               .map(
                   last ->
-                      new GroupReport(
+                      Samples.groupReport(
                           last.group(), last.term(), last.slots(), last.applied() + 7, 3, "why"))
               .toList();
     }
@@ -85,13 +86,14 @@ class ReportsOfCopiesTest {
     FakeMember zero = cluster.workers.get(0);
     List<GroupReport> before = zero.groups;
     SlotReport slots = before.get(0).slots();
-    zero.groups = List.of(new GroupReport(GROUP, 2, slots, 10, 0, null));
+    zero.groups = List.of(Samples.groupReport(GROUP, 2, slots, 10, 0, null));
     assertThat(cluster.isQuiet()).isFalse();
     zero.groups =
         List.of(
-            new GroupReport(GROUP, 1, ReplicatedRegistry.slots(GROUP, EVERYTHING), 10, 0, null));
+            Samples.groupReport(
+                GROUP, 1, ReplicatedRegistry.slots(GROUP, EVERYTHING), 10, 0, null));
     assertThat(cluster.isQuiet()).isFalse();
-    zero.groups = List.of(before.get(0), new GroupReport(GROUP + 1, 1, null, 10, 0, null));
+    zero.groups = List.of(before.get(0), Samples.groupReport(GROUP + 1, 1, null, 10, 0, null));
     assertThat(cluster.isQuiet()).isFalse();
     zero.groups = before;
     assertThat(cluster.isQuiet()).isTrue();
@@ -105,8 +107,13 @@ class ReportsOfCopiesTest {
     cluster.lead(0, GROUP, 4, EVERYTHING);
     cluster.report(
         0,
-        new GroupReport(
-            GROUP, 4, new SlotReport(List.of(), cluster.assigned(GROUP), Set.of()), 1, 0, null));
+        Samples.groupReport(
+            GROUP,
+            4,
+            Samples.slotReport(List.of(), cluster.assigned(GROUP), Set.of()),
+            1,
+            0,
+            null));
     assertThat(cluster.master.slots()).isEqualTo(slots);
     assertThat(cluster.group(GROUP).led()).isEqualTo(new Group.Leader(1, 5));
     assertThat(version()).isEqualTo(before);
@@ -139,7 +146,7 @@ class ReportsOfCopiesTest {
 
   @Test
   void aCopyWithAProblemDoesNotCountAsReported() {
-    cluster.report(1, new GroupReport(GROUP, 0, null, 0, 0, "closed"));
+    cluster.report(1, Samples.groupReport(GROUP, 0, null, 0, 0, "closed"));
     assertThat(cluster.row(GROUP).reportedBy()).containsExactly(0);
     follows(1, 1);
     assertThat(cluster.row(GROUP).reportedBy()).containsExactly(0, 1);
@@ -186,7 +193,7 @@ class ReportsOfCopiesTest {
   void whatALeaderLostIsMissing() {
     cluster.report(
         0,
-        new GroupReport(
+        Samples.groupReport(
             GROUP,
             1,
             new SlotReport(List.of(), cluster.assigned(GROUP), List.of(), Set.of(), GROUP),

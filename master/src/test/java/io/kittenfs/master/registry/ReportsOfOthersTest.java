@@ -3,6 +3,7 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.wire.ClusterView;
@@ -31,7 +32,7 @@ class ReportsOfOthersTest {
     one.register(master);
     assertThat(master.apply(new BootstrapMap(groups(0, 1)))).isTrue();
     for (FakeMember worker : List.of(zero, one)) {
-      worker.report = SlotReport.of(master.slots().table().rangesOf(worker.index));
+      worker.report = Samples.slotReport(master.slots().table().rangesOf(worker.index));
       worker.register(master);
     }
     zero.register(master);
@@ -65,7 +66,7 @@ class ReportsOfOthersTest {
   void aWorkerLosesNothingForAGroupThatAnotherLeads() {
     List<SlotRange> ofZero = master.slots().table().rangesOf(0);
     registersWithoutEffect(one, new SlotReport(List.of(), ofZero, List.of(), Set.of(), 0));
-    registersWithoutEffect(one, new SlotReport(List.of(), ofZero, Set.of()));
+    registersWithoutEffect(one, Samples.slotReport(List.of(), ofZero, Set.of()));
     registersWithoutEffect(
         zero,
         new SlotReport(List.of(), master.slots().table().rangesOf(1), List.of(), Set.of(), 1));

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.store.record.SlotRole;
-import io.kittenfs.wire.MoveOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +60,7 @@ class CrashDuringMoveTest {
 
   private void completeByMover() {
     try (SlotMover mover = fixture.mover(fixture.destination.destination())) {
-      mover.accept(List.of(new MoveOrder(SLOT, DESTINATION, "http://127.0.0.1:1")));
+      mover.accept(List.of(Samples.moveOrder(SLOT, DESTINATION, "http://127.0.0.1:1")));
       mover.start();
       await().until(() -> fixture.roleAtSource() == SlotRole.NONE);
     }

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.SlotRange;
@@ -92,7 +93,7 @@ class EmptySlotsMoveTest {
 
   private static List<MoveOrder> orders() {
     return EMPTY.stream()
-        .map(slot -> new MoveOrder(slot, DESTINATION, "http://127.0.0.1:1"))
+        .map(slot -> Samples.moveOrder(slot, DESTINATION, "http://127.0.0.1:1"))
         .toList();
   }
 

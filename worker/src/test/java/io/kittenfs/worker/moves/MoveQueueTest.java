@@ -2,6 +2,7 @@ package io.kittenfs.worker.moves;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.wire.MoveOrder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class MoveQueueTest {
   private final MoveQueue book = new MoveQueue();
 
   private static MoveOrder order(int slot, int to) {
-    return new MoveOrder(slot, to, "http://127.0.0.1:1");
+    return Samples.moveOrder(slot, to, "http://127.0.0.1:1");
   }
 
   @Test

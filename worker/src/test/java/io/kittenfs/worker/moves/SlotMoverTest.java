@@ -15,6 +15,7 @@ import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotTable;
@@ -64,7 +65,7 @@ class SlotMoverTest {
   }
 
   private static MoveOrder order(int slot) {
-    return new MoveOrder(slot, DESTINATION, "http://127.0.0.1:1");
+    return Samples.moveOrder(slot, DESTINATION, "http://127.0.0.1:1");
   }
 
   private SlotMover mover(boolean removed, MoveObserver observer) {

@@ -7,6 +7,7 @@ import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotRange;
@@ -15,7 +16,6 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
-import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.MoveProgress.MovingSlot;
 import io.kittenfs.wire.SlotReport;
@@ -92,8 +92,8 @@ class RegistrationTest {
 
   private static HeartbeatReply reply(Heartbeat heartbeat, int index) {
     Member member =
-        new Member(index, heartbeat.uuid(), heartbeat.url(), heartbeat.createdAt(), false);
-    return new HeartbeatReply(index, new ClusterView(CLUSTER, 1, index + 1, List.of(member)));
+        Samples.member(index, heartbeat.uuid(), heartbeat.url(), heartbeat.createdAt(), false);
+    return Samples.heartbeatReply(index, new ClusterView(CLUSTER, 1, index + 1, List.of(member)));
   }
 
   @Test
@@ -114,7 +114,7 @@ class RegistrationTest {
 
   @Test
   void asksAgainWhileItHasToWait() throws Exception {
-    master.answer(heartbeat -> new HeartbeatReply(null, ClusterView.EMPTY));
+    master.answer(heartbeat -> Samples.heartbeatReply(null, ClusterView.EMPTY));
     registration.start();
     master.heard.take();
     await().until(() -> registration.status().state() == State.WAITING);
@@ -147,12 +147,12 @@ class RegistrationTest {
   }
 
   private static HeartbeatReply replyOf(String session, ClusterView view) {
-    return new HeartbeatReply(4, view, session, null, null, null);
+    return Samples.heartbeatReply(4, view, session, null, null, null);
   }
 
   private ClusterView view(long version) {
     Member member =
-        new Member(4, identity.uuid(), "http://127.0.0.1:3001", identity.createdAt(), false);
+        Samples.member(4, identity.uuid(), "http://127.0.0.1:3001", identity.createdAt(), false);
     return new ClusterView(CLUSTER, version, 5, List.of(member));
   }
 
@@ -178,7 +178,7 @@ class RegistrationTest {
     master.answer(
         heartbeat ->
             heartbeat.view() == null
-                ? new HeartbeatReply(null, null, "second", null, null, null)
+                ? Samples.heartbeatReply(null, null, "second", null, null, null)
                 : replyOf("second", view(8)));
     assertThat(registration.registerNow().state()).isEqualTo(State.REGISTERED);
     master.heard.remove();
@@ -209,9 +209,9 @@ class RegistrationTest {
 
   @Test
   void claimsAndProgressGoAndRepliesComeThroughTheHooks() {
-    SlotReport slots = SlotReport.of(List.of(new SlotRange(3, 5, 1)));
+    SlotReport slots = Samples.slotReport(List.of(new SlotRange(3, 5, 1)));
     MoveProgress moves = new MoveProgress(List.of(new MovingSlot(3, 1, 0, 0, 9)), 0, 0, 0, null);
-    DiskSpace disk = new DiskSpace(7, 9, true);
+    DiskSpace disk = Samples.diskSpace(7, 9, true);
     List<HeartbeatReply> replies = new ArrayList<>();
     RegistrationHooks hooks =
         new RegistrationHooks(
@@ -229,17 +229,17 @@ class RegistrationTest {
             Registration.Pace.every(Duration.ofHours(1), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
             new SystemScheduler())) {
-      master.answer(heartbeat -> new HeartbeatReply(null, ClusterView.EMPTY));
+      master.answer(heartbeat -> Samples.heartbeatReply(null, ClusterView.EMPTY));
       withSlots.registerNow();
       assertThat(replies).isEmpty();
       HeartbeatReply reply =
-          new HeartbeatReply(
+          Samples.heartbeatReply(
               4,
               view(7),
               "first",
               List.of(new SlotRange(0, 9, 1)),
               List.of(),
-              List.of(new MoveOrder(3, 1, "http://127.0.0.1:3002")));
+              List.of(Samples.moveOrder(3, 1, "http://127.0.0.1:3002")));
       master.answer(heartbeat -> reply);
       withSlots.registerNow();
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.ClusterView;
@@ -63,7 +64,7 @@ class SilentMasterTest {
   private HeartbeatReply reply(Heartbeat heartbeat) {
     asked.countDown();
     Uninterruptibles.awaitUninterruptibly(mayAnswer);
-    return new HeartbeatReply(4, new ClusterView(UUID.randomUUID(), 1, 5, List.of()));
+    return Samples.heartbeatReply(4, new ClusterView(UUID.randomUUID(), 1, 5, List.of()));
   }
 
   private Registration registration(Consumer<HeartbeatReply> replied) {

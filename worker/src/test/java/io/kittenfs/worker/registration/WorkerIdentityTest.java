@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.HeartbeatReply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class WorkerIdentityTest {
   void everyStartCountsAndKeepsTheRest() throws IOException {
     WorkerIdentity first = start();
     ClusterView view = viewWith(first.uuid(), 3);
-    first.learn(new HeartbeatReply(3, view));
+    first.learn(Samples.heartbeatReply(3, view));
     WorkerIdentity second = start();
 
     assertThat(second.uuid()).isEqualTo(first.uuid());
@@ -54,7 +54,7 @@ class WorkerIdentityTest {
     AccessToken token =
         new AccessToken("id", "ci", "00", List.of(), List.of(), Instant.EPOCH, null);
     WorkerIdentity identity = start();
-    identity.learn(new HeartbeatReply(3, viewWith(identity.uuid(), 7, token)));
+    identity.learn(Samples.heartbeatReply(3, viewWith(identity.uuid(), 7, token)));
     assertThat(identity.tokens()).containsExactly(token);
     Path file = directory.resolve("identity.json");
     Files.delete(file);
@@ -62,7 +62,8 @@ class WorkerIdentityTest {
 
     AccessToken tombstone = token.tombstone(Instant.MAX);
     assertThatThrownBy(
-            () -> identity.learn(new HeartbeatReply(3, viewWith(identity.uuid(), 8, tombstone))))
+            () ->
+                identity.learn(Samples.heartbeatReply(3, viewWith(identity.uuid(), 8, tombstone))))
         .isInstanceOf(KittenException.class);
 
     assertThat(identity.tokens()).containsExactly(tombstone);
@@ -105,7 +106,7 @@ class WorkerIdentityTest {
   void anAnswerThatCrossesAClaimDoesNotOverruleIt() throws IOException {
     WorkerIdentity identity = start();
     identity.claim(5);
-    identity.learn(new HeartbeatReply(0, viewWith(identity.uuid(), 0)));
+    identity.learn(Samples.heartbeatReply(0, viewWith(identity.uuid(), 0)));
 
     assertThat(identity.index()).contains(5);
     assertThat(identity.view()).isEqualTo(ClusterView.EMPTY);
@@ -114,7 +115,7 @@ class WorkerIdentityTest {
   @Test
   void aWorkerThatIsToldToWaitLearnsNothing() throws IOException {
     WorkerIdentity identity = start();
-    identity.learn(new HeartbeatReply(null, viewWith(UUID.randomUUID(), 0)));
+    identity.learn(Samples.heartbeatReply(null, viewWith(UUID.randomUUID(), 0)));
 
     assertThat(identity.index()).isEmpty();
     assertThat(identity.view()).isEqualTo(ClusterView.EMPTY);
@@ -162,9 +163,9 @@ class WorkerIdentityTest {
             4,
             bare.members(),
             SlotTable.EMPTY.change().set(0, 3, 1).set(1023, 3, 7).build());
-    identity.learn(new HeartbeatReply(3, view, "session", null, null, null));
+    identity.learn(Samples.heartbeatReply(3, view, "session", null, null, null));
     // What a master leaves out, the worker knows already.
-    identity.learn(new HeartbeatReply(3, null, "session", null, null, null));
+    identity.learn(Samples.heartbeatReply(3, null, "session", null, null, null));
 
     assertThat(start().view()).isEqualTo(view);
   }
@@ -218,7 +219,7 @@ class WorkerIdentityTest {
   }
 
   private static ClusterView viewWith(UUID worker, int index) {
-    Member member = new Member(index, worker, "http://127.0.0.1:3001", Instant.EPOCH, false);
+    Member member = Samples.member(index, worker, "http://127.0.0.1:3001", Instant.EPOCH, false);
     return new ClusterView(UUID.randomUUID(), 7, index + 1, List.of(member));
   }
 

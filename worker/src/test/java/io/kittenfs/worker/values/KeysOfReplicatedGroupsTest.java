@@ -18,6 +18,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.fixture.LeasedPorts;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
@@ -108,7 +109,7 @@ class KeysOfReplicatedGroupsTest {
     List<PeerId> peers = new ArrayList<>();
     for (int i = 0; i < workers.length; i++) {
       UUID uuid = workers[i].worker().orElseThrow();
-      members.add(new Member(i, uuid, workers[i].url().toString(), Instant.EPOCH, false));
+      members.add(Samples.member(i, uuid, workers[i].url().toString(), Instant.EPOCH, false));
       peers.add(new PeerId(i, "0000000a"));
     }
     SlotTable.Builder slots = SlotTable.EMPTY.change();

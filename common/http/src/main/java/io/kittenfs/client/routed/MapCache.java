@@ -226,11 +226,6 @@ public final class MapCache {
     return known().slots().group(slot);
   }
 
-  /** Whether this group owns a slot, as far as is known here. */
-  public boolean isOf(int group, int slot) {
-    return group(slot) == group;
-  }
-
   /** The ids of the groups that own slots. */
   public Set<Integer> groups() {
     SlotTable slots = known().slots();

@@ -12,6 +12,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.GenerousWaits;
 import io.kittenfs.fixture.LeasedPorts;
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
@@ -84,7 +85,7 @@ abstract class ClusterClientFixture {
       urls.put(i, workers[i].url().toString());
       uuids.put(i, workers[i].worker().orElseThrow());
     }
-    return new ClusterMap(
+    return Samples.clusterMap(
         version, urls, uuids, Collections.nCopies(1024, 0), Collections.nCopies(1024, 1L));
   }
 

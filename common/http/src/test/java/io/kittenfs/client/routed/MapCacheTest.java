@@ -3,6 +3,7 @@ package io.kittenfs.client.routed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
@@ -28,7 +29,7 @@ class MapCacheTest {
   /** Worker 0 owns every slot under epoch 5, and worker 1 is at its old address. */
   private void learnMap() {
     maps.learn(
-        new ClusterMap(
+        Samples.clusterMap(
             7,
             new TreeMap<>(Map.of(0, "http://127.0.0.1:3000", 1, OLD.toString())),
             new TreeMap<>(Map.of(0, new UUID(0, 0), 1, WORKER)),
@@ -60,8 +61,8 @@ class MapCacheTest {
     assertThat(maps.routeTo(1, 9)).contains(new SlotRoute(1, 9, 1, NEW));
     assertThat(maps.leader(1)).contains(NEW);
     assertThat(maps.groups()).containsExactly(0, 1);
-    assertThat(maps.isOf(1, 3)).isTrue();
-    assertThat(maps.isOf(0, 3)).isFalse();
+    assertThat(maps.group(3)).isEqualTo(1);
+    assertThat(maps.group(3)).isNotEqualTo(0);
   }
 
   /** A map in which one group owns all: workers 0 and 1, and one without a known address. */
