@@ -101,8 +101,7 @@ final class Archive {
     Keys(Path backup) throws IOException {
       if (!isFound(backup)) {
         Files.delete(copy);
-        throw new Refusal(
-            backup + " is not a complete backup: its end is missing.", Refusal.FAILED);
+        throw new Refusal(backup + " is not a complete backup: its end is missing.");
       }
       lines = Files.newBufferedReader(copy);
       advance();

@@ -106,7 +106,7 @@ final class Background {
   /** Fails if nodes run: they could not communicate with new nodes that have this protection. */
   void refuseRunningNodes(String protection) throws IOException {
     if (!running().isEmpty()) {
-      throw failure(
+      throw new Refusal(
           "The nodes in %s run without %s. Stop them first: %s"
               .formatted(home.directory(), protection, command("down")));
     }
@@ -117,7 +117,7 @@ final class Background {
     if (node.process().isPresent() || !node.isPortTaken()) {
       return;
     }
-    throw failure(
+    throw new Refusal(
         """
         Port %d is in use by %s, so the %s was not started.
         Stop it, or choose another port (for kittenfs up: KITTEN_BASE_PORT=%d)."""
@@ -191,7 +191,7 @@ final class Background {
         throw ended(node);
       }
       if (waited.elapsed().compareTo(patience) >= 0) {
-        throw failure(
+        throw new Refusal(
             "The %s was not ready after %d seconds.%s"
                 .formatted(node, patience.toSeconds(), lastLines(node)));
       }
@@ -227,7 +227,7 @@ final class Background {
 
   private static Refusal ended(BackgroundNode node) throws IOException {
     Files.deleteIfExists(node.pidFile());
-    return failure("The " + node + " ended before it was ready." + lastLines(node));
+    return new Refusal("The " + node + " ended before it was ready." + lastLines(node));
   }
 
   private static String lastLines(BackgroundNode node) {
@@ -321,9 +321,5 @@ final class Background {
       Uninterruptibles.sleepUninterruptibly(LOOK);
     }
     return node.process().isEmpty();
-  }
-
-  private static Refusal failure(String message) {
-    return new Refusal(message, Refusal.FAILED);
   }
 }

@@ -10,7 +10,6 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import okhttp3.Response;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -42,10 +41,6 @@ final class Backup extends ClientCommand {
   private long copied;
   private long bytes;
   private long unchanged;
-
-  Backup(Map<String, String> environment) {
-    super(environment);
-  }
 
   @Override
   int run(RemoteKeys keys) throws IOException {
@@ -128,7 +123,7 @@ final class Backup extends ClientCommand {
     hashing.transferTo(tar);
     tar.closeArchiveEntry();
     if (!Metadata.reprDigestOf(hashing.hash()).equals(value.header("Repr-Digest"))) {
-      throw new Refusal("kv:" + key + " was damaged in transit; back up again.", Refusal.FAILED);
+      throw new Refusal("kv:" + key + " was damaged in transit; back up again.");
     }
     copied++;
     bytes += size;

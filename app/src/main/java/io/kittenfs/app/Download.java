@@ -58,7 +58,7 @@ record Download(RemoteKeys keys, RemoteKeys.Entry entry, Path root, Path file)
       answer.body().byteStream().transferTo(hashing);
       hashing.flush();
       if (!Metadata.reprDigestOf(hashing.hash()).equals(answer.header("Repr-Digest"))) {
-        throw new Refusal("damaged in transit; copy it again", Refusal.FAILED);
+        throw new Refusal("damaged in transit; copy it again");
       }
     }
   }
@@ -73,7 +73,7 @@ record Download(RemoteKeys keys, RemoteKeys.Entry entry, Path root, Path file)
     Path parent = file.toAbsolutePath().getParent();
     Files.createDirectories(parent);
     if (!parent.toRealPath().startsWith(root.toRealPath())) {
-      throw new Refusal("a link leads out of " + root + "; skipped", Refusal.FAILED);
+      throw new Refusal("a link leads out of " + root + "; skipped");
     }
     // The name depends only on the key, so the next attempt overwrites an interrupted download.
     Path part =

@@ -101,8 +101,7 @@ final class LocalCluster {
             "Some keys of the cluster are still unavailable after "
                 + patience.toSeconds()
                 + " seconds: "
-                + problem.get(),
-            Refusal.FAILED);
+                + problem.get());
       }
       if (elapsed.compareTo(report) >= 0) {
         report = report.multipliedBy(2);

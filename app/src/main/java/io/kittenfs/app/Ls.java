@@ -24,10 +24,6 @@ final class Ls extends ClientCommand {
       description = "List all levels.")
   private boolean isRecursive;
 
-  Ls(Map<String, String> environment) {
-    super(environment);
-  }
-
   @Override
   int run(RemoteKeys keys) throws IOException {
     if (isRecursive) {

@@ -19,6 +19,10 @@ final class Refusal extends IOException {
 
   private final int exitCode;
 
+  Refusal(String message) {
+    this(message, FAILED);
+  }
+
   Refusal(String message, int exitCode) {
     super(message);
     this.exitCode = exitCode;

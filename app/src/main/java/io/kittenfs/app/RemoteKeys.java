@@ -212,7 +212,7 @@ final class RemoteKeys {
       String last = answer.body().string().lines().reduce("", (before, line) -> line);
       JsonNode tally = JSON.readTree(last);
       if (!tally.has(done)) {
-        throw new Refusal(detail(last), Refusal.FAILED);
+        throw new Refusal(detail(last));
       }
       return tally.path(done).asLong();
     }

@@ -61,10 +61,6 @@ final class Restore extends ClientCommand {
   private final AtomicLong restored = new AtomicLong();
   private final AtomicReference<IOException> failure = new AtomicReference<>();
 
-  Restore(Map<String, String> environment) {
-    super(environment);
-  }
-
   @Override
   int run(RemoteKeys keys) throws IOException {
     refuseWrongOrder();
@@ -107,8 +103,7 @@ final class Restore extends ClientCommand {
           throw new Refusal(
               ("%s is older than %s. Nothing was restored. Name the backups from the oldest to the"
                       + " newest.")
-                  .formatted(files.get(number), files.get(number - 1)),
-              Refusal.FAILED);
+                  .formatted(files.get(number), files.get(number - 1)));
         }
       }
     }
@@ -138,8 +133,7 @@ final class Restore extends ClientCommand {
       throw new Refusal(
           ("%s needs earlier backups for %,d of its %,d keys. Nothing was restored. Name them"
                   + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
-              .formatted(last, missing, all),
-          Refusal.FAILED);
+              .formatted(last, missing, all));
     }
   }
 

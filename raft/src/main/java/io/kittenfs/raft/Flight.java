@@ -15,7 +15,7 @@ record Flight(
     Entry entry, long proposed, List<PendingCommand<?>> commands, List<Caller<Void>> readers) {
   void complete(List<BatchApplier.Outcome> outcomes) {
     for (int i = 0; i < commands.size(); i++) {
-      commands.get(i).complete(outcomes.get(i));
+      outcomes.get(i).complete(commands.get(i).future);
     }
     readers.forEach(reader -> reader.future.complete(null));
   }

@@ -1,6 +1,5 @@
 package io.kittenfs.raft;
 
-import io.kittenfs.log.BatchApplier;
 import java.nio.ByteBuffer;
 
 /** A command that was submitted here and has no result yet. */
@@ -16,14 +15,5 @@ final class PendingCommand<R> extends Caller<R> {
     super(deadline);
     this.bytes = ByteBuffer.wrap(bytes);
     this.weight = weight;
-  }
-
-  @SuppressWarnings("unchecked")
-  void complete(BatchApplier.Outcome outcome) {
-    if (outcome.refusal() == null) {
-      future.complete((R) outcome.answer());
-    } else {
-      future.completeExceptionally(outcome.refusal());
-    }
   }
 }

@@ -3,7 +3,6 @@ package io.kittenfs.raft;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -139,15 +138,8 @@ final class Proposals {
    * Removes and returns the reads without a proposed entry whose deadline has passed at this time.
    */
   List<Caller<Void>> removeReaders(long deadline) {
-    List<Caller<Void>> removed = new ArrayList<>();
-    Iterator<Caller<Void>> each = readers.iterator();
-    while (each.hasNext()) {
-      Caller<Void> reader = each.next();
-      if (reader.deadline <= deadline) {
-        each.remove();
-        removed.add(reader);
-      }
-    }
+    List<Caller<Void>> removed = overdue(readers, deadline);
+    readers.removeIf(reader -> reader.deadline <= deadline);
     return removed;
   }
 

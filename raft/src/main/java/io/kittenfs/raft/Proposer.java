@@ -229,7 +229,8 @@ final class Proposer {
     answers.add(() -> flight.complete(outcomes));
   }
 
-  private void fail(Flight flight, Supplier<KittenException> whatBecameOfIt, Answers answers) {
+  private void fail(
+      Flight flight, Supplier<? extends KittenException> whatBecameOfIt, Answers answers) {
     answers.fail(flight.commands(), whatBecameOfIt);
     answers.fail(flight.readers(), notLeader);
   }
@@ -248,11 +249,7 @@ final class Proposer {
         answers ->
             proposals
                 .land(flight.entry().number())
-                .forEach(
-                    removed -> {
-                      answers.fail(removed.commands(), notLeader);
-                      answers.fail(removed.readers(), notLeader);
-                    }));
+                .forEach(removed -> fail(removed, notLeader, answers)));
   }
 
   /** Refuses all requests from now on, and fails those that wait. */

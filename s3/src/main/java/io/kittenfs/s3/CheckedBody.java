@@ -131,19 +131,13 @@ final class CheckedBody extends ReplayableBody implements BodySource {
   }
 
   /** Checks the length and the checksums of what is read. */
-  private final class Checking extends InputStream {
+  private final class Checking extends BulkInput {
     private final InputStream value;
     private long total;
     private boolean isVerified;
 
     Checking(InputStream value) {
       this.value = value;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

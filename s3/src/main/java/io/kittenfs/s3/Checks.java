@@ -101,7 +101,7 @@ final class Checks {
   }
 
   void update(byte[] bytes, int offset, int length) {
-    sums.values().forEach(sum -> sum.update(bytes, offset, length));
+    sums.values().forEach(sum -> sum.sink().update(bytes, offset, length));
   }
 
   /**
@@ -112,7 +112,7 @@ final class Checks {
   void verify(Exchange exchange) {
     sums.forEach(
         (algorithm, sum) -> {
-          if (!Arrays.equals(sum.value(), expected.get(algorithm))) {
+          if (!Arrays.equals(sum.result().get(), expected.get(algorithm))) {
             throw new S3Error(
                 400,
                 algorithm.equals("sha256") ? "XAmzContentSHA256Mismatch" : "BadDigest",

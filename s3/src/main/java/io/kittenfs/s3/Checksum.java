@@ -4,15 +4,16 @@ import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** One checksum of a body. Used by one thread. */
-interface Checksum {
-  void update(byte[] bytes, int offset, int length);
-
-  /** The checksum, after the last update. */
-  byte[] value();
+/** One checksum of a body; its result is read once, after the last bytes. Used by one thread. */
+record Checksum(Sink sink, Supplier<byte[]> result) {
+  /** Takes the bytes of the body. */
+  interface Sink {
+    void update(byte[] bytes, int offset, int length);
+  }
 
   /**
    * Starts a checksum.
@@ -24,7 +25,10 @@ interface Checksum {
     return switch (algorithm) {
       case "crc32" -> of(new CRC32());
       case "crc32c" -> of(new CRC32C());
-      case "crc64nvme" -> new Crc64();
+      case "crc64nvme" -> {
+        Crc64 crc = new Crc64();
+        yield new Checksum(crc, () -> Longs.toByteArray(~crc.state));
+      }
       case "sha1" -> ofDigest("SHA-1");
       case "sha256" -> ofDigest("SHA-256");
       case "sha512" -> ofDigest("SHA-512");
@@ -36,40 +40,20 @@ interface Checksum {
   }
 
   private static Checksum of(java.util.zip.Checksum sum) {
-    return new Checksum() {
-      @Override
-      public void update(byte[] bytes, int offset, int length) {
-        sum.update(bytes, offset, length);
-      }
-
-      @Override
-      public byte[] value() {
-        return Ints.toByteArray((int) sum.getValue());
-      }
-    };
+    return new Checksum(sum::update, () -> Ints.toByteArray((int) sum.getValue()));
   }
 
   private static Checksum ofDigest(String name) {
     try {
       MessageDigest digest = MessageDigest.getInstance(name);
-      return new Checksum() {
-        @Override
-        public void update(byte[] bytes, int offset, int length) {
-          digest.update(bytes, offset, length);
-        }
-
-        @Override
-        public byte[] value() {
-          return digest.digest();
-        }
-      };
+      return new Checksum(digest::update, digest::digest);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has " + name, e);
     }
   }
 
   /** CRC-64/NVME, which Java lacks. */
-  final class Crc64 implements Checksum {
+  private static final class Crc64 implements Sink {
     private static final long REVERSED_POLYNOMIAL = 0x9a6c9329ac4bc9b5L;
     private static final long[] TABLE = table();
 
@@ -92,11 +76,6 @@ interface Checksum {
       for (int i = offset; i < offset + length; i++) {
         state = state >>> 8 ^ TABLE[(int) (state ^ bytes[i]) & 0xff];
       }
-    }
-
-    @Override
-    public byte[] value() {
-      return Longs.toByteArray(~state);
     }
   }
 }

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  * Checks the signature of each chunk at its end, and that of the fields after the last one before
  * it reports the end of the content. Used by one thread.
  */
-final class ChunkedBody extends InputStream {
+final class ChunkedBody extends BulkInput {
   private static final int LONGEST_LINE = 1_024;
   private static final int MOST_TRAILERS = 16;
 
@@ -37,12 +37,6 @@ final class ChunkedBody extends InputStream {
     this.isSigned = isSigned && signer.isKnown();
     this.checks = checks;
     this.signature = signer.signature();
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }
 
   @Override

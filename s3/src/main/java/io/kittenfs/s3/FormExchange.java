@@ -72,14 +72,8 @@ final class FormExchange extends InternalExchange {
 
   @Override
   public InputStream body() {
-    return new InputStream() {
+    return new BulkInput() {
       private long total;
-
-      @Override
-      public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-      }
 
       @Override
       public int read(byte[] bytes, int offset, int most) throws IOException {

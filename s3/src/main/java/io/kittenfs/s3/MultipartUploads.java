@@ -209,10 +209,8 @@ final class MultipartUploads {
                 return stored;
               });
       answer.end(completed(target, etag));
-    } catch (S3Error error) {
-      answer.refuse(error);
-    } catch (KittenException error) {
-      answer.refuse(S3Error.of(error));
+    } catch (S3Error | KittenException error) {
+      answer.refuse(S3Error.ofEither(error));
     }
   }
 

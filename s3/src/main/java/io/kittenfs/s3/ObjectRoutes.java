@@ -198,10 +198,8 @@ final class ObjectRoutes {
               .add(source.key(), value.header("ETag"), Optional.empty(), length(value));
       String etag = answer.await(() -> store(target.key(), headers, Map.of(), body));
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
-    } catch (S3Error error) {
-      answer.refuse(error);
-    } catch (KittenException error) {
-      answer.refuse(S3Error.of(error));
+    } catch (S3Error | KittenException error) {
+      answer.refuse(S3Error.ofEither(error));
     }
   }
 
@@ -314,10 +312,8 @@ final class ObjectRoutes {
           Optional.ofNullable(object.get("Size")),
           Optional.ofNullable(object.get("LastModifiedTime")));
       return Optional.empty();
-    } catch (S3Error error) {
-      return Optional.of(error);
-    } catch (KittenException error) {
-      return Optional.of(S3Error.of(error));
+    } catch (S3Error | KittenException error) {
+      return Optional.of(S3Error.ofEither(error));
     }
   }
 }

@@ -1,11 +1,11 @@
 package io.kittenfs.s3;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
+import io.kittenfs.wire.ProblemDocument;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,6 @@ final class S3Error extends RuntimeException {
 
   private static final Logger LOG = LoggerFactory.getLogger(S3Error.class);
   private static final int PROBLEM_BYTES = 64 << 10;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final int status;
   private final String code;
@@ -51,6 +50,11 @@ final class S3Error extends RuntimeException {
   /** For what other servers have and this one does not. */
   static S3Error notImplemented(String what) {
     return new S3Error(501, "NotImplemented", "KittenFS does not support " + what + ".");
+  }
+
+  /** The refusal in an S3Error or a KittenException. */
+  static S3Error ofEither(RuntimeException refusal) {
+    return refusal instanceof S3Error own ? own : of((KittenException) refusal);
   }
 
   /** The refusal of a route of KittenFS. */
@@ -115,12 +119,10 @@ final class S3Error extends RuntimeException {
   }
 
   private static String detail(int status, String problem) {
-    try {
-      String detail = JSON.readTree(problem).path("detail").asText();
-      return detail.isEmpty() ? "The owner of the key answered with " + status + "." : detail;
-    } catch (IOException noProblem) {
-      return "The owner of the key answered with " + status + ".";
-    }
+    ProblemDocument document = ProblemDocument.parse(problem.getBytes(StandardCharsets.UTF_8));
+    return document.equals(ProblemDocument.EMPTY)
+        ? "The owner of the key answered with " + status + "."
+        : document.detail();
   }
 
   int status() {

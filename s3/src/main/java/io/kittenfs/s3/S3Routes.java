@@ -72,10 +72,8 @@ public final class S3Routes {
       }
       begin(exchange);
       admitted = admit(exchange, parameters);
-    } catch (S3Error e) {
-      return e.answerNow(exchange);
-    } catch (KittenException e) {
-      return S3Error.of(e).answerNow(exchange);
+    } catch (S3Error | KittenException e) {
+      return S3Error.ofEither(e).answerNow(exchange);
     }
     if (!admitted.target().isObject()) {
       return QuickRoute.NEEDS_THREAD;
@@ -138,10 +136,8 @@ public final class S3Routes {
       } else {
         answerSigned(exchange);
       }
-    } catch (S3Error e) {
-      e.answer(exchange);
-    } catch (KittenException e) {
-      S3Error.of(e).answer(exchange);
+    } catch (S3Error | KittenException e) {
+      S3Error.ofEither(e).answer(exchange);
     }
   }
 

@@ -92,7 +92,8 @@ class ChunkedBodyTest {
   void crc64HasItsCheckValue() {
     Checksum sum = Checksum.of("crc64nvme");
     byte[] digits = "123456789".getBytes(StandardCharsets.US_ASCII);
-    sum.update(digits, 0, digits.length);
-    assertThat(BaseEncoding.base16().lowerCase().encode(sum.value())).isEqualTo("ae8b14860a799888");
+    sum.sink().update(digits, 0, digits.length);
+    assertThat(BaseEncoding.base16().lowerCase().encode(sum.result().get()))
+        .isEqualTo("ae8b14860a799888");
   }
 }

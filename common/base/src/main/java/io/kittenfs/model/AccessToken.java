@@ -1,13 +1,11 @@
 package io.kittenfs.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -36,19 +34,13 @@ public record AccessToken(
   private static final int ID_DIGITS = 12;
 
   /** A permission of a token. */
-  public enum Right {
+  public enum Right implements WireName {
     /** Read values, the metadata of keys, and the state of the cluster. */
     READ,
     /** Store and delete values. */
     WRITE,
     /** Everything. */
     ADMIN;
-
-    /** The name on the wire: lower case. */
-    @JsonValue
-    public String wireName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /** Copies the lists, and checks what arrives from other nodes. */

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -61,17 +59,11 @@ public record Group(
   public static final int MAX_ID = 131_071;
 
   /** How a group holds its slots. */
-  public enum Kind {
+  public enum Kind implements WireName {
     /** One worker has the only copy; the group's id is that worker's index. */
     SOLO,
     /** Each of several workers has a copy. */
     REPLICATED;
-
-    /** The name on the wire: lower case. */
-    @JsonValue
-    public String wireName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /**

@@ -1,10 +1,7 @@
 package io.kittenfs.model;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Locale;
-
 /** The state of a worker, by the heartbeats that the master receives. */
-public enum MemberState {
+public enum MemberState implements WireName {
   /** Its heartbeats arrive. */
   UP,
   /** Its heartbeats arrive, and its slots move to the others. */
@@ -13,10 +10,4 @@ public enum MemberState {
   SUSPECT,
   /** No heartbeat has arrived for a long time. */
   DOWN;
-
-  /** The name on the wire: lower case. */
-  @JsonValue
-  public String wireName() {
-    return name().toLowerCase(Locale.ROOT);
-  }
 }

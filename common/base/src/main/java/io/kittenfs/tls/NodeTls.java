@@ -17,6 +17,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import nl.altindag.ssl.pem.util.PemUtils;
 import nl.altindag.ssl.util.TrustManagerUtils;
 
 /**
@@ -53,23 +54,26 @@ public final class NodeTls implements Closeable {
   }
 
   private Supplier<X509ExtendedTrustManager> trusted(Optional<Path> file) {
-    if (file.isPresent()) {
-      return authorities(file.get())::trusted;
+    if (file.isEmpty()) {
+      // Reading them takes long, and most nodes without TLS never need them.
+      return Suppliers.memoize(TrustManagerUtils::createTrustManagerWithJdkTrustedCertificates);
     }
-    // Reading them takes long, and most nodes without TLS never need them.
-    return Suppliers.memoize(TrustManagerUtils::createTrustManagerWithJdkTrustedCertificates);
+    // Trusts nobody until the file is read.
+    X509ExtendedTrustManager current =
+        TrustManagerUtils.createSwappableTrustManager(TrustManagerUtils.createDummyTrustManager());
+    watched.add(
+        new WatchedFiles(
+            List.of(file.get()),
+            texts ->
+                TrustManagerUtils.swapTrustManager(
+                    current, PemUtils.parseTrustMaterial(texts.get(0)))));
+    return () -> current;
   }
 
   private OwnCertificate certificate(TlsFiles.Identity files) {
     OwnCertificate own = new OwnCertificate();
     watched.add(new WatchedFiles(List.of(files.certificate(), files.key()), own::take));
     return own;
-  }
-
-  private Authorities authorities(Path file) {
-    Authorities signers = new Authorities();
-    watched.add(new WatchedFiles(List.of(file), signers::take));
-    return signers;
   }
 
   /** Whether this node has a certificate, and therefore only accepts TLS. */

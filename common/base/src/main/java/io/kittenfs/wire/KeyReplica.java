@@ -1,8 +1,7 @@
 package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Locale;
+import io.kittenfs.model.WireName;
 
 /**
  * A worker's copy of a key: the response to {@code GET /local/explain/{key}}.
@@ -32,17 +31,11 @@ public record KeyReplica(
     Long lag,
     Blob blob) {
   /** Whether the file of a value is present. */
-  public enum Blob {
+  public enum Blob implements WireName {
     /** The copy has the file. */
     PRESENT,
     /** The copy must still fetch the file from another member. */
     MISSING;
-
-    /** The name on the wire: lower case. */
-    @JsonValue
-    public String wireName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /** This copy, compared with a leader's copy that has this many entries. */

@@ -1,11 +1,13 @@
 package io.kittenfs.leveldb;
 
+import com.google.common.base.Preconditions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.io.Closeable;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
 
 /**
  * A consistent view of a database, as of the moment when the cursor was opened, read in key order.
@@ -25,44 +27,38 @@ public final class Cursor implements Closeable {
   }
 
   /** The native library crashes the process when a closed iterator is used. */
-  private Lock use() {
+  private <T> T use(Supplier<T> step) {
     Lock use = database.use();
-    if (ended) {
+    try {
+      if (ended) {
+        throw new KittenException(
+            ErrorCode.UNAVAILABLE, "This node's copy was replaced during the read. Try again.");
+      }
+      Preconditions.checkState(!closed, "the cursor is closed");
+      try {
+        return step.get();
+      } catch (RuntimeException e) {
+        throw Database.failed(e);
+      }
+    } finally {
       use.unlock();
-      throw new KittenException(
-          ErrorCode.UNAVAILABLE, "This node's copy was replaced during the read. Try again.");
     }
-    if (closed) {
-      use.unlock();
-      throw new IllegalStateException("the cursor is closed");
-    }
-    return use;
   }
 
   /** Moves to just before the first key that is equal to or greater than this one. */
   public void seek(byte[] key) {
-    Lock use = use();
-    try {
-      iterator.seek(key);
-      entry = null;
-    } catch (RuntimeException e) {
-      throw Database.failed(e);
-    } finally {
-      use.unlock();
-    }
+    entry =
+        use(
+            () -> {
+              iterator.seek(key);
+              return null;
+            });
   }
 
   /** Moves to the next key; returns false after the last one. */
   public boolean next() {
-    Lock use = use();
-    try {
-      entry = iterator.next();
-      return entry != null;
-    } catch (RuntimeException e) {
-      throw Database.failed(e);
-    } finally {
-      use.unlock();
-    }
+    entry = use(iterator::next);
+    return entry != null;
   }
 
   /**
@@ -81,17 +77,9 @@ public final class Cursor implements Closeable {
    * at no key.
    */
   public byte[] get(byte[] key) {
-    Lock use = use();
-    try {
-      entry = null;
-      iterator.seek(key);
-      Map.Entry<byte[], byte[]> found = iterator.peek();
-      return found != null && Arrays.equals(found.getKey(), key) ? found.getValue() : null;
-    } catch (RuntimeException e) {
-      throw Database.failed(e);
-    } finally {
-      use.unlock();
-    }
+    seek(key);
+    Map.Entry<byte[], byte[]> found = use(iterator::peek);
+    return found != null && Arrays.equals(found.getKey(), key) ? found.getValue() : null;
   }
 
   /** The current key; only after a call that found one. Shared: do not modify it. */

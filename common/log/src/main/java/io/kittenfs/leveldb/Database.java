@@ -97,30 +97,33 @@ public final class Database implements Closeable {
    */
   public void write(Changes writes, boolean sync) throws IOException {
     Lock use = use();
+    writing.lock();
     try {
-      writing.lock();
-      try {
-        if (failure != null) {
-          throw new IOException("The disk failed earlier; nothing was written", failure);
-        }
-        if (db.write(writes, sync)) {
-          db.sync();
-        }
-        resident.publish(writes.rows());
-      } finally {
-        writing.unlock();
+      if (failure != null) {
+        throw new IOException("The disk failed earlier; nothing was written", failure);
       }
-    } catch (IOException | RuntimeException | Error e) {
-      fail(e);
-      throw e;
+      orFail(
+          () -> {
+            if (db.write(writes, sync)) {
+              db.sync();
+            }
+            resident.publish(writes.rows());
+          });
     } finally {
+      writing.unlock();
       use.unlock();
     }
   }
 
-  private void fail(Throwable cause) {
-    if (failure == null) {
-      failure = cause;
+  /** Runs a change of the files; if it fails, the database accepts no more writes. */
+  private void orFail(IoAction change) throws IOException {
+    try {
+      change.run();
+    } catch (IOException | RuntimeException | Error e) {
+      if (failure == null) {
+        failure = e;
+      }
+      throw e;
     }
   }
 
@@ -133,10 +136,7 @@ public final class Database implements Closeable {
   public void sync() throws IOException {
     Lock use = use();
     try {
-      db.sync();
-    } catch (IOException | RuntimeException e) {
-      fail(e);
-      throw e;
+      orFail(db::sync);
     } finally {
       use.unlock();
     }
@@ -224,7 +224,7 @@ public final class Database implements Closeable {
       checkOpen();
       next.checkOpen();
       endCursors();
-      switchTo(durably);
+      orFail(durably);
       before = db;
       db = next.handOver();
       failure = next.failure;
@@ -234,15 +234,6 @@ public final class Database implements Closeable {
       lock.writeLock().unlock();
     }
     before.close();
-  }
-
-  private void switchTo(IoAction durably) throws IOException {
-    try {
-      durably.run();
-    } catch (IOException | RuntimeException e) {
-      fail(e);
-      throw e;
-    }
   }
 
   /** Closes this database without closing the engine's, which the caller takes over. */

@@ -3,6 +3,8 @@ package io.kittenfs.leveldb;
 import io.kittenfs.files.BootId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens databases: LevelDB in C++ or in Java, which can open each other's directories, or the
@@ -18,7 +20,28 @@ public interface Engine {
    *     the reason
    */
   static Engine choose(EngineChoice choice, Path scratch) throws IOException {
-    return LevelDbEngines.choose(choice, scratch, System.getProperty("os.name"), BootId.read());
+    return choose(choice, scratch, System.getProperty("os.name"), BootId.read());
+  }
+
+  /**
+   * The same for any system.
+   *
+   * @param system as in {@code os.name}
+   * @param bootId as {@link BootId#read}
+   */
+  static Engine choose(EngineChoice choice, Path scratch, String system, Optional<String> bootId)
+      throws IOException {
+    if (choice == EngineChoice.NATIVE) {
+      return NativeEngine.load(scratch, bootId);
+    }
+    if (choice == EngineChoice.AUTO && NativeEngine.keepsPromisesOn(system)) {
+      try {
+        return NativeEngine.load(scratch, bootId);
+      } catch (IOException e) {
+        LoggerFactory.getLogger(Engine.class).info("Using LevelDB in Java: {}", e.getMessage());
+      }
+    }
+    return new JavaEngine(bootId);
   }
 
   /** {@code native} or {@code java}, for messages and identity files. */

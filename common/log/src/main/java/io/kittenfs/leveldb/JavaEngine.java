@@ -34,7 +34,7 @@ final class JavaEngine implements Engine {
     CurrentFile.restore(directory);
     // Without memory maps: unmapping needs an internal API that newer JDKs warn about, and Windows
     // cannot delete a file that is still mapped.
-    return LevelDbDirectory.open(
+    return new LevelDbDirectory(
         directory,
         bootId,
         () ->

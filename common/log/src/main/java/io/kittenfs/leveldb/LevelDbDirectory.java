@@ -28,33 +28,23 @@ final class LevelDbDirectory implements EngineDatabase {
     DB open() throws IOException;
   }
 
-  private LevelDbDirectory(
-      Path directory, DB db, RunningFile running, boolean afterPowerLoss, LogFollower follower) {
-    this.directory = directory;
-    this.db = db;
-    this.running = running;
-    this.afterPowerLoss = afterPowerLoss;
-    this.follower = follower;
-    this.size = new DiskSize(directory);
-  }
-
   /**
    * Opens a directory. After a loss of power it first cuts the logs at their first hole.
    *
    * @param bootId as {@link BootId#read}
    */
-  static LevelDbDirectory open(Path directory, Optional<String> bootId, Opener opener)
-      throws IOException {
-    RunningFile running = new RunningFile(directory, bootId);
-    boolean afterPowerLoss = running.tellsOfPowerLoss();
+  LevelDbDirectory(Path directory, Optional<String> bootId, Opener opener) throws IOException {
+    this.directory = directory;
+    this.size = new DiskSize(directory);
+    this.running = new RunningFile(directory, bootId);
+    this.afterPowerLoss = running.tellsOfPowerLoss();
     if (afterPowerLoss) {
       new LogRecovery(directory).cutAtFirstHole();
     }
-    DB db = openDb(opener);
+    this.db = openDb(opener);
     try {
       running.begin();
-      return new LevelDbDirectory(
-          directory, db, running, afterPowerLoss, new LogFollower(directory));
+      this.follower = new LogFollower(directory);
     } catch (IOException | RuntimeException e) {
       db.close();
       throw e;

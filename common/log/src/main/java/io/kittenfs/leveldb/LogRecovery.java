@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.iq80.leveldb.env.Env;
@@ -74,27 +73,17 @@ final class LogRecovery {
     }
     for (Path log : logs) {
       order.startLog();
-      OptionalLong hole = firstHole(log, order);
+      OptionalLong hole =
+          readRecords(log, (offset, record) -> follows(order, offset, record.input()));
       if (hole.isPresent()) {
         cut(log, hole.getAsLong());
       }
     }
   }
 
-  private OptionalLong firstHole(Path log, BatchOrder order) throws IOException {
-    List<Long> hole = new ArrayList<>();
-    readRecords(
-        log,
-        (offset, record) -> {
-          SliceInput batch = record.input();
-          if (batch.available() < BATCH_HEADER_BYTES
-              || order.follows(offset, batch.readLong(), batch.readInt())) {
-            return true;
-          }
-          hole.add(offset);
-          return false;
-        });
-    return hole.stream().mapToLong(Long::longValue).findFirst();
+  private static boolean follows(BatchOrder order, long offset, SliceInput batch) {
+    return batch.available() < BATCH_HEADER_BYTES
+        || order.follows(offset, batch.readLong(), batch.readInt());
   }
 
   /**
@@ -120,14 +109,16 @@ final class LogRecovery {
     return oldest[0];
   }
 
-  /** Reads the records that LevelDB's own recovery would read. */
-  private void readRecords(Path file, RecordReader reader) throws IOException {
+  /** Reads what LevelDB's own recovery would; returns the offset at which the reader stopped. */
+  private OptionalLong readRecords(Path file, RecordReader reader) throws IOException {
     try (SequentialFile in = files.newSequentialFile(files.toFile(file.toString()))) {
       LogReader records = new LogReader(in, null, true, 0);
-      Slice record = records.readRecord();
-      while (record != null && reader.read(records.getLastRecordOffset(), record)) {
-        record = records.readRecord();
+      for (Slice record = records.readRecord(); record != null; record = records.readRecord()) {
+        if (!reader.read(records.getLastRecordOffset(), record)) {
+          return OptionalLong.of(records.getLastRecordOffset());
+        }
       }
+      return OptionalLong.empty();
     }
   }
 

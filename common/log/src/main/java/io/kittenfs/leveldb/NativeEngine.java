@@ -96,7 +96,7 @@ final class NativeEngine implements Engine {
   @Override
   public EngineDatabase open(Path directory) throws IOException {
     renameTables(directory);
-    return LevelDbDirectory.open(
+    return new LevelDbDirectory(
         directory,
         bootId,
         () ->

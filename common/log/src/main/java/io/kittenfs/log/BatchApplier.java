@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,17 @@ public final class BatchApplier {
    * @param answer the result of the state machine; also null when the command was refused
    * @param refusal the reason why the command changed nothing, or null
    */
-  public record Outcome(Object answer, KittenException refusal) {}
+  public record Outcome(Object answer, KittenException refusal) {
+    /** Completes the future of the command. */
+    @SuppressWarnings("unchecked")
+    public <R> void complete(CompletableFuture<R> future) {
+      if (refusal == null) {
+        future.complete((R) answer);
+      } else {
+        future.completeExceptionally(refusal);
+      }
+    }
+  }
 
   /**
    * Commands that were applied, but are not written yet.

@@ -47,26 +47,7 @@ public final class LocalLog implements CommandLog {
   /** Used only by the writer. */
   private boolean unsynced;
 
-  private static final class Pending<R> {
-    final Command<R> command;
-    final int weight;
-    final CompletableFuture<R> future = new CompletableFuture<>();
-
-    Pending(Command<R> command) {
-      this.command = command;
-      // Calculated here, so that an exception reaches the caller and not the writer.
-      this.weight = command.weight();
-    }
-
-    @SuppressWarnings("unchecked")
-    void complete(BatchApplier.Outcome outcome) {
-      if (outcome.refusal() == null) {
-        future.complete((R) outcome.answer());
-      } else {
-        future.completeExceptionally(outcome.refusal());
-      }
-    }
-  }
+  private record Pending<R>(Command<R> command, int weight, CompletableFuture<R> future) {}
 
   /**
    * Starts a log without an observer.
@@ -97,7 +78,8 @@ public final class LocalLog implements CommandLog {
 
   @Override
   public <R> CompletableFuture<R> submit(Command<R> command) {
-    Pending<R> pending = new Pending<>(command);
+    // Weighed here, so that an exception reaches the caller and not the writer.
+    Pending<R> pending = new Pending<>(command, command.weight(), new CompletableFuture<>());
     synchronized (waiting) {
       if (closed) {
         pending.future.completeExceptionally(
@@ -248,7 +230,7 @@ public final class LocalLog implements CommandLog {
     }
     observer.committed(batch.size(), scheduler.nanoTime() - begun);
     for (int i = 0; i < batch.size(); i++) {
-      batch.get(i).complete(applied.outcomes().get(i));
+      applied.outcomes().get(i).complete(batch.get(i).future);
     }
   }
 

@@ -27,6 +27,6 @@ class EngineChoiceTest {
   }
 
   private Engine choose(EngineChoice choice, String system) throws IOException {
-    return LevelDbEngines.choose(choice, directory, system, Optional.empty());
+    return Engine.choose(choice, directory, system, Optional.empty());
   }
 }

@@ -185,7 +185,7 @@ class HoleInTheLogsTest {
     Path scratch = directory.resolve("native");
     TestEngine.choose(choice, scratch);
     return Database.open(
-        database, LevelDbEngines.choose(choice, scratch, System.getProperty("os.name"), BOOT));
+        database, Engine.choose(choice, scratch, System.getProperty("os.name"), BOOT));
   }
 
   /** Replaces a directory with a copy of another. */

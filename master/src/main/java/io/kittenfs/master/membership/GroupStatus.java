@@ -1,12 +1,11 @@
 package io.kittenfs.master.membership;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonValue;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
+import io.kittenfs.model.WireName;
 import io.kittenfs.wire.GroupReport;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -38,17 +37,11 @@ public record GroupStatus(
     @JsonInclude(JsonInclude.Include.NON_NULL) String problem) {
 
   /** The role of a member in its group. */
-  public enum Role {
+  public enum Role implements WireName {
     /** It answers requests. */
     LEADER,
     /** It has a copy. */
     FOLLOWER;
-
-    /** The name in JSON: lower case. */
-    @JsonValue
-    public String wireName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /**

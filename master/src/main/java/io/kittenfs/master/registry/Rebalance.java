@@ -2,12 +2,11 @@ package io.kittenfs.master.registry;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonValue;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.WireName;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -35,19 +34,13 @@ public record Rebalance(
       new Rebalance(State.IDLE, new TreeSet<>(), List.of(), 0, null, null);
 
   /** Whether slots move. */
-  public enum State {
+  public enum State implements WireName {
     /** No slots need to move. */
     IDLE,
     /** Slots are moving, or will move. */
     RUNNING,
     /** It was stopped by a request. It stays stopped until it is started, or the workers change. */
     STOPPED;
-
-    /** The name in JSON: lower case. */
-    @JsonValue
-    public String wireName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /** Copies the lists. */

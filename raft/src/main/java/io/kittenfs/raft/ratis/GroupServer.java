@@ -152,15 +152,11 @@ final class GroupServer {
 
   /** Begins to transfer the leadership, if this member leads and the other one is a member. */
   void transferLeadership(int worker) {
-    Optional<RaftServer.Division> division = division();
-    if (division.isEmpty() || !division.get().getInfo().isLeaderReady()) {
-      return;
-    }
-    for (RaftPeer peer : division.get().getRaftConf().getCurrentPeers()) {
-      if (PeerId.parse(peer.getId().toString()).worker() == worker) {
-        transferLeadership(peer.getId());
-      }
-    }
+    ledDivision().stream()
+        .flatMap(division -> division.getRaftConf().getCurrentPeers().stream())
+        .map(RaftPeer::getId)
+        .filter(peer -> PeerId.parse(peer.toString()).worker() == worker)
+        .forEach(this::transferLeadership);
   }
 
   private void transferLeadership(RaftPeerId peer) {
@@ -187,8 +183,7 @@ final class GroupServer {
    * @param peers the future members, as the log will name them
    */
   void changeMembers(List<RaftPeer> present, List<RaftPeer> peers) {
-    Optional<RaftServer.Division> division = division();
-    if (division.isEmpty() || !division.get().getInfo().isLeaderReady()) {
+    if (ledDivision().isEmpty()) {
       return;
     }
     if (peers.stream().noneMatch(peer -> peer.getId().equals(server.getId()))) {
@@ -329,5 +324,9 @@ final class GroupServer {
     } catch (IOException noPart) {
       return Optional.empty();
     }
+  }
+
+  private Optional<RaftServer.Division> ledDivision() {
+    return division().filter(division -> division.getInfo().isLeaderReady());
   }
 }

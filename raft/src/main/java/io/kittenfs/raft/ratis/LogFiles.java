@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /** The files of one group's log, as Ratis writes them. */
 final class LogFiles {
-  private static final Pattern CLOSED = Pattern.compile("log_([0-9]+)-([0-9]+)");
-  private static final Pattern OPEN = Pattern.compile("log_inprogress_([0-9]+)");
+  private static final Pattern SEGMENT =
+      Pattern.compile("log_(?:([0-9]+)-([0-9]+)|inprogress_([0-9]+))");
 
   private static final String MEMBERS = "raft-meta.conf";
 
@@ -106,30 +106,16 @@ final class LogFiles {
   }
 
   private static Optional<Segment> segment(Path file) {
-    String name = file.getFileName().toString();
-    Matcher closed = CLOSED.matcher(name);
-    if (closed.matches()) {
-      return size(file)
-          .map(
-              bytes ->
-                  new Segment(
-                      file,
-                      Long.parseLong(closed.group(1)),
-                      OptionalLong.of(Long.parseLong(closed.group(2))),
-                      bytes));
+    Matcher name = SEGMENT.matcher(file.getFileName().toString());
+    if (!name.matches()) {
+      return Optional.empty();
     }
-    Matcher open = OPEN.matcher(name);
-    return open.matches()
-        ? size(file)
-            .map(
-                bytes ->
-                    new Segment(file, Long.parseLong(open.group(1)), OptionalLong.empty(), bytes))
-        : Optional.empty();
-  }
-
-  private static Optional<Long> size(Path file) {
+    boolean isOpen = name.group(3) != null;
+    long start = Long.parseLong(name.group(isOpen ? 3 : 1));
+    OptionalLong end =
+        isOpen ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(name.group(2)));
     try {
-      return Optional.of(Files.size(file));
+      return Optional.of(new Segment(file, start, end, Files.size(file)));
     } catch (NoSuchFileException removed) {
       return Optional.empty();
     } catch (IOException e) {

@@ -46,18 +46,12 @@ final class RatisGroup implements Consensus {
    * @param create whether the log may be missing; otherwise that is a failure
    * @param led called whenever this member begins to lead
    */
-  RatisGroup(
-      RatisNode node,
-      Group group,
-      boolean create,
-      GroupServer server,
-      Path directory,
-      Runnable led) {
+  RatisGroup(RatisNode node, Group group, boolean create, GroupServer server, Runnable led) {
     this.node = node;
     this.group = group;
     this.create = create;
     this.server = server;
-    this.directory = directory;
+    this.directory = node.directoryOf(group.uuid());
     this.led = led;
     this.files = new LogFiles(directory);
     this.running = new RunningFile(directory, BootId.read());
@@ -284,25 +278,23 @@ final class RatisGroup implements Consensus {
 
   @Override
   public void transferLeadership(int worker) {
-    LeadershipNotices present = notices;
-    if (present != null) {
-      present.execute(() -> server.transferLeadership(worker));
-    }
+    soon(() -> server.transferLeadership(worker));
   }
 
   @Override
   public void changeMembers(List<PeerId> present, List<PeerId> members) {
-    LeadershipNotices told = notices;
-    if (told != null) {
-      told.execute(() -> server.changeMembers(node.introduced(present), node.introduced(members)));
-    }
+    soon(() -> server.changeMembers(node.introduced(present), node.introduced(members)));
   }
 
   @Override
   public void raiseTerm(long term) {
-    LeadershipNotices told = notices;
-    if (told != null) {
-      told.execute(() -> server.raiseTerm(term));
+    soon(() -> server.raiseTerm(term));
+  }
+
+  /** Does nothing before the start. */
+  private void soon(Runnable request) {
+    if (notices != null) {
+      notices.execute(request);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.kittenfs.raft.ratis;
 
+import com.google.common.io.Closer;
 import io.kittenfs.files.Directories;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
@@ -142,13 +143,10 @@ public final class RatisNode implements ConsensusNode {
     try {
       server.start();
     } catch (IOException | RuntimeException e) {
-      endedLeaders.close();
-      try {
-        server.close();
-      } catch (IOException | RuntimeException onClose) {
-        e.addSuppressed(onClose);
+      try (server;
+          endedLeaders) {
+        throw e;
       }
-      throw e;
     }
   }
 
@@ -161,8 +159,7 @@ public final class RatisNode implements ConsensusNode {
   public Consensus group(Group group, boolean create, Runnable led) {
     GroupServer part =
         new GroupServer(server, client, calls::incrementAndGet, RaftGroupId.valueOf(group.uuid()));
-    return new RatisGroup(
-        this, group, create, part, settings.directory().resolve(group.uuid().toString()), led);
+    return new RatisGroup(this, group, create, part, led);
   }
 
   @Override
@@ -260,22 +257,12 @@ public final class RatisNode implements ConsensusNode {
   public void close() throws IOException {
     endedLeaders.close();
     silentPeers.close();
-    IOException failure = null;
-    for (RatisGroup part : List.copyOf(open.values())) {
-      try {
-        part.close();
-      } catch (IOException e) {
-        if (failure != null) {
-          e.addSuppressed(failure);
-        }
-        failure = e;
-      }
-    }
-    server.close();
-    NameResolverRegistry.getDefaultRegistry().deregister(names);
-    NameResolverRegistry.getDefaultRegistry().deregister(ownNames);
-    if (failure != null) {
-      throw failure;
+    // Closes in reverse order.
+    try (Closer parts = Closer.create()) {
+      parts.register(() -> NameResolverRegistry.getDefaultRegistry().deregister(names));
+      parts.register(() -> NameResolverRegistry.getDefaultRegistry().deregister(ownNames));
+      parts.register(server);
+      open.values().forEach(parts::register);
     }
   }
 }

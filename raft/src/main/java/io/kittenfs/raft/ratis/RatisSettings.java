@@ -2,7 +2,6 @@ package io.kittenfs.raft.ratis;
 
 import io.kittenfs.model.PeerId;
 import io.kittenfs.tls.NodeTls;
-import io.kittenfs.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -53,34 +52,5 @@ public record RatisSettings(
           Duration.ofMinutes(10),
           keptBytes);
     }
-  }
-
-  /** Settings with the defaults. */
-  public RatisSettings(Path directory, String host, int port, PeerId self) {
-    this(
-        directory,
-        host,
-        port,
-        self,
-        Duration.ofMillis(1500),
-        Duration.ofSeconds(2),
-        Compaction.USUAL,
-        new NodeTls(TlsFiles.NONE));
-  }
-
-  /** These settings with other times until an election. */
-  public RatisSettings withElection(Duration min, Duration max) {
-    return new RatisSettings(directory, host, port, self, min, max, compaction, tls);
-  }
-
-  /** These settings with another compaction of the logs. */
-  public RatisSettings withCompaction(Compaction other) {
-    return new RatisSettings(directory, host, port, self, electionMin, electionMax, other, tls);
-  }
-
-  /** These settings with this node's TLS configuration. */
-  public RatisSettings withTls(NodeTls own) {
-    return new RatisSettings(
-        directory, host, port, self, electionMin, electionMax, compaction, own);
   }
 }

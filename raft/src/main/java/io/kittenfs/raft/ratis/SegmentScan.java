@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 
@@ -27,23 +26,11 @@ final class SegmentScan {
   /** A complete entry. */
   private record Entry(int end, long index) {}
 
-  /**
-   * @param start the index of the first entry
-   */
-  private SegmentScan(byte[] bytes, long start) {
-    this.bytes = bytes;
-    this.next = start;
-  }
-
   /** Reads this file. */
-  static SegmentScan of(LogFiles.Segment segment) throws IOException {
-    return of(segment.file(), segment.start());
-  }
-
-  private static SegmentScan of(Path file, long start) throws IOException {
-    SegmentScan scan = new SegmentScan(Files.readAllBytes(file), start);
-    scan.read();
-    return scan;
+  SegmentScan(LogFiles.Segment segment) throws IOException {
+    this.bytes = Files.readAllBytes(segment.file());
+    this.next = segment.start();
+    read();
   }
 
   private void read() {

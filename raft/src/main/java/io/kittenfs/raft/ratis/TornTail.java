@@ -37,7 +37,7 @@ final class TornTail {
       if (next >= 0 && segment.start() != next) {
         throw new IOException("entries " + next + " to " + (segment.start() - 1) + " are missing");
       }
-      SegmentScan scan = SegmentScan.of(segment);
+      SegmentScan scan = new SegmentScan(segment);
       if (segment.isOpen()) {
         repair(segment.file(), scan, afterPowerLoss);
       } else if (scan.nextIndex() != segment.end().getAsLong() + 1) {

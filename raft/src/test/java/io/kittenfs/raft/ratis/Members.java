@@ -137,10 +137,15 @@ final class Members implements Closeable {
   void startNode(int index) throws IOException {
     Duration timeout = electionTimeouts.apply(index);
     RatisSettings settings =
-        new RatisSettings(directoryOf(index), "127.0.0.1", 0, peer(index))
-            .withElection(timeout, timeout.multipliedBy(2))
-            .withCompaction(compactions.apply(index))
-            .withTls(tls);
+        new RatisSettings(
+            directoryOf(index),
+            "127.0.0.1",
+            0,
+            peer(index),
+            timeout,
+            timeout.multipliedBy(2),
+            compactions.apply(index),
+            tls);
     nodes[index] =
         new RatisNode(
             settings, peer -> Optional.ofNullable(address(index, peer)), new SystemScheduler());

@@ -9,11 +9,14 @@ import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -47,7 +50,11 @@ class OpenAndCloseTest {
               directory.resolve("late"),
               "127.0.0.1",
               other.getLocalPort(),
-              PeerId.random(0, new Random(1)));
+              PeerId.random(0, new Random(1)),
+              Duration.ofSeconds(1),
+              Duration.ofSeconds(2),
+              RatisSettings.Compaction.USUAL,
+              new NodeTls(TlsFiles.NONE));
       assertThatThrownBy(() -> new RatisNode(settings, peer -> null, new SystemScheduler()))
           .isInstanceOf(BindException.class);
     }

@@ -77,10 +77,10 @@ class TornTailTest {
   /** Finds the end of each entry by truncating the file: a scan ends at the last complete entry. */
   private static List<Integer> ends() throws IOException {
     List<Integer> found = new ArrayList<>();
-    for (int end = SegmentScan.of(open).validEnd(); end > 8; ) {
+    for (int end = new SegmentScan(open).validEnd(); end > 8; ) {
       found.add(0, end);
       Files.write(segment, Arrays.copyOf(whole, end - 1));
-      end = SegmentScan.of(open).validEnd();
+      end = new SegmentScan(open).validEnd();
     }
     return found;
   }

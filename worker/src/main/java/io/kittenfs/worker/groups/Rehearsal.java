@@ -9,6 +9,8 @@ import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,8 +68,15 @@ public final class Rehearsal {
 
   private RatisNode node(PeerId self) throws IOException {
     RatisSettings settings =
-        new RatisSettings(directory.resolve(self.toString()), "127.0.0.1", 0, self)
-            .withElection(ELECTION, ELECTION.multipliedBy(2));
+        new RatisSettings(
+            directory.resolve(self.toString()),
+            "127.0.0.1",
+            0,
+            self,
+            ELECTION,
+            ELECTION.multipliedBy(2),
+            RatisSettings.Compaction.USUAL,
+            new NodeTls(TlsFiles.NONE));
     RatisNode node =
         new RatisNode(
             settings, peer -> Optional.ofNullable(addresses.get(peer)), new SystemScheduler());

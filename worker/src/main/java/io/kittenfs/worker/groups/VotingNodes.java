@@ -80,10 +80,15 @@ public record VotingNodes(
 
   private ConsensusNode listenAt(PeerId self, Path logs, int at) throws IOException {
     return library.listen(
-        new RatisSettings(logs, host, at, self)
-            .withElection(times.electionMin(), times.electionMax())
-            .withCompaction(RatisSettings.Compaction.keeping(logKept))
-            .withTls(tls),
+        new RatisSettings(
+            logs,
+            host,
+            at,
+            self,
+            times.electionMin(),
+            times.electionMax(),
+            RatisSettings.Compaction.keeping(logKept),
+            tls),
         this::address,
         stores.scheduler());
   }

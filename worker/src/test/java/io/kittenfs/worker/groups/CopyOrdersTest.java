@@ -10,12 +10,15 @@ import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +53,15 @@ class CopyOrdersTest {
         WorkerIdentity.start(data, "native", InstantSource.system(), UUID::randomUUID);
     node =
         new RatisNode(
-            new RatisSettings(data.resolve("raft"), "127.0.0.1", 0, SELF),
+            new RatisSettings(
+                data.resolve("raft"),
+                "127.0.0.1",
+                0,
+                SELF,
+                Duration.ofMillis(1500),
+                Duration.ofSeconds(2),
+                RatisSettings.Compaction.USUAL,
+                new NodeTls(TlsFiles.NONE)),
             peer -> Optional.empty(),
             new SystemScheduler());
     CopyDirectories directories =
