@@ -1,8 +1,11 @@
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.wire.SlotReport;
@@ -22,6 +25,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -127,7 +131,11 @@ public final class ManyWorkers {
     NodeUrl url = NodeUrl.parse("http://127.0." + number / 250 + "." + (1 + number % 250) + ":9");
     new Registration(
             worker.identity,
-            new NodeClient(worker.identity::cluster),
+            new NodeClient(
+                worker.identity::cluster,
+                Optional.empty(),
+                new SystemMachine().connect(new NodeTls(TlsFiles.NONE)),
+                new SystemScheduler()),
             master,
             new RegistrationHooks(
                 () -> url,

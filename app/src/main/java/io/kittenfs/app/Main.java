@@ -72,7 +72,7 @@ public final class Main {
         .addSubcommand(new Share())
         .addSubcommand(new Backup())
         .addSubcommand(new Restore())
-        .addSubcommand(new Certificate(environment))
+        .addSubcommand(new Certificate())
         .addSubcommand(new AutoComplete.GenerateCompletion());
   }
 }

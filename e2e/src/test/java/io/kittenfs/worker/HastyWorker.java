@@ -2,6 +2,7 @@ package io.kittenfs.worker;
 
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.SlotStatus;
@@ -74,7 +75,7 @@ public final class HastyWorker implements MoveObserver {
     UUID uuid = WireJson.read(ask(url + "/health"), NodeHealth.class).uuid();
     NodeAddress destination = NodeAddress.of(NodeUrl.parse(url), uuid);
     int group = WireJson.read(ask(url + "/getindex"), Integer.class);
-    try (NodeClient client = new NodeClient(Optional::empty)) {
+    try (NodeClient client = TestClients.of(Optional::empty)) {
       new HttpDestination(client.http(), destination, group, new CancellableCalls(), refusal -> {})
           .own(List.of(there.arrival()), LAST_VERSION);
       while (client.map(destination, DEADLINE).table().epoch(slot) < there.epoch()) {

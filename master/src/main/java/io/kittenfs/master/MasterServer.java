@@ -27,6 +27,7 @@ import io.kittenfs.master.membership.WorkerProbe;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.WireName;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
@@ -38,7 +39,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
@@ -122,30 +122,6 @@ public final class MasterServer implements Closeable {
           maxGroups,
           keepDeleted);
     }
-
-    /** Settings with the defaults for a new cluster, the number of copies and replacements. */
-    public Settings(
-        HttpSettings http,
-        Path data,
-        EngineChoice engine,
-        Fsync fsync,
-        long minFree,
-        MasterTimes times,
-        boolean autoRebalance) {
-      this(
-          http,
-          data,
-          engine,
-          fsync,
-          minFree,
-          times,
-          false,
-          autoRebalance,
-          REPLACE_AFTER,
-          OptionalInt.empty(),
-          MAX_GROUPS,
-          KEEP_DELETED);
-    }
   }
 
   /**
@@ -217,7 +193,7 @@ public final class MasterServer implements Closeable {
     // Separate limits: feeds of events stay open, and must leave room for those of rebalances.
     LiveFeeds ofEvents = new LiveFeeds(ThreadBudget.FEEDS / 2, scheduler);
     LiveFeeds ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2, scheduler);
-    String fsync = settings.fsync().name().toLowerCase(Locale.ROOT);
+    String fsync = WireName.of(settings.fsync());
     boolean hasSecret = settings.http().secret().isPresent();
     node.open();
     Port.Service http =

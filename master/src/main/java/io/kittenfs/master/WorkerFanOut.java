@@ -4,6 +4,7 @@ import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.wire.WorkerEntries;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -57,7 +57,11 @@ final class FakeCopy {
     for (SlotRange range : order.revoked()) {
       owned
           .entrySet()
-          .removeIf(each -> range.contains(each.getKey()) && each.getValue() < range.epoch());
+          .removeIf(
+              each ->
+                  range.from() <= each.getKey()
+                      && each.getKey() <= range.to()
+                      && each.getValue() < range.epoch());
     }
     return this;
   }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
@@ -222,7 +223,7 @@ final class FakeWorker implements AutoCloseable {
             keepsDeleted,
             certificateEndsAt);
     // A new client each time, because a stopping master would wait for open connections.
-    try (NodeClient client = new NodeClient(Optional::empty)) {
+    try (NodeClient client = TestClients.of(Optional::empty)) {
       return client.heartbeat(
           NodeAddress.ofMaster(NodeUrl.parse(master.url())),
           heartbeat,
@@ -270,7 +271,11 @@ final class FakeWorker implements AutoCloseable {
     for (SlotRange range : reply.revoked()) {
       owned
           .entrySet()
-          .removeIf(each -> range.contains(each.getKey()) && each.getValue() < range.epoch());
+          .removeIf(
+              each ->
+                  range.from() <= each.getKey()
+                      && each.getKey() <= range.to()
+                      && each.getValue() < range.epoch());
     }
     orders = reply.orders();
   }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +36,12 @@ class FullDiskTest {
             Fsync.OFF,
             Long.MAX_VALUE,
             MasterTimes.USUAL.withGrace(Duration.ZERO),
-            true),
+            false,
+            true,
+            MasterServer.Settings.REPLACE_AFTER,
+            OptionalInt.empty(),
+            MasterServer.Settings.MAX_GROUPS,
+            MasterServer.Settings.KEEP_DELETED),
         InstantSource.system());
   }
 

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +58,12 @@ class HeartbeatsTest {
                     Fsync.OFF,
                     0,
                     MasterTimes.USUAL.withGrace(graceTime),
-                    true),
+                    false,
+                    true,
+                    MasterServer.Settings.REPLACE_AFTER,
+                    OptionalInt.empty(),
+                    MasterServer.Settings.MAX_GROUPS,
+                    MasterServer.Settings.KEEP_DELETED),
                 Engine.choose(TestEngine.choice(), data.resolve("native")),
                 new SpaceGuard(() -> Long.MAX_VALUE, 0),
                 clock,

@@ -38,7 +38,12 @@ class MasterOptionsTest {
                 Fsync.ALWAYS,
                 256_000_000,
                 MasterTimes.USUAL,
-                true));
+                false,
+                true,
+                MasterServer.Settings.REPLACE_AFTER,
+                OptionalInt.empty(),
+                MasterServer.Settings.MAX_GROUPS,
+                MasterServer.Settings.KEEP_DELETED));
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +39,12 @@ class StopOfAMasterTest {
             Fsync.OFF,
             0,
             MasterTimes.USUAL.withGrace(Duration.ZERO),
-            true),
+            false,
+            true,
+            MasterServer.Settings.REPLACE_AFTER,
+            OptionalInt.empty(),
+            MasterServer.Settings.MAX_GROUPS,
+            MasterServer.Settings.KEEP_DELETED),
         InstantSource.system());
   }
 

@@ -1,5 +1,6 @@
 package io.kittenfs.raft;
 
+import com.google.common.collect.Comparators;
 import io.kittenfs.tasks.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,8 +59,7 @@ final class CatchUp implements Closeable {
             pause.toSeconds(),
             e);
         boolean unused = scheduler.awaitUninterruptibly(closed, pause);
-        Duration longer = pause.multipliedBy(2);
-        pause = longer.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : longer;
+        pause = Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
       }
     }
   }

@@ -22,7 +22,7 @@ final class FakeRecovery implements Leadership {
     StoreView view = new StoreView(member.database()::get);
     for (int slot = 0; slot < FakeClients.SLOTS; slot++) {
       SlotState state = view.slot(slot);
-      if (state.isLeaving()) {
+      if (state.role().isLeaving()) {
         clients.submit(member, new MoveOutCommand.Abandon(slot, state.move()));
       }
     }

@@ -165,7 +165,7 @@ class PlantedFaultsTest {
             Changes changes = new Changes();
             for (int slot = 0; slot < FakeClients.SLOTS; slot++) {
               SlotState state = view.slot(slot);
-              if (state.isLeaving()) {
+              if (state.role().isLeaving()) {
                 changes.put(RowKeys.slot(slot), state.as(SlotRole.OWNED).encode());
               }
             }

@@ -2,8 +2,8 @@ package io.kittenfs.s3;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import io.kittenfs.model.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -44,12 +44,9 @@ record Checksum(Sink sink, Supplier<byte[]> result) {
   }
 
   private static Checksum ofDigest(String name) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance(name);
-      return new Checksum(digest::update, digest::digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has " + name, e);
-    }
+
+    MessageDigest digest = Digests.of(name);
+    return new Checksum(digest::update, digest::digest);
   }
 
   /** CRC-64/NVME, which Java lacks. */

@@ -9,6 +9,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.WireName;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
 import io.kittenfs.wire.KeyReplica;
@@ -73,7 +74,7 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
           LogStatus log = store.logStatus();
           return new KeyReplica(
               identity.index().orElseThrow(),
-              WorkerFacts.wireName(isShared ? log.role() : store.slots().status(slot).role()),
+              WireName.of(isShared ? log.role() : store.slots().status(slot).role()),
               store.slots().overview().epoch(slot),
               metadata.map(Metadata::etag).orElse(null),
               metadata.map(found -> found.digest().toString()).orElse(null),

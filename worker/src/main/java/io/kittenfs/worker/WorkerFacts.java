@@ -2,9 +2,12 @@ package io.kittenfs.worker;
 
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.WireName;
 import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.UsageStats;
+import io.kittenfs.wire.WorkerEntries;
 import io.kittenfs.worker.groups.Copy;
 import io.kittenfs.worker.groups.CopyKeeper;
 import io.kittenfs.worker.groups.OpenableStore;
@@ -13,7 +16,6 @@ import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -28,9 +30,6 @@ record WorkerFacts(
     Optional<Registration> registration,
     StoreOpener stores,
     Instant startedAt) {
-  static String wireName(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT);
-  }
 
   /** The URL of its master, if it has one. */
   Optional<NodeUrl> master() {
@@ -43,10 +42,10 @@ record WorkerFacts(
         identity.index().orElse(null),
         own.isOpen() ? "open" : "closed",
         url.last().toString(),
-        registration.map(it -> wireName(it.status().state())).orElse(null),
+        registration.map(it -> WireName.of(it.status().state())).orElse(null),
         NodeVersion.text(),
         stores.engine().name(),
-        wireName(stores.fsync()),
+        WireName.of(stores.fsync()),
         startedAt,
         Duration.between(startedAt, stores.clock().instant()).toSeconds(),
         stores.data().toFile().getUsableSpace(),
@@ -71,12 +70,12 @@ record WorkerFacts(
   }
 
   /** The worker's entry in {@code GET /gets}, in the same form as from a master. */
-  LocalStatus status(EntriesPage page) {
+  WorkerEntries status(EntriesPage page) {
     UsageStats held = page.figures();
-    return new LocalStatus(
+    return new WorkerEntries(
         identity.index().orElse(null),
         url.last().toString(),
-        "up",
+        MemberState.UP,
         held.keys(),
         held.bytes(),
         held.workerSize(),

@@ -12,8 +12,10 @@ import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.WireName;
 import io.kittenfs.store.Store;
 import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.wire.WorkerEntries;
 import io.kittenfs.worker.groups.Copy;
 import io.kittenfs.worker.groups.OpenableStore;
 import io.kittenfs.worker.registration.RegistrationStatus;
@@ -169,7 +171,7 @@ final class WorkerRoutes {
   }
 
   private static void describe(RegistrationStatus status, Map<String, Object> document) {
-    document.put("registration", WorkerFacts.wireName(status.state()));
+    document.put("registration", WireName.of(status.state()));
     if (status.detail() != null) {
       document.put("detail", status.detail());
     }
@@ -207,8 +209,8 @@ final class WorkerRoutes {
     }
   }
 
-  private Map<String, LocalStatus> ownEntry(Exchange exchange, Store store) {
-    LocalStatus status = facts.status(NodeLocalEntries.page(store, exchange));
+  private Map<String, WorkerEntries> ownEntry(Exchange exchange, Store store) {
+    WorkerEntries status = facts.status(NodeLocalEntries.page(store, exchange));
     return Map.of(identity.index().map(String::valueOf).orElse("none"), status);
   }
 }

@@ -10,6 +10,7 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
+import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.worker.groups.Copies;
@@ -169,7 +170,7 @@ public final class WorkerServer implements Closeable {
             identity.index().map(index -> "index " + index).orElse("no index yet"),
             data,
             engine.name(),
-            WorkerFacts.wireName(settings.fsync()));
+            WireName.of(settings.fsync()));
     registration.get().map(parts::register).ifPresent(Registration::start);
     cluster.start();
     return new WorkerServer(parts, url, cluster, http, port.url().port());

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Group;
@@ -51,7 +52,7 @@ class FilesBetweenMembersTest {
 
   @TempDir Path directory;
   private final BlobContent blob = GroupMember.blob(LARGE);
-  private final NodeClient client = new NodeClient(Optional::empty);
+  private final NodeClient client = TestClients.of(Optional::empty);
   private final ExecutorService executor = Executors.newFixedThreadPool(4);
   private GroupMember one;
   private GroupMember other;

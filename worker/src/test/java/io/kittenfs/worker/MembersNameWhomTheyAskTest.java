@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.kittenfs.client.NamedRecipients;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.BlobPeers;
@@ -33,7 +34,7 @@ class MembersNameWhomTheyAskTest {
   private static final byte[] BYTES = {1};
   private static final BlobContent BLOB = GroupMember.blob(BYTES);
 
-  private final NodeClient client = new NodeClient(() -> Optional.of(CLUSTER));
+  private final NodeClient client = TestClients.of(() -> Optional.of(CLUSTER));
   private NamedRecipients server;
 
   @BeforeEach

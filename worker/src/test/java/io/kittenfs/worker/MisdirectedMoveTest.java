@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
@@ -28,7 +29,7 @@ class MisdirectedMoveTest {
   @Test
   void onlyTheWorkerThatIsMeantSaysThatItDoesNotKnowAMove(@TempDir Path directory) {
     try (TwoWorkers workers = new TwoWorkers(directory);
-        NodeClient client = new NodeClient(Optional::empty)) {
+        NodeClient client = TestClients.of(Optional::empty)) {
       assertThat(own(client, workers.second, workers.second)).isEmpty();
       assertThatThrownBy(() -> own(client, workers.second, workers.first))
           .isInstanceOfSatisfying(

@@ -4,8 +4,6 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -25,11 +23,8 @@ public final class KeyHash {
   }
 
   static KeyHash of(byte[] utf8) {
-    try {
-      return new KeyHash(MessageDigest.getInstance("SHA-512/256").digest(utf8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java 17 has SHA-512/256", e);
-    }
+
+    return new KeyHash(Digests.of("SHA-512/256").digest(utf8));
   }
 
   /** The hash with these 32 bytes, which the caller must not change afterwards. */

@@ -43,9 +43,4 @@ public record SlotRange(int from, int to, long epoch) {
   public Stream<SlotRange> each() {
     return IntStream.rangeClosed(from, to).mapToObj(slot -> new SlotRange(slot, slot, epoch));
   }
-
-  /** Whether this slot is one of them. */
-  public boolean contains(int slot) {
-    return from <= slot && slot <= to;
-  }
 }

@@ -59,12 +59,7 @@ public final class SlotTable {
   /** How many slots each group owns, by its id; without {@link #NOBODY}. */
   public Map<Integer, Integer> counts() {
     Map<Integer, Integer> counts = new HashMap<>();
-    for (int from = 0, to = 1; to <= SLOTS; to++) {
-      if (to == SLOTS || groups[to] != groups[from]) {
-        counts.merge(groups[from], to - from, Integer::sum);
-        from = to;
-      }
-    }
+    ranges().forEach(it -> counts.merge((int) it[2], (int) (it[1] - it[0] + 1), Integer::sum));
     counts.remove(NOBODY);
     return counts;
   }

@@ -5,12 +5,15 @@ import java.util.Locale;
 
 /** An enum whose constants are written in lower case in JSON and in messages. */
 public interface WireName {
-  /** As {@link Enum#name}. */
-  String name();
 
   /** The name in lower case. */
   @JsonValue
   default String wireName() {
-    return name().toLowerCase(Locale.ROOT);
+    return of((Enum<?>) this);
+  }
+
+  /** The same for any enum. */
+  static String of(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

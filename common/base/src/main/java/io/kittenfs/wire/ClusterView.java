@@ -5,14 +5,14 @@ import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * What a node knows about its cluster. It is sent with every heartbeat in both directions and
@@ -47,14 +47,14 @@ public record ClusterView(
     if (version < 0 || nextIndex < 0 || nextIndex > Member.MAX_INDEX + 1) {
       throw new IllegalArgumentException("version or next_index out of range");
     }
-    Map<Integer, Member> sorted = byIndex(members);
+    List<Member> sorted = replaced(members, List.of(), Member::index);
     if (sorted.size() != members.size()) {
       throw new IllegalArgumentException("two members have the same index");
     }
-    if (!sorted.isEmpty() && sorted.keySet().stream().anyMatch(index -> index >= nextIndex)) {
+    if (sorted.stream().anyMatch(member -> member.index() >= nextIndex)) {
       throw new IllegalArgumentException("next_index is not above every member's index");
     }
-    members = List.copyOf(sorted.values());
+    members = sorted;
     slots = slots == null ? SlotTable.EMPTY : slots;
     groups = groups == null ? List.of() : sorted(groups);
     if (replicas != null && (replicas < 1 || replicas % 2 == 0)) {
@@ -100,12 +100,6 @@ public record ClusterView(
     this(cluster, version, nextIndex, members, SlotTable.EMPTY);
   }
 
-  private static TreeMap<Integer, Member> byIndex(Collection<Member> members) {
-    TreeMap<Integer, Member> sorted = new TreeMap<>();
-    members.forEach(member -> sorted.put(member.index(), member));
-    return sorted;
-  }
-
   /**
    * Applies changes to this view.
    *
@@ -113,25 +107,22 @@ public record ClusterView(
    *     have not changed
    */
   public ClusterView with(ClusterView changes) {
-    Map<Integer, Member> changed = byIndex(members);
-    changed.putAll(byIndex(changes.members));
-    Map<Integer, Group> changedGroups = byId(groups);
-    changedGroups.putAll(byId(changes.groups));
     return new ClusterView(
         changes.cluster,
         changes.version,
         changes.nextIndex,
-        List.copyOf(changed.values()),
+        replaced(members, changes.members, Member::index),
         slots.with(changes.slots),
-        List.copyOf(changedGroups.values()),
+        replaced(groups, changes.groups, Group::id),
         changes.replicas,
         changes.tokens.isEmpty() ? tokens : changes.tokens);
   }
 
-  private static Map<Integer, Group> byId(Collection<Group> groups) {
-    Map<Integer, Group> found = new HashMap<>();
-    groups.forEach(group -> found.put(group.id(), group));
-    return found;
+  /** One element for each id, by rising id; later ones replace earlier ones. */
+  private static <T> List<T> replaced(List<T> known, List<T> later, ToIntFunction<T> id) {
+    Map<Integer, T> byId = new TreeMap<>();
+    Stream.concat(known.stream(), later.stream()).forEach(it -> byId.put(id.applyAsInt(it), it));
+    return List.copyOf(byId.values());
   }
 
   /** The member with this index, tombstones included. */

@@ -54,25 +54,16 @@ public record GroupReport(
     Group.requireId(group);
   }
 
-  /** This report with other voting members; null if the copy does not know them. */
-  public GroupReport withAgreed(Configuration configuration) {
-    return with(slots, configuration);
-  }
-
   /** This report without the slots, for a worker that does not lead the group. */
   public GroupReport withoutSlots() {
-    return with(null, agreed);
-  }
-
-  private GroupReport with(SlotReport otherSlots, Configuration configuration) {
     return new GroupReport(
         group,
         term,
-        otherSlots,
+        null,
         applied,
         missingBlobs,
         problem,
-        configuration,
+        agreed,
         dissolved,
         divergentSlots,
         failed,

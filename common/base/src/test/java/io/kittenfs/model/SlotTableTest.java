@@ -71,7 +71,8 @@ class SlotTableTest {
     List<SlotRange> ranges = table.rangesOf(2);
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
       int wanted = slot;
-      List<SlotRange> with = ranges.stream().filter(range -> range.contains(wanted)).toList();
+      List<SlotRange> with =
+          ranges.stream().filter(range -> range.from() <= wanted && wanted <= range.to()).toList();
       assertThat(with).hasSize(table.group(slot) == 2 ? 1 : 0);
       assertThat(with).allMatch(range -> range.epoch() == table.epoch(wanted));
     }

@@ -6,9 +6,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.SystemScheduler;
-import io.kittenfs.tls.NodeTls;
-import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.EntriesPage;
@@ -27,7 +24,6 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
 
@@ -44,23 +40,10 @@ public final class NodeClient implements Closeable {
   private final NodeHttp http;
 
   /**
-   * A client with its own connections.
+   * A client with these connections, which it closes.
    *
    * @param cluster the cluster of this node, to which the nodes that it asks must belong; empty
    *     while unknown
-   */
-  public NodeClient(Supplier<Optional<UUID>> cluster) {
-    this(
-        cluster,
-        Optional.empty(),
-        new JettyConnections(UnaryOperator.identity(), new NodeTls(TlsFiles.NONE)),
-        new SystemScheduler());
-  }
-
-  /**
-   * A client with these connections, which it closes.
-   *
-   * @param cluster as above
    * @param secret the secret of the cluster, which proves to other nodes that this is one of them;
    *     empty when it has none
    */
@@ -152,11 +135,6 @@ public final class NodeClient implements Closeable {
   /** The same without a waiting thread. Failures complete the future. */
   public CompletableFuture<NodeHealth> askHealth(NodeAddress node, Duration deadline) {
     return http.ask(get(node, Target.of("/health")), deadline, NodeHealth.class);
-  }
-
-  /** The members that a master knows: {@code GET /workers}. */
-  public List<WorkerStatus> workers(NodeAddress master, Duration deadline) {
-    return List.of(http.call(get(master, Target.of("/workers")), deadline, WorkerStatus[].class));
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.LeasedPorts;
@@ -48,7 +49,7 @@ class NodeClientTest {
 
   private static final UUID WORKER = UUID.randomUUID();
 
-  private final NodeClient client = new NodeClient(Optional::empty);
+  private final NodeClient client = TestClients.of(Optional::empty);
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private HttpServer server;
   private NodeAddress node;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
@@ -28,7 +29,7 @@ class SmallReadsTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nKitten-Cluster: any\r\n";
   private static final String MEOW = OK + "ETag: \"1\"\r\nContent-Length: 4\r\n\r\nmeow";
 
-  private final NodeClient client = new NodeClient(() -> Optional.of(CLUSTER));
+  private final NodeClient client = TestClients.of(() -> Optional.of(CLUSTER));
   private ServerSocket server;
   private Socket owner;
   private String request;

@@ -235,13 +235,13 @@ final class Janitor implements Leadership, AutoCloseable {
         }
       }
     }
-    return slots.overview().all().stream().noneMatch(SlotStatus::isLeaving);
+    return slots.overview().all().stream().noneMatch(status -> status.role().isLeaving());
   }
 
   /** Abandons the moves that no thread leads: their slots would refuse writes forever. */
   private void endDeadMoves() {
     for (SlotStatus status : slots.overview().all()) {
-      if (status.isLeaving() && !moves.isLive(status.slot())) {
+      if (status.role().isLeaving() && !moves.isLive(status.slot())) {
         try {
           submit(new MoveOutCommand.Abandon(status.slot(), status.move()));
         } catch (Refusal itEndedMeanwhile) {

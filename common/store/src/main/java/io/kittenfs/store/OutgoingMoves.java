@@ -135,7 +135,7 @@ public final class OutgoingMoves {
     submitter.awaitReadable();
     StoreExport export = views.apply(arrival.slot());
     SlotState state = export.state();
-    if (state.isLeaving() && state.move() == arrival.move()) {
+    if (state.role().isLeaving() && state.move() == arrival.move()) {
       return export;
     }
     export.close();

@@ -35,11 +35,6 @@ public record PutRequest(
     this(value, fields, condition, ttl, Optional.empty());
   }
 
-  /** A value without an expiry time. */
-  PutRequest(StagedValue value, RepresentationFields fields, Precondition condition) {
-    this(value, fields, condition, Optional.empty());
-  }
-
   /**
    * The key under which the result is stored.
    *

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 
 /**
  * Reports the state and the counters of a store's slots, from the rows that its database keeps in
@@ -109,13 +110,13 @@ final class SlotReader {
   /** Decodes only the slots that changed, because each step of a move asks for a new summary. */
   private Summary summary(NavigableMap<byte[], byte[]> rows, Summary earlier) {
     StoreView now = new StoreView(rows::get);
-    BitSet changed =
-        earlier.rows().map(before -> changedSlots(before, rows)).orElseGet(this::allSlots);
+    IntPredicate changed =
+        earlier.rows().map(before -> changedSlots(before, rows)).orElse(slot -> true);
     List<Reading> readings = new ArrayList<>(slots);
     List<SlotStatus> all = new ArrayList<>(slots);
     Counters held = Counters.ZERO;
     for (int slot = 0; slot < slots; slot++) {
-      Reading reading = changed.get(slot) ? read(now, slot) : earlier.readings().get(slot);
+      Reading reading = changed.test(slot) ? read(now, slot) : earlier.readings().get(slot);
       readings.add(reading);
       if (reading.state().role() != SlotRole.NONE || reading.state().epoch() > 0) {
         all.add(reading.status());
@@ -128,18 +129,12 @@ final class SlotReader {
     return new Summary(Optional.of(rows), new SlotOverview(all, states.owned()), readings, held);
   }
 
-  private BitSet allSlots() {
-    BitSet all = new BitSet(slots);
-    all.set(0, slots);
-    return all;
-  }
-
   /** The slots with a row that differs. The database returns the same array until a row changes. */
-  private BitSet changedSlots(
+  private IntPredicate changedSlots(
       NavigableMap<byte[], byte[]> before, NavigableMap<byte[], byte[]> now) {
     // The format decides the state of a slot without a row.
     if (before.get(RowKeys.format()) != now.get(RowKeys.format())) {
-      return allSlots();
+      return slot -> true;
     }
     BitSet changed = new BitSet(slots);
     Iterator<Map.Entry<byte[], byte[]>> olds = before.entrySet().iterator();
@@ -158,7 +153,7 @@ final class SlotReader {
       old = order <= 0 ? Iterators.getNext(olds, null) : old;
       fresh = order >= 0 ? Iterators.getNext(news, null) : fresh;
     }
-    return changed;
+    return changed::get;
   }
 
   private static Reading read(StoreView now, int slot) {

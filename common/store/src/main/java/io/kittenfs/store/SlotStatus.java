@@ -19,24 +19,15 @@ import io.kittenfs.store.record.SlotState;
  */
 public record SlotStatus(
     int slot, SlotRole role, long epoch, long move, int peer, long keys, long bytes, long aside) {
-  /** The state of a slot with values alone. */
-  SlotStatus(int slot, SlotRole role, long epoch, long move, int peer, long keys, long bytes) {
-    this(slot, role, epoch, move, peer, keys, bytes, 0);
-  }
 
   /** The move of a released or importing slot, as its destination knows it. */
   public SlotArrival arrival() {
     return new SlotArrival(slot, epoch, move);
   }
 
-  /** Whether a move has begun here, and has not released the slot yet. */
-  boolean isLeaving() {
-    return role == SlotRole.MOVING || role == SlotRole.FROZEN;
-  }
-
   /** Whether the {@link #peer} may currently be taking the slot over. */
   public boolean mayArrive() {
-    return isLeaving() || role == SlotRole.RELEASED;
+    return role.isLeaving() || role == SlotRole.RELEASED;
   }
 
   /** Whether the store gave the slot to the {@link #peer}, which has it or will get it. */

@@ -109,7 +109,7 @@ final class SlotSweep {
   }
 
   private static List<KeyHash> hashes(List<byte[]> timeKeys) {
-    return timeKeys.stream().map(RowKeys::lastHashOf).toList();
+    return timeKeys.stream().map(RowKeys::hashOf).toList();
   }
 
   /**

@@ -271,8 +271,7 @@ public final class Store implements Closeable {
     // leader's log may begin with such entries, and a copy without them could not continue from
     // there.
     parts.makeDurable();
-    return PinnedCursor.open(
-        parts.database, parts.pins, view -> new StoreSnapshot(view, parts.files));
+    return PinnedCursor.open(parts.database, parts.pins, StoreSnapshot::new);
   }
 
   /**

@@ -125,7 +125,7 @@ public final class StoreExport implements Closeable {
     cursor.seek(RowKeys.changesFrom(slot, state.move(), after + 1));
     boolean more = cursor.nextWithin(prefix);
     while (more && (rows < limit || RowKeys.indexOf(cursor.key()) == last)) {
-      changed.add(RowKeys.lastHashOf(cursor.key()));
+      changed.add(RowKeys.hashOf(cursor.key()));
       last = RowKeys.indexOf(cursor.key());
       rows++;
       more = cursor.nextWithin(prefix);

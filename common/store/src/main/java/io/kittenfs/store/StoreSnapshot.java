@@ -1,17 +1,12 @@
 package io.kittenfs.store;
 
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.store.blob.BlobContent;
-import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.record.SnapshotFormat;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.util.function.Consumer;
 
 /**
@@ -22,42 +17,18 @@ import java.util.function.Consumer;
 public final class StoreSnapshot implements Closeable {
   private final PinnedCursor pinned;
   private final Cursor cursor;
-  private final BlobFiles files;
 
   /**
    * @param pinned is closed together with this snapshot
    */
-  StoreSnapshot(PinnedCursor pinned, BlobFiles files) {
+  StoreSnapshot(PinnedCursor pinned) {
     this.pinned = pinned;
     this.cursor = pinned.view();
-    this.files = files;
   }
 
   /** Passes on each large value, with constant memory; reads every record. */
   public void forEachBlob(Consumer<BlobContent> consumer) {
     BlobContent.forEach(cursor, consumer);
-  }
-
-  /**
-   * Writes the bytes of a large value.
-   *
-   * @throws KittenException INTERNAL when its file cannot be read here
-   * @throws IOException when the receiver or the disk fails
-   */
-  public void writeBlob(BlobContent blob, OutputStream out) throws IOException {
-    FileChannel file;
-    try {
-      file = files.read(blob.id());
-    } catch (IOException e) {
-      throw new KittenException(
-          ErrorCode.INTERNAL,
-          "The file " + blob.id().hex() + " of a value cannot be read on this node.",
-          e);
-    }
-    try (file) {
-      Channels.newInputStream(file).transferTo(out);
-    }
-    out.flush();
   }
 
   /**

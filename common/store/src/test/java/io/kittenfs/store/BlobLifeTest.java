@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -165,7 +166,8 @@ class BlobLifeTest {
                       new PutRequest(
                           staged,
                           RepresentationFields.ofType("text/plain"),
-                          new Precondition.None())))
+                          new Precondition.None(),
+                          Optional.empty())))
           .hasMessageContaining("Send it again");
     }
     assertThat(blobs()).isEmpty();

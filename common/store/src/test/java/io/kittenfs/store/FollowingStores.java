@@ -5,6 +5,8 @@ import io.kittenfs.store.blob.BlobContent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ final class FollowingStores {
         SnapshotInstall install = to.startInstall()) {
       byte[] rows = rows(snapshot);
       install.receiveRows(new ByteArrayInputStream(rows));
-      receiveMissing(snapshot, install);
+      receiveMissing(from, install);
       install.finish();
       return rows;
     }
@@ -37,18 +39,18 @@ final class FollowingStores {
     return rows.toByteArray();
   }
 
-  static byte[] bytes(StoreSnapshot snapshot, BlobContent blob) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    snapshot.writeBlob(blob, bytes);
-    return bytes.toByteArray();
+  static byte[] bytes(Store source, BlobContent blob) throws IOException {
+    try (FileChannel file = source.blobs().open(blob.id()).orElseThrow()) {
+      return Channels.newInputStream(file).readAllBytes();
+    }
   }
 
   /** Receives the missing large values; returns their number. */
-  static int receiveMissing(StoreSnapshot snapshot, SnapshotInstall install) throws IOException {
+  static int receiveMissing(Store source, SnapshotInstall install) throws IOException {
     List<BlobContent> missing = new ArrayList<>();
     install.forEachMissing(missing::add);
     for (BlobContent blob : missing) {
-      install.receive(blob, new ByteArrayInputStream(bytes(snapshot, blob)));
+      install.receive(blob, new ByteArrayInputStream(bytes(source, blob)));
     }
     return missing.size();
   }

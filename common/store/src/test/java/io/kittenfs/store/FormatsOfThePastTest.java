@@ -15,6 +15,7 @@ import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.InlineValue;
+import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -118,8 +119,8 @@ class FormatsOfThePastTest {
     RepresentationFields few = RepresentationFields.ofType("a/b");
     RepresentationFields many =
         new RepresentationFields(Map.of("Content-Type", "a/b", "Cache-Control", "x".repeat(1000)));
-    assertThat(IncomingRecord.of(record(many)).weight())
-        .isEqualTo(IncomingRecord.of(record(few)).weight() + 1000);
+    assertThat(IncomingRecord.of(Layer.VALUES, record(many)).weight())
+        .isEqualTo(IncomingRecord.of(Layer.VALUES, record(few)).weight() + 1000);
     assertThat(put(many).weight()).isEqualTo(put(few).weight() + 1000);
   }
 

@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,7 +111,8 @@ class LargeValueOnMajorityTest {
       try (ValueWriter writer = leader.newValue()) {
         writer.write(LARGE, 0, LARGE.length);
         PutRequest request =
-            new PutRequest(writer.finish(), RepresentationFields.ofType("text/plain"), ANY);
+            new PutRequest(
+                writer.finish(), RepresentationFields.ofType("text/plain"), ANY, Optional.empty());
         slots.beforeReplication = () -> leader.slots().outgoing().freeze(move);
         assertThatThrownBy(() -> leader.put(key, request)).isInstanceOf(SlotFrozenException.class);
         leader.slots().outgoing().abandon(List.of(move));

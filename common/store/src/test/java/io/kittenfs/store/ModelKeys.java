@@ -194,7 +194,7 @@ final class ModelKeys {
     for (int slot = 0; slot < slots.size(); slot++) {
       List<Long> epochs = new ArrayList<>();
       for (SlotRange range : page.slots()) {
-        if (range.contains(slot)) {
+        if (range.from() <= slot && slot <= range.to()) {
           epochs.add(range.epoch());
         }
       }

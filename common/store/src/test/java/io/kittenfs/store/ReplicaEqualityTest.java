@@ -112,10 +112,7 @@ class ReplicaEqualityTest {
     void install(Replica source) throws IOException {
       ByteArrayOutputStream rows = new ByteArrayOutputStream();
       try (StoreSnapshot snapshot =
-              PinnedCursor.open(
-                  source.database,
-                  new ExportPins(),
-                  view -> new StoreSnapshot(view, source.files));
+              PinnedCursor.open(source.database, new ExportPins(), StoreSnapshot::new);
           SnapshotInstall install =
               new SnapshotInstall(
                   databases,

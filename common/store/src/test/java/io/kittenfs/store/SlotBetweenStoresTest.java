@@ -236,7 +236,10 @@ class SlotBetweenStoresTest {
     source.checkPut(Key.of(first), new Precondition.None());
     PutRequest request =
         new PutRequest(
-            staged(source, 500), RepresentationFields.ofType("text/x"), new Precondition.None());
+            staged(source, 500),
+            RepresentationFields.ofType("text/x"),
+            new Precondition.None(),
+            Optional.empty());
     refuses(ErrorCode.SLOT_FROZEN, () -> source.put(Key.of(first), request));
     refuses(
         ErrorCode.SLOT_FROZEN, () -> source.delete(Key.of(first), new Precondition.None(), false));
@@ -255,7 +258,10 @@ class SlotBetweenStoresTest {
             source.put(
                 Key.of(first),
                 new PutRequest(
-                    late, RepresentationFields.ofType("text/x"), new Precondition.None())));
+                    late,
+                    RepresentationFields.ofType("text/x"),
+                    new Precondition.None(),
+                    Optional.empty())));
     assertThat(blobs("source")).isZero();
     assertThat(destination.metadata(Key.of(first))).isEmpty();
   }

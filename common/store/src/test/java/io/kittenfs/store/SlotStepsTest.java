@@ -100,7 +100,7 @@ class SlotStepsTest {
     assertThat(slots.all()).isEmpty();
     try (Store own = TestStores.open(directory.resolve("own"))) {
       assertThat(own.slots().all())
-          .containsExactly(new SlotStatus(0, SlotRole.OWNED, 0, 0, -1, 0, 0));
+          .containsExactly(new SlotStatus(0, SlotRole.OWNED, 0, 0, -1, 0, 0, 0));
       assertThat(own.slots().owned()).containsExactly(new SlotRange(0, 0, 0));
     }
     try (Store cluster =
@@ -119,7 +119,8 @@ class SlotStepsTest {
     slots.assign(SLOT, 5);
     TestStores.put(store, SlotFixture.key(SLOT, 0), "value");
     slots.assign(SLOT, 5);
-    assertThat(slots.status(SLOT)).isEqualTo(new SlotStatus(SLOT, SlotRole.OWNED, 5, 0, -1, 1, 5));
+    assertThat(slots.status(SLOT))
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.OWNED, 5, 0, -1, 1, 5, 0));
     refuses(ErrorCode.CONFLICT, () -> slots.assign(SLOT, 4));
     reopen();
     assertThat(TestStores.get(store, SlotFixture.key(SLOT, 0))).isPresent();
@@ -131,7 +132,8 @@ class SlotStepsTest {
     slots.assign(SLOT, 5);
     TestStores.put(store, SlotFixture.key(SLOT, 0), "value");
     slots.assign(SLOT, 23);
-    assertThat(slots.status(SLOT)).isEqualTo(new SlotStatus(SLOT, SlotRole.OWNED, 23, 0, -1, 1, 5));
+    assertThat(slots.status(SLOT))
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.OWNED, 23, 0, -1, 1, 5, 0));
     assertThat(TestStores.get(store, SlotFixture.key(SLOT, 0))).isPresent();
   }
 
@@ -158,7 +160,8 @@ class SlotStepsTest {
     SlotArrival move = released();
     refuses(ErrorCode.CONFLICT, () -> slots.assign(SLOT, 6));
     slots.assign(SLOT, 7);
-    assertThat(slots.status(SLOT)).isEqualTo(new SlotStatus(SLOT, SlotRole.OWNED, 7, 0, -1, 0, 0));
+    assertThat(slots.status(SLOT))
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.OWNED, 7, 0, -1, 0, 0, 0));
     ignores(() -> slots.outgoing().confirm(List.of(move)));
     ignores(() -> slots.outgoing().reclaim(List.of(move)));
     await().until(() -> new StoreCounts(store).generations() == 1);
@@ -169,7 +172,7 @@ class SlotStepsTest {
   void theStepsAtTheSource() {
     SlotArrival move = moving();
     assertThat(slots.status(SLOT))
-        .isEqualTo(new SlotStatus(SLOT, SlotRole.MOVING, 5, move.move(), DESTINATION, 1, 5));
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.MOVING, 5, move.move(), DESTINATION, 1, 5, 0));
     refuses(ErrorCode.CONFLICT, () -> slots.outgoing().beginMove(SLOT, DESTINATION));
     refuses(ErrorCode.CONFLICT, () -> slots.outgoing().release(List.of(move)));
     refuses(ErrorCode.CONFLICT, () -> slots.outgoing().freeze(arrival(6, move.move() - 1)));
@@ -185,7 +188,7 @@ class SlotStepsTest {
     assertThat(last).isGreaterThanOrEqualTo(move.move());
     assertThat(slots.outgoing().release(List.of(move))).isEqualTo(last);
     assertThat(slots.status(SLOT))
-        .isEqualTo(new SlotStatus(SLOT, SlotRole.RELEASED, 6, move.move(), DESTINATION, 1, 5));
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.RELEASED, 6, move.move(), DESTINATION, 1, 5, 0));
     ignores(() -> slots.outgoing().abandon(List.of(move)));
     refuses(ErrorCode.CONFLICT, () -> slots.outgoing().freeze(move));
     refuses(ErrorCode.NOT_OWNER, () -> slots.outgoing().beginMove(SLOT, DESTINATION));
@@ -193,7 +196,7 @@ class SlotStepsTest {
     slots.outgoing().confirm(List.of(move));
     slots.outgoing().confirm(List.of(move));
     assertThat(slots.status(SLOT))
-        .isEqualTo(new SlotStatus(SLOT, SlotRole.NONE, 6, 0, DESTINATION, 0, 0));
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.NONE, 6, 0, DESTINATION, 0, 0, 0));
     ignores(() -> slots.outgoing().reclaim(List.of(move)));
     await().until(() -> new StoreCounts(store).generations() == 0);
   }
@@ -231,7 +234,7 @@ class SlotStepsTest {
     slots.incoming().beginImport(arrival(6, 100), SOURCE);
     slots.incoming().beginImport(arrival(6, 100), SOURCE);
     assertThat(slots.status(SLOT))
-        .isEqualTo(new SlotStatus(SLOT, SlotRole.IMPORTING, 6, 100, SOURCE, 0, 0));
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.IMPORTING, 6, 100, SOURCE, 0, 0, 0));
     refuses(ErrorCode.CONFLICT, () -> slots.incoming().beginImport(arrival(6, 99), SOURCE));
     refuses(ErrorCode.CONFLICT, () -> slots.incoming().beginImport(arrival(5, 101), SOURCE));
     ignores(() -> assertThat(own(6, 99)).isFalse());
@@ -323,7 +326,8 @@ class SlotStepsTest {
     slots.outgoing().freeze(slots.outgoing().beginMove(third, DESTINATION));
     reopen();
     is(SlotRole.RELEASED, 6);
-    assertThat(slots.status(other)).isEqualTo(new SlotStatus(other, SlotRole.OWNED, 1, 0, 7, 0, 0));
+    assertThat(slots.status(other))
+        .isEqualTo(new SlotStatus(other, SlotRole.OWNED, 1, 0, 7, 0, 0, 0));
     assertThat(slots.status(third).role()).isEqualTo(SlotRole.OWNED);
     assertThat(slots.outgoing().beginMove(other, DESTINATION).move()).isGreaterThan(moving.move());
     slots.outgoing().reclaim(List.of(released));
@@ -341,7 +345,8 @@ class SlotStepsTest {
     is(SlotRole.MOVING, 5);
     revoke(9);
     revoke(9);
-    assertThat(slots.status(SLOT)).isEqualTo(new SlotStatus(SLOT, SlotRole.NONE, 9, 0, -1, 0, 0));
+    assertThat(slots.status(SLOT))
+        .isEqualTo(new SlotStatus(SLOT, SlotRole.NONE, 9, 0, -1, 0, 0, 0));
     refuses(ErrorCode.CONFLICT, () -> slots.outgoing().freeze(move));
     await().until(() -> new StoreCounts(store).generations() == 0);
     slots.incoming().beginImport(arrival(10, 1), SOURCE);

@@ -163,7 +163,7 @@ class SnapshotInstallTest {
       before.forEachBlob(blobs::add);
       assertThat(blobs).hasSize(2);
       for (BlobContent blob : blobs) {
-        assertThat(FollowingStores.bytes(before, blob)).isIn(large(2), large(3));
+        assertThat(FollowingStores.bytes(follower, blob)).isIn(large(2), large(3));
       }
     }
   }
@@ -180,7 +180,7 @@ class SnapshotInstallTest {
       install.receiveRows(new ByteArrayInputStream(rows));
       assertRefused(ErrorCode.CONFLICT, install::finish);
       assertThat(rows(follower)).isEqualTo(before);
-      assertThat(FollowingStores.receiveMissing(snapshot, install)).isEqualTo(2);
+      assertThat(FollowingStores.receiveMissing(leader, install)).isEqualTo(2);
       install.finish();
       assertFollowerIsWhatTheLeaderWas(rows);
     }
@@ -195,14 +195,14 @@ class SnapshotInstallTest {
       BlobContent first = blobs.get(0);
       try (SnapshotInstall install = follower.startInstall()) {
         assertThat(install.has(first)).isFalse();
-        install.receive(first, new ByteArrayInputStream(FollowingStores.bytes(snapshot, first)));
+        install.receive(first, new ByteArrayInputStream(FollowingStores.bytes(leader, first)));
       }
       reopenFollower();
       try (SnapshotInstall install = follower.startInstall()) {
         assertThat(install.has(first)).isTrue();
         byte[] rows = FollowingStores.rows(snapshot);
         install.receiveRows(new ByteArrayInputStream(rows));
-        assertThat(FollowingStores.receiveMissing(snapshot, install)).isEqualTo(1);
+        assertThat(FollowingStores.receiveMissing(leader, install)).isEqualTo(1);
         install.finish();
         assertFollowerIsWhatTheLeaderWas(rows);
       }
@@ -217,7 +217,7 @@ class SnapshotInstallTest {
       List<BlobContent> blobs = new ArrayList<>();
       snapshot.forEachBlob(blobs::add);
       BlobContent blob = blobs.get(0);
-      byte[] bytes = FollowingStores.bytes(snapshot, blob);
+      byte[] bytes = FollowingStores.bytes(leader, blob);
       bytes[LARGE / 2] ^= 1;
       assertRefused(
           ErrorCode.BAD_GATEWAY, () -> install.receive(blob, new ByteArrayInputStream(bytes)));
@@ -286,7 +286,7 @@ class SnapshotInstallTest {
     try (StoreSnapshot snapshot = leader.snapshot();
         SnapshotInstall install = follower.startInstall()) {
       install.receiveRows(new ByteArrayInputStream(FollowingStores.rows(snapshot)));
-      FollowingStores.receiveMissing(snapshot, install);
+      FollowingStores.receiveMissing(leader, install);
       follower.close();
       assertRefused(ErrorCode.UNAVAILABLE, install::finish);
     }

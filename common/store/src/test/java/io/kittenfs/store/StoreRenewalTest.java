@@ -68,7 +68,7 @@ class StoreRenewalTest {
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
         snapshot.writeRows(rows);
         install.receiveRows(new ByteArrayInputStream(rows.toByteArray()));
-        FollowingStores.receiveMissing(snapshot, install);
+        FollowingStores.receiveMissing(leader, install);
       }
       install.finish();
     }

@@ -116,7 +116,10 @@ public final class TestStores {
       return store.put(
           Key.of(key),
           new PutRequest(
-              writer.finish(), RepresentationFields.ofType("application/octet-stream"), condition));
+              writer.finish(),
+              RepresentationFields.ofType("application/octet-stream"),
+              condition,
+              Optional.empty()));
     }
   }
 

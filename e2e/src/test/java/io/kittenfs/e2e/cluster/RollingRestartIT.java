@@ -14,6 +14,7 @@ import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.client.routed.MapCache;
 import io.kittenfs.client.routed.OwnSlots;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.client.routed.UnreachableWorkers;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.model.Key;
@@ -151,7 +152,7 @@ class RollingRestartIT {
   @Test
   void noRequestFails() throws Exception {
     try (Cluster cluster = Cluster.startWithThreeCopies(directory, 3);
-        NodeClient nodes = new NodeClient(Optional::empty);
+        NodeClient nodes = TestClients.of(Optional::empty);
         Clients clients = new Clients()) {
       await().atMost(AT_MOST).until(() -> isAsBefore(cluster));
       store(cluster.master());

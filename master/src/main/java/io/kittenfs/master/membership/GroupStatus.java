@@ -133,10 +133,6 @@ public record GroupStatus(
   /** Whether a member is down, or reports that its copy does not take part. */
   private static boolean isAway(ClusterFacts facts, Group group, int worker) {
     return facts.isDown(worker)
-        || facts
-            .member(worker)
-            .flatMap(known -> known.reportOf(group.id()))
-            .filter(report -> !report.takesPart())
-            .isPresent();
+        || facts.reportOf(worker, group.id()).filter(report -> !report.takesPart()).isPresent();
   }
 }

@@ -35,21 +35,8 @@ public record MemberRecord(
     @JsonSetter(nulls = Nulls.AS_EMPTY) boolean draining,
     @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote) {
 
-  /** The record of a worker that is in no replicated group. */
-  MemberRecord(
-      int index,
-      String url,
-      UUID uuid,
-      String process,
-      long incarnation,
-      Instant createdAt,
-      boolean removed,
-      boolean draining) {
-    this(index, url, uuid, process, incarnation, createdAt, removed, draining, null);
-  }
-
   static MemberRecord reserved(int index, String url) {
-    return new MemberRecord(index, url, null, null, 0, null, false, false);
+    return new MemberRecord(index, url, null, null, 0, null, false, false, null);
   }
 
   static MemberRecord told(Member member) {

@@ -4,6 +4,7 @@ import static io.kittenfs.master.membership.ClusterFactsFixture.FIRST_GROUP;
 import static io.kittenfs.master.membership.ClusterFactsFixture.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.ChangeMembers;
 import io.kittenfs.master.registry.ChangeRebalance;
@@ -84,14 +85,14 @@ class MemberPlanTest {
 
   /** Reports the voters of the second group, as its leader. */
   private void agree(Configuration agreed) {
-    cluster.report(1, copy(SECOND, true, 20, 0).withAgreed(agreed));
+    cluster.report(1, Samples.withAgreed(copy(SECOND, true, 20, 0), agreed));
   }
 
   /**
    * Reports that another member of the second group has all data up to the entry with the voters.
    */
   private void hasAll(int worker, Configuration agreed) {
-    cluster.report(worker, copy(SECOND, false, 20, 0).withAgreed(agreed));
+    cluster.report(worker, Samples.withAgreed(copy(SECOND, false, 20, 0), agreed));
   }
 
   private Group second() {
@@ -122,8 +123,8 @@ class MemberPlanTest {
       for (int worker = 0; worker < 3; worker++) {
         cluster.report(
             worker,
-            copy(FIRST_GROUP + group, group == worker, 20, 0)
-                .withAgreed(configuration(5, 0, 1, 2)));
+            Samples.withAgreed(
+                copy(FIRST_GROUP + group, group == worker, 20, 0), configuration(5, 0, 1, 2)));
       }
     }
   }
@@ -138,12 +139,15 @@ class MemberPlanTest {
     assertThat(change(2)).isNull();
 
     Configuration four = configuration(30, 0, 1, 2, 3);
-    cluster.report(0, copy(FIRST_GROUP, true, 20, 0).withAgreed(four));
+    cluster.report(0, Samples.withAgreed(copy(FIRST_GROUP, true, 20, 0), four));
     take();
     assertThat(change(0)).as("not its leader").isEqualTo(removing(1));
-    cluster.report(0, copy(FIRST_GROUP, true, 20, 0).withAgreed(configuration(40, 0, 2, 3)));
-    cluster.report(2, copy(FIRST_GROUP, false, 20, 0).withAgreed(configuration(40, 0, 2, 3)));
-    cluster.report(3, copy(FIRST_GROUP, false, 20, 0).withAgreed(configuration(40, 0, 2, 3)));
+    cluster.report(
+        0, Samples.withAgreed(copy(FIRST_GROUP, true, 20, 0), configuration(40, 0, 2, 3)));
+    cluster.report(
+        2, Samples.withAgreed(copy(FIRST_GROUP, false, 20, 0), configuration(40, 0, 2, 3)));
+    cluster.report(
+        3, Samples.withAgreed(copy(FIRST_GROUP, false, 20, 0), configuration(40, 0, 2, 3)));
     take();
     assertThat(change(1)).as("three, two, three and one copies").isEqualTo(adding(3));
   }
@@ -354,7 +358,7 @@ class MemberPlanTest {
 
     hasAll(2, agreed);
     assertThat(isWhole()).isFalse();
-    cluster.report(3, copy(SECOND, false, 20, 1).withAgreed(agreed));
+    cluster.report(3, Samples.withAgreed(copy(SECOND, false, 20, 1), agreed));
     assertThat(isWhole()).isFalse();
     hasAll(3, configuration(29, 0, 1, 2));
     assertThat(isWhole()).isFalse();

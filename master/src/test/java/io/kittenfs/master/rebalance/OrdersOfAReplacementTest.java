@@ -61,7 +61,8 @@ class OrdersOfAReplacementTest {
   /** Reports that the group has agreed on these members, as its leader. */
   private void agree(long index, int... voters) {
     List<PeerId> peers = IntStream.of(voters).mapToObj(OrdersOfAReplacementTest::vote).toList();
-    cluster.report(1, copy(GROUP, true, 20, 0).withAgreed(new Configuration(index, 20, peers)));
+    cluster.report(
+        1, Samples.withAgreed(copy(GROUP, true, 20, 0), new Configuration(index, 20, peers)));
   }
 
   @Test

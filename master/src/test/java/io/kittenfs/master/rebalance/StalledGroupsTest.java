@@ -128,7 +128,7 @@ class StalledGroupsTest {
   @Test
   void membersThatDisagreeBrieflyFromTimeToTimeCauseNone() {
     for (int restart = 0; restart < 3; restart++) {
-      reports.put(1, copy(TERM, APPLIED, 0).withAgreed(null));
+      reports.put(1, Samples.withAgreed(copy(TERM, APPLIED, 0), null));
       assertThat(electionsWithin(15)).isEmpty();
       allAreUpToDate();
       assertThat(electionsWithin(15)).isEmpty();

@@ -91,7 +91,7 @@ class RowsBeforeGroupsTest {
         "{'index':1,'url':'http://b:1','uuid':'00000000-0000-0000-0000-000000000002',"
             + "'process':'p','incarnation':4,'created_at':'1970-01-01T00:00:00Z',"
             + "'removed':false,'draining':true}",
-        new MemberRecord(1, "http://b:1", new UUID(0, 2), "p", 4, Instant.EPOCH, false, true),
+        new MemberRecord(1, "http://b:1", new UUID(0, 2), "p", 4, Instant.EPOCH, false, true, null),
         MemberRecord.class);
   }
 

@@ -124,7 +124,8 @@ final class GroupElection {
     }
   }
 
-  private RaftRpcRequestProto request(RaftPeerId from, RaftPeerId to) {
+  /** The head of a request in this group. */
+  RaftRpcRequestProto request(RaftPeerId from, RaftPeerId to) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(from.toByteString())
         .setReplyId(to.toByteString())

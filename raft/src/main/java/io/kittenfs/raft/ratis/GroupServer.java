@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -32,7 +31,6 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -269,13 +267,7 @@ final class GroupServer {
     if (info.filter(it -> it.isLeader() && it.getCurrentTerm() < term).isEmpty()) {
       return;
     }
-    ByteString self = server.getId().toByteString();
-    RaftRpcRequestProto.Builder request =
-        RaftRpcRequestProto.newBuilder()
-            .setRequestorId(self)
-            .setReplyId(self)
-            .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
-            .setCallId(callIds.getAsLong());
+    RaftRpcRequestProto request = election().request(server.getId(), server.getId());
     try {
       server.requestVote(
           RequestVoteRequestProto.newBuilder()

@@ -3,6 +3,7 @@ package io.kittenfs.worker.groups;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.WireName;
 import io.kittenfs.store.SlotOverview;
 import io.kittenfs.store.SlotStatus;
 import io.kittenfs.store.Store;
@@ -11,7 +12,6 @@ import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.CopyDigest;
 import io.kittenfs.wire.GroupStatus;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Describes this worker's copy of a group to other nodes. */
@@ -29,7 +29,7 @@ public final class CopyReports {
     LogStatus log = store.logStatus();
     return new GroupStatus(
         group,
-        log.role().name().toLowerCase(Locale.ROOT),
+        WireName.of(log.role()),
         log.term(),
         log.leader().isPresent() ? log.leader().getAsInt() : null,
         log.applied(),

@@ -6,13 +6,13 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.api.DigestClaims;
 import io.kittenfs.api.PutHead;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Digests;
 import io.kittenfs.model.RepresentationFields;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -57,22 +57,14 @@ final class DigestCheck implements AutoCloseable {
     if (!wantsMd5) {
       return watched;
     }
-    md5 = new ParallelDigest(watched, digest("MD5"), cores);
+    md5 = new ParallelDigest(watched, Digests.of("MD5"), cores);
     return md5;
   }
 
   private MessageDigest begin(DigestClaims.Claim claim) {
-    MessageDigest digest = digest(claim.algorithm());
+    MessageDigest digest = Digests.of(claim.algorithm());
     digests.put(claim, digest);
     return digest;
-  }
-
-  private static MessageDigest digest(String algorithm) {
-    try {
-      return MessageDigest.getInstance(algorithm);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has " + algorithm, e);
-    }
   }
 
   /**

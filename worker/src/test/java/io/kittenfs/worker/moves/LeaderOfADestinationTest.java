@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.MapCache;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.http.Problem;
@@ -48,7 +49,7 @@ class LeaderOfADestinationTest {
                                 .write(exchange),
                         "version",
                         "group"));
-        NodeClient client = new NodeClient(Optional::empty)) {
+        NodeClient client = TestClients.of(Optional::empty)) {
       Destination destination =
           new HttpDestination(
               client.http(),

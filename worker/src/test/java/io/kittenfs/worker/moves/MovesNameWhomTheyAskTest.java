@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NamedRecipients;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
 import java.io.IOException;
@@ -33,7 +34,7 @@ class MovesNameWhomTheyAskTest {
   private static final SlotArrival ARRIVAL = new SlotArrival(1, 2, 3);
   private static final UUID WORKER = UUID.randomUUID();
 
-  private final NodeClient client = new NodeClient(() -> Optional.of(CLUSTER));
+  private final NodeClient client = TestClients.of(() -> Optional.of(CLUSTER));
   private NamedRecipients server;
 
   @BeforeEach

@@ -3,6 +3,7 @@ package io.kittenfs.worker.moves;
 import io.kittenfs.api.Openable;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.HttpService;
@@ -27,7 +28,7 @@ import java.util.UUID;
 final class MovingWorker implements AutoCloseable, StoreAccess {
   private final Path directory;
   private final UUID uuid = UUID.randomUUID();
-  private final NodeClient client = new NodeClient(Optional::empty);
+  private final NodeClient client = TestClients.of(Optional::empty);
   private final HttpService http;
   private volatile Store store;
 

@@ -14,6 +14,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.NodeAddress;
@@ -240,7 +241,7 @@ class SlotMoverTest {
     CountDownLatch receives = new CountDownLatch(1);
     CountDownLatch over = new CountDownLatch(1);
     HttpServer hanging = hangingDestination(receives, over);
-    try (NodeClient nodes = new NodeClient(Optional::empty)) {
+    try (NodeClient nodes = TestClients.of(Optional::empty)) {
       CancellableCalls running = new CancellableCalls();
       NodeUrl url = NodeUrl.parse("http://127.0.0.1:" + hanging.getAddress().getPort());
       Destination destination =

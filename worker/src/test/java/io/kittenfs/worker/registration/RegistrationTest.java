@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Samples;
@@ -43,7 +44,7 @@ class RegistrationTest {
   private static final UUID CLUSTER = UUID.randomUUID();
 
   @TempDir Path directory;
-  private final NodeClient client = new NodeClient(Optional::empty);
+  private final NodeClient client = TestClients.of(Optional::empty);
   private final BlockingQueue<String> stopCalls = new LinkedBlockingQueue<>();
   private final AtomicBoolean storeIsClosed = new AtomicBoolean();
   private final AtomicBoolean memoryIsShort = new AtomicBoolean();

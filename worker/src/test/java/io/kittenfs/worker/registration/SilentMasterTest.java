@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.SystemScheduler;
@@ -44,7 +45,7 @@ class SilentMasterTest {
   @TempDir Path directory;
   private final CountDownLatch asked = new CountDownLatch(1);
   private final CountDownLatch mayAnswer = new CountDownLatch(1);
-  private final NodeClient client = new NodeClient(Optional::empty);
+  private final NodeClient client = TestClients.of(Optional::empty);
   private WorkerIdentity identity;
   private StubMaster master;
 

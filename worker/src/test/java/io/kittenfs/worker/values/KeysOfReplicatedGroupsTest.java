@@ -12,6 +12,7 @@ import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.client.routed.Jitter;
 import io.kittenfs.client.routed.MapCache;
 import io.kittenfs.client.routed.OwnSlots;
+import io.kittenfs.client.routed.TestClients;
 import io.kittenfs.client.routed.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -61,7 +62,7 @@ class KeysOfReplicatedGroupsTest {
   private static final NodeAddress NOBODY =
       NodeAddress.of(new NodeUrl("127.0.0.1", LeasedPorts.next()), UUID.randomUUID());
 
-  private final NodeClient nodes = new NodeClient(() -> Optional.of(CLUSTER));
+  private final NodeClient nodes = TestClients.of(() -> Optional.of(CLUSTER));
   private final MapCache maps = new MapCache();
   private final Map<Integer, Instant> saidToBeDown = new ConcurrentHashMap<>();
   private final List<AutoCloseable> running = new ArrayList<>();

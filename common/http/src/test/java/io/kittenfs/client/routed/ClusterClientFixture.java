@@ -40,7 +40,7 @@ abstract class ClusterClientFixture {
   static final int GROUP = 65_536;
   static final UUID CLUSTER = UUID.randomUUID();
 
-  private final NodeClient nodes = new NodeClient(() -> Optional.of(CLUSTER));
+  private final NodeClient nodes = TestClients.of(() -> Optional.of(CLUSTER));
   final MapCache maps = new MapCache();
   final AdjustableClock clock = new AdjustableClock();
   final Map<Integer, Instant> saidToBeDown = new ConcurrentHashMap<>();

@@ -26,7 +26,7 @@ class NodesNameWhomTheyAskTest {
   private static final UUID CLUSTER = UUID.randomUUID();
   private static final UUID WORKER = UUID.randomUUID();
 
-  private final NodeClient client = new NodeClient(() -> Optional.of(CLUSTER));
+  private final NodeClient client = TestClients.of(() -> Optional.of(CLUSTER));
   private final OwnerClient slots = new OwnerClient(client.http());
   private NamedRecipients server;
 
@@ -55,7 +55,6 @@ class NodesNameWhomTheyAskTest {
     calls.put("explain", node -> client.explain(node, 65_536, Key.of("a"), DEADLINE).join());
     calls.put("askHealth", node -> client.askHealth(node, DEADLINE).join());
     calls.put("health", node -> client.health(node, DEADLINE));
-    calls.put("workers", node -> client.workers(node, DEADLINE));
     calls.put("worker", node -> client.worker(node, 1, DEADLINE));
     calls.put("gets", node -> client.gets(node, 1, DEADLINE));
     calls.put("entries", node -> client.entries(node, 1, DEADLINE));

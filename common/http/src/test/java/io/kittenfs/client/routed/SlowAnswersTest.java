@@ -49,7 +49,7 @@ class SlowAnswersTest {
 
   @Test
   void aBodyMayPauseLongerThanItsHeadIsAwaited() throws IOException {
-    NodeClient nodes = new NodeClient(Optional::empty);
+    NodeClient nodes = TestClients.of(Optional::empty);
     OwnerClient client = new OwnerClient(nodes.http(), Duration.ofMillis(PAUSE_MILLIS / 2));
     try (nodes;
         StandInWorker worker = new StandInWorker(SlowAnswersTest::answer)) {
@@ -100,7 +100,7 @@ class SlowAnswersTest {
 
   @Test
   void aLargeBodyThatIsTakenMayBeStoredSlowly() throws IOException {
-    try (NodeClient nodes = new NodeClient(Optional::empty);
+    try (NodeClient nodes = TestClients.of(Optional::empty);
         StandInWorker worker = new StandInWorker(SlowAnswersTest::storeSlowly)) {
       OwnerClient client = new OwnerClient(nodes.http(), Duration.ofMillis(PAUSE_MILLIS / 2));
       Awaitility.await()
@@ -114,7 +114,7 @@ class SlowAnswersTest {
   @Timeout(30)
   void aLargeBodyThatNobodyTakesMayGoToAnother() throws IOException {
     CountDownLatch end = new CountDownLatch(1);
-    try (NodeClient nodes = new NodeClient(Optional::empty);
+    try (NodeClient nodes = TestClients.of(Optional::empty);
         StandInWorker worker =
             new StandInWorker(exchange -> Uninterruptibles.awaitUninterruptibly(end))) {
       OwnerClient client = new OwnerClient(nodes.http(), Duration.ofMillis(PAUSE_MILLIS));

@@ -23,7 +23,7 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
     if (state.role() == SlotRole.OWNED && state.epoch() == epoch) {
       return null;
     }
-    if (state.isLeaving() || state.epoch() >= epoch) {
+    if (state.role().isLeaving() || state.epoch() >= epoch) {
       throw state.conflict(slot, "be assigned with epoch " + epoch);
     }
     if (state.role() == SlotRole.OWNED) {

@@ -24,9 +24,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Writes and reads the parts of encoded commands, and calculates the weight of those that vary in
- * size. Such a part begins with its length or number, which is checked against the remaining bytes
- * before memory is allocated. Reading throws any RuntimeException when the bytes are damaged.
+ * Writes and reads the parts of encoded commands, and calculates their weight. A part that varies
+ * in size begins with its length or number, which is checked against the remaining bytes before
+ * memory is allocated. Reading throws any RuntimeException when the bytes are damaged.
  */
 final class CommandParts {
   private static final byte NO_CONDITION = 0;
@@ -38,9 +38,6 @@ final class CommandParts {
 
   private static final long FOREVER = 0;
 
-  /** The size of an encoded range of slots. */
-  static final int RANGE_BYTES = 2 * Integer.BYTES + Long.BYTES;
-
   /** The maximum number of UTF-8 bytes for each char of a string. */
   private static final int BYTES_OF_CHAR_MAX = 3;
 
@@ -48,28 +45,57 @@ final class CommandParts {
   static final Map<Class<?>, Part<?>> BY_TYPE =
       Maps.uniqueIndex(
           List.of(
-              new Part<>(Integer.class, ByteBuffer::putInt, ByteBuffer::getInt),
-              new Part<>(Long.class, ByteBuffer::putLong, ByteBuffer::getLong),
               new Part<>(
-                  Boolean.class, (out, flag) -> out.put((byte) (flag ? 1 : 0)), CommandParts::flag),
-              new Part<>(byte[].class, CommandParts::putBytes, CommandParts::bytes),
+                  Integer.class, ByteBuffer::putInt, ByteBuffer::getInt, any -> Integer.BYTES),
+              new Part<>(Long.class, ByteBuffer::putLong, ByteBuffer::getLong, any -> Long.BYTES),
               new Part<>(
-                  Key.class, (out, key) -> putBytes(out, key.utf8()), in -> Key.ofUtf8(bytes(in))),
-              new Part<>(KeyHash.class, (out, hash) -> out.put(hash.bytes()), CommandParts::hash),
+                  Boolean.class,
+                  (out, flag) -> out.put((byte) (flag ? 1 : 0)),
+                  CommandParts::flag,
+                  any -> 1),
+              new Part<>(
+                  byte[].class,
+                  CommandParts::putBytes,
+                  CommandParts::bytes,
+                  all -> Integer.BYTES + all.length),
+              new Part<>(
+                  Key.class,
+                  (out, key) -> putBytes(out, key.utf8()),
+                  in -> Key.ofUtf8(bytes(in)),
+                  key -> Integer.BYTES + key.utf8().length),
+              new Part<>(
+                  KeyHash.class,
+                  (out, hash) -> out.put(hash.bytes()),
+                  CommandParts::hash,
+                  any -> KeyHash.BYTES),
               new Part<>(
                   BlobId.class,
                   (out, id) -> out.put(id.bytes()),
-                  in -> BlobId.of(bytes(in, BlobId.BYTES))),
+                  in -> BlobId.of(bytes(in, BlobId.BYTES)),
+                  any -> BlobId.BYTES),
               new Part<>(
-                  Layer.class, (out, layer) -> out.put(layer.code()), in -> Layer.ofCode(in.get())),
+                  Layer.class,
+                  (out, layer) -> out.put(layer.code()),
+                  in -> Layer.ofCode(in.get()),
+                  any -> 1),
               new Part<>(
                   SlotRange.class,
                   (out, range) ->
                       out.putInt(range.from()).putInt(range.to()).putLong(range.epoch()),
-                  in -> new SlotRange(in.getInt(), in.getInt(), in.getLong())),
-              new Part<>(Optional.class, CommandParts::putTtl, CommandParts::ttl),
-              new Part<>(Precondition.class, CommandParts::putCondition, CommandParts::condition),
-              new Part<>(IncomingRecord.class, CommandParts::putIncoming, CommandParts::incoming)),
+                  in -> new SlotRange(in.getInt(), in.getInt(), in.getLong()),
+                  any -> 2 * Integer.BYTES + Long.BYTES),
+              new Part<>(
+                  Optional.class, CommandParts::putTtl, CommandParts::ttl, any -> Long.BYTES),
+              new Part<>(
+                  Precondition.class,
+                  CommandParts::putCondition,
+                  CommandParts::condition,
+                  CommandParts::weight),
+              new Part<>(
+                  IncomingRecord.class,
+                  CommandParts::putIncoming,
+                  CommandParts::incoming,
+                  IncomingRecord::weight)),
           part -> Primitives.unwrap(part.type()));
 
   private CommandParts() {}
@@ -88,10 +114,6 @@ final class CommandParts {
 
   static byte[] bytes(ByteBuffer in) {
     return bytes(in, length(in));
-  }
-
-  static int weight(byte[] bytes) {
-    return Integer.BYTES + bytes.length;
   }
 
   private static byte[] bytes(ByteBuffer in, int length) {
@@ -183,10 +205,6 @@ final class CommandParts {
 
   static StoredRecord record(ByteBuffer in) {
     return StoredRecord.decode(bytes(in));
-  }
-
-  static int weight(StoredRecord record) {
-    return Integer.BYTES + record.weight();
   }
 
   /** The weight of a record that would consist of these parts. */

@@ -46,9 +46,4 @@ public record DeleteCommand(int slot, KeyHash hash, Precondition condition, long
     }
     return present.or(() -> forgotten.map(StoredRecord::metadata));
   }
-
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight() + CommandParts.weight(condition);
-  }
 }

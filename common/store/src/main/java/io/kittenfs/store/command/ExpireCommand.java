@@ -44,9 +44,4 @@ public record ExpireCommand(int slot, List<KeyHash> hashes, long nowMillis)
     }
     return gone;
   }
-
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight() + KeyHash.BYTES * hashes.size();
-  }
 }

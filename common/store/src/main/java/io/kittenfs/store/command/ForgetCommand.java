@@ -32,9 +32,4 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
     }
     return null;
   }
-
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight() + KeyHash.BYTES * hashes.size();
-  }
 }

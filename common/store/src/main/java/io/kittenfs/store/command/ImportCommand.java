@@ -68,11 +68,6 @@ public final class ImportCommand {
     public Stream<BlobValue> blobs() {
       return records.stream().flatMap(incoming -> incoming.blob().stream());
     }
-
-    @Override
-    public int weight() {
-      return StoreCommand.super.weight() + records.stream().mapToInt(IncomingRecord::weight).sum();
-    }
   }
 
   /**

@@ -15,10 +15,6 @@ import java.util.Optional;
  * @param layer that of the record; {@link Layer#VALUES} for a removal
  */
 public record IncomingRecord(KeyHash hash, Optional<StoredRecord> record, Layer layer) {
-  /** The record of a key at the source. */
-  public static IncomingRecord of(StoredRecord record) {
-    return of(Layer.VALUES, record);
-  }
 
   /** The record of a key in a layer at the source. */
   public static IncomingRecord of(Layer layer, StoredRecord record) {
@@ -42,6 +38,6 @@ public record IncomingRecord(KeyHash hash, Optional<StoredRecord> record, Layer 
 
   /** An upper bound of its size in a command, in bytes. */
   public int weight() {
-    return 1 + record.map(CommandParts::weight).orElse(KeyHash.BYTES);
+    return 1 + record.map(it -> Integer.BYTES + it.weight()).orElse(KeyHash.BYTES);
   }
 }

@@ -19,9 +19,4 @@ public record KeepingCommand<R>(StoreCommand<R> change) implements StoreCommand<
   public Stream<BlobValue> blobs() {
     return change.blobs();
   }
-
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight() + change.weight();
-  }
 }

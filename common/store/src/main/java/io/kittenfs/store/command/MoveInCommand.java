@@ -121,11 +121,6 @@ public final class MoveInCommand {
     public Stream<BlobValue> blobs() {
       return records.stream().flatMap(incoming -> incoming.blob().stream());
     }
-
-    @Override
-    public int weight() {
-      return StoreCommand.super.weight() + records.stream().mapToInt(IncomingRecord::weight).sum();
-    }
   }
 
   /**

@@ -120,6 +120,6 @@ public record OnceCommand(
 
   @Override
   public int weight() {
-    return StoreCommand.super.weight() + RESULT_BYTES_MAX + change.weight();
+    return StoreCommand.super.weight() + RESULT_BYTES_MAX;
   }
 }

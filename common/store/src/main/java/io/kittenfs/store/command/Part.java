@@ -1,7 +1,6 @@
 package io.kittenfs.store.command;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -10,12 +9,25 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Writes and reads values of one type in an encoded command. */
-record Part<T>(Class<T> type, BiConsumer<ByteBuffer, T> writer, Function<ByteBuffer, T> reader) {
+/**
+ * Writes and reads values of one type in an encoded command.
+ *
+ * @param weight an upper bound of the size of a value, calculated without encoding it
+ */
+record Part<T>(
+    Class<T> type,
+    BiConsumer<ByteBuffer, T> writer,
+    Function<ByteBuffer, T> reader,
+    ToIntFunction<T> weight) {
   void write(ByteBuffer out, Object value) {
     writer.accept(out, type.cast(value));
+  }
+
+  int weigh(Object value) {
+    return weight.applyAsInt(type.cast(value));
   }
 
   /** Lists of these elements. */
@@ -23,7 +35,8 @@ record Part<T>(Class<T> type, BiConsumer<ByteBuffer, T> writer, Function<ByteBuf
     return new Part<>(
         List.class,
         (out, list) -> CommandParts.putList(out, (List<?>) list, element::write),
-        in -> CommandParts.list(in, element.reader()));
+        in -> CommandParts.list(in, element.reader()),
+        list -> Integer.BYTES + ((List<?>) list).stream().mapToInt(element::weigh).sum());
   }
 
   /** Records of a class: their components, one after the other. */
@@ -37,15 +50,25 @@ record Part<T>(Class<T> type, BiConsumer<ByteBuffer, T> writer, Function<ByteBuf
         type,
         (out, record) -> {
           for (int i = 0; i < components.length; i++) {
-            Method accessor = components[i].getAccessor();
-            parts.get(i).write(out, call(() -> accessor.invoke(record)));
+            parts.get(i).write(out, value(components[i], record));
           }
         },
         in -> {
           Object[] values = new Object[components.length];
           Arrays.setAll(values, i -> parts.get(i).reader().apply(in));
           return call(() -> constructor.newInstance(values));
+        },
+        record -> {
+          int sum = 0;
+          for (int i = 0; i < components.length; i++) {
+            sum += parts.get(i).weigh(value(components[i], record));
+          }
+          return sum;
         });
+  }
+
+  private static Object value(RecordComponent component, Record record) {
+    return call(() -> component.getAccessor().invoke(record));
   }
 
   private static <T> T call(Callable<T> reflection) {

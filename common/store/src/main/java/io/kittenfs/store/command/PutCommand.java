@@ -82,9 +82,9 @@ public record PutCommand(
     return BlobValue.of(value).stream();
   }
 
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight()
+  int weightOfParts() {
+    return Integer.BYTES
+        + Long.BYTES
         + CommandParts.weight(condition)
         + CommandParts.weightOfRecord(key, fields, value);
   }

@@ -29,9 +29,4 @@ public record RevokeCommand(List<SlotRange> ranges) implements StoreCommand<Void
           slot, state.as(SlotRole.NONE).withEpoch(epoch).withMove(0, SlotState.NOBODY));
     }
   }
-
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight() + CommandParts.RANGE_BYTES * ranges.size();
-  }
 }

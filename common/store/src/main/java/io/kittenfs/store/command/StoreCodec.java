@@ -48,7 +48,11 @@ public final class StoreCodec implements CommandCodec {
               WITHOUT_TOUCH,
               2,
               PutCommand.class,
-              new Part<>(PutCommand.class, (out, put) -> put.encode(out), PutCommand::decode)),
+              new Part<>(
+                  PutCommand.class,
+                  (out, put) -> put.encode(out),
+                  PutCommand::decode,
+                  PutCommand::weightOfParts)),
           format(WITHOUT_TOUCH, 3, DeleteCommand.class),
           format(WITHOUT_TOUCH, 4, ExpireCommand.class),
           format(WITHOUT_TOUCH, 5, ClearCommand.class),
@@ -97,8 +101,17 @@ public final class StoreCodec implements CommandCodec {
       return Part.ofList(part(((ParameterizedType) type).getActualTypeArguments()[0]));
     }
     return raw == StoreCommand.class
-        ? new Part<>(StoreCommand.class, (out, inner) -> write(inner, out), StoreCodec::read)
+        ? new Part<>(
+            StoreCommand.class,
+            (out, inner) -> write(inner, out),
+            StoreCodec::read,
+            StoreCommand::weight)
         : Objects.requireNonNull(CommandParts.BY_TYPE.get(raw), type::toString);
+  }
+
+  /** As {@link Command#weight}. */
+  static int weight(StoreCommand<?> command) {
+    return HEADER_BYTES + BY_TYPE.get(command.getClass()).fields().weigh(command);
   }
 
   @Override

@@ -54,4 +54,9 @@ public sealed interface StoreCommand<R> extends Command<R>
   default Stream<BlobValue> blobs() {
     return Stream.empty();
   }
+
+  @Override
+  default int weight() {
+    return StoreCodec.weight(this);
+  }
 }

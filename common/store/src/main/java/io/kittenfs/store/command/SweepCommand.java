@@ -30,11 +30,6 @@ public final class SweepCommand {
       }
       return null;
     }
-
-    @Override
-    public int weight() {
-      return StoreCommand.super.weight() + KeyHash.BYTES * hashes.size();
-    }
   }
 
   /**
@@ -71,12 +66,6 @@ public final class SweepCommand {
       }
       return null;
     }
-
-    @Override
-    public int weight() {
-      return StoreCommand.super.weight()
-          + databaseKeys.stream().mapToInt(CommandParts::weight).sum();
-    }
   }
 
   /**
@@ -89,11 +78,6 @@ public final class SweepCommand {
     public Void apply(StoreTransaction transaction) {
       ids.forEach(transaction::forgetDeadBlob);
       return null;
-    }
-
-    @Override
-    public int weight() {
-      return StoreCommand.super.weight() + BlobId.BYTES * ids.size();
     }
   }
 }

@@ -47,9 +47,4 @@ public record TouchCommand(
     transaction.logChange(slot, state, hash);
     return Optional.of(touched.metadata());
   }
-
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight() + CommandParts.weight(condition);
-  }
 }

@@ -47,9 +47,4 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     transaction.logChange(slot, state, hash);
     return Optional.of(restored.metadata());
   }
-
-  @Override
-  public int weight() {
-    return StoreCommand.super.weight() + CommandParts.weight(condition);
-  }
 }

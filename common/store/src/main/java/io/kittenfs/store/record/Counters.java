@@ -21,33 +21,26 @@ public record Counters(long keys, long bytes, long blobBytes, long digestHigh, l
 
   /** The counters with one more record. */
   public Counters plus(StoredRecord record) {
-    ByteBuffer digest = record.digest();
-    long high = digest.getLong();
-    long low = digest.getLong();
-    long sum = digestLow + low;
-    long carry = Long.compareUnsigned(sum, low) < 0 ? 1 : 0;
-    long size = record.metadata().size();
-    return new Counters(
-        keys + 1,
-        bytes + size,
-        blobBytes + (record.blob().isPresent() ? size : 0),
-        digestHigh + high + carry,
-        sum);
+    return plus(of(record));
   }
 
   /** The counters without a record that they include. */
   public Counters minus(StoredRecord record) {
-    ByteBuffer digest = record.digest();
-    long high = digest.getLong();
-    long low = digest.getLong();
-    long borrow = Long.compareUnsigned(digestLow, low) < 0 ? 1 : 0;
-    long size = record.metadata().size();
+    Counters one = of(record);
+    long borrow = Long.compareUnsigned(digestLow, one.digestLow) < 0 ? 1 : 0;
     return new Counters(
         keys - 1,
-        bytes - size,
-        blobBytes - (record.blob().isPresent() ? size : 0),
-        digestHigh - high - borrow,
-        digestLow - low);
+        bytes - one.bytes,
+        blobBytes - one.blobBytes,
+        digestHigh - one.digestHigh - borrow,
+        digestLow - one.digestLow);
+  }
+
+  private static Counters of(StoredRecord record) {
+    ByteBuffer digest = record.digest();
+    long size = record.metadata().size();
+    long inBlob = record.blob().isPresent() ? size : 0;
+    return new Counters(1, size, inBlob, digest.getLong(), digest.getLong());
   }
 
   /** The sum of both. */

@@ -195,17 +195,10 @@ public final class RowKeys {
     return ByteBuffer.wrap(changeKey).getLong(MOVE_BYTES);
   }
 
-  /** The hash at the end of the database key of an expiry or a change. */
-  public static KeyHash lastHashOf(byte[] databaseKey) {
+  /** The hash at the end of the database key of a record, an expiry or a change. */
+  public static KeyHash hashOf(byte[] databaseKey) {
     return KeyHash.ofBytes(
         Arrays.copyOfRange(databaseKey, databaseKey.length - KeyHash.BYTES, databaseKey.length));
-  }
-
-  /** The hash in a record's database key. */
-  public static KeyHash hashOf(byte[] recordKey) {
-    byte[] hash = new byte[KeyHash.BYTES];
-    ByteBuffer.wrap(recordKey, GENERATION_BYTES, KeyHash.BYTES).get(hash);
-    return KeyHash.ofBytes(hash);
   }
 
   /** The slot in the database key of a slot, a generation, or anything in one. */
@@ -244,9 +237,7 @@ public final class RowKeys {
 
   /** The part after the family byte: the UTF-8 of a name, or the id of a blob. */
   public static byte[] withoutFamily(byte[] databaseKey) {
-    byte[] rest = new byte[databaseKey.length - 1];
-    System.arraycopy(databaseKey, 1, rest, 0, rest.length);
-    return rest;
+    return Arrays.copyOfRange(databaseKey, 1, databaseKey.length);
   }
 
   private static ByteBuffer ofMove(int slot, long move, int bytes) {

@@ -26,6 +26,11 @@ public enum SlotRole {
     return this == OWNED || this == MOVING || this == FROZEN;
   }
 
+  /** Whether the slot is still here, but is moving to another store. */
+  public boolean isLeaving() {
+    return this == MOVING || this == FROZEN;
+  }
+
   byte code() {
     return code;
   }

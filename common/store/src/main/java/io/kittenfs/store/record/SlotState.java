@@ -3,9 +3,9 @@ package io.kittenfs.store.record;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.model.WireName;
 import io.kittenfs.store.SlotStatus;
 import java.nio.ByteBuffer;
-import java.util.Locale;
 import java.util.OptionalInt;
 
 /**
@@ -74,11 +74,6 @@ public record SlotState(
     return role == step && move == ofMove;
   }
 
-  /** Whether the slot is still owned here, but is moving to another store. */
-  public boolean isLeaving() {
-    return role == SlotRole.MOVING || role == SlotRole.FROZEN;
-  }
-
   /** Whether data that was read in one of these states is also valid in the other. */
   public boolean showsTheSameAs(SlotState other) {
     return epoch == other.epoch && generation == other.generation;
@@ -104,7 +99,7 @@ public record SlotState(
             + " cannot "
             + step
             + ": its state here is "
-            + role.name().toLowerCase(Locale.ROOT)
+            + WireName.of(role)
             + ", epoch "
             + epoch
             + ", move "

@@ -2,8 +2,8 @@ package io.kittenfs.store.record;
 
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.SlotRange;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The states of all slots, as of one moment. Immutable. */
 public final class SlotStates {
@@ -52,23 +52,10 @@ public final class SlotStates {
 
   /** The owned slots; neighbours with the same epoch form one range. */
   public List<SlotRange> owned() {
-    List<SlotRange> ranges = new ArrayList<>();
-    int from = 0;
-    while (from < states.length) {
-      int to = from;
-      while (to + 1 < states.length && isSameOwner(from, to + 1)) {
-        to++;
-      }
-      if (states[from].role().isOwner()) {
-        ranges.add(new SlotRange(from, to, states[from].epoch()));
-      }
-      from = to + 1;
-    }
-    return ranges;
-  }
-
-  private boolean isSameOwner(int one, int other) {
-    return states[one].role().isOwner() == states[other].role().isOwner()
-        && states[one].epoch() == states[other].epoch();
+    return SlotRange.joined(
+        IntStream.range(0, states.length)
+            .filter(slot -> states[slot].role().isOwner())
+            .mapToObj(slot -> new SlotRange(slot, slot, states[slot].epoch()))
+            .toList());
   }
 }

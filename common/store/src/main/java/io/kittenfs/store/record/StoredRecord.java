@@ -3,13 +3,12 @@ package io.kittenfs.store.record;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -71,12 +70,9 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
 
   /** 128 bits that change with everything on which the copies of this record must agree. */
   ByteBuffer digest() {
-    try {
-      byte[] all = MessageDigest.getInstance("SHA-256").digest(header(0).array());
-      return ByteBuffer.wrap(all, 0, 2 * Long.BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+
+    byte[] all = Digests.of("SHA-256").digest(header(0).array());
+    return ByteBuffer.wrap(all, 0, 2 * Long.BYTES);
   }
 
   /** The row, as {@link #decode} reads it. */

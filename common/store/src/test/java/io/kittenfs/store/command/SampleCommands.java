@@ -51,9 +51,9 @@ final class SampleCommands {
     StagedValue large = new BlobValue(blob, 1L << 33, DIGEST, 0);
     List<IncomingRecord> arrivals =
         List.of(
-            IncomingRecord.of(record(key, fields, inline)),
+            IncomingRecord.of(Layer.VALUES, record(key, fields, inline)),
             IncomingRecord.removal(other),
-            IncomingRecord.of(record(Key.of("large"), type, large)));
+            IncomingRecord.of(Layer.VALUES, record(Key.of("large"), type, large)));
     long now = 1_700_000_000_000L;
     long epoch = 0x0102030405060708L;
     long move = 0x1112131415161718L;

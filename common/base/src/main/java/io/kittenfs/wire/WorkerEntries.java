@@ -1,10 +1,6 @@
-package io.kittenfs.master;
+package io.kittenfs.wire;
 
 import io.kittenfs.model.MemberState;
-import io.kittenfs.wire.EntriesPage;
-import io.kittenfs.wire.EntryInfo;
-import io.kittenfs.wire.UsageStats;
-import io.kittenfs.wire.WorkerStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +8,7 @@ import java.util.Optional;
 /**
  * A worker in the answer to {@code GET /gets}.
  *
- * @param index its number
+ * @param index its number; null from a worker that has none yet
  * @param url its address
  * @param state up, suspect or down
  * @param keys node-local keys
@@ -24,8 +20,8 @@ import java.util.Optional;
  * @param next the key after which the list continues; null when it is complete, or when the worker
  *     did not answer
  */
-record WorkerEntries(
-    int index,
+public record WorkerEntries(
+    Integer index,
     String url,
     MemberState state,
     long keys,
@@ -37,7 +33,7 @@ record WorkerEntries(
     String next) {
 
   /** A worker with its answer, or else with its last known figures. */
-  static WorkerEntries of(WorkerStatus status, Optional<EntriesPage> page) {
+  public static WorkerEntries of(WorkerStatus status, Optional<EntriesPage> page) {
     UsageStats figures =
         page.map(EntriesPage::figures)
             .orElseGet(() -> new UsageStats(status.keys(), status.bytes(), status.workerSize()));
