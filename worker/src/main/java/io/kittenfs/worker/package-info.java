@@ -1,5 +1,5 @@
 /**
- * The worker: its two stores (node-local keys, cluster keys), its routes, its command line. Uses
- * {@code registration}, {@code moves} and everything of the common module.
+ * The worker: its wiring, its routes and its command line. Uses {@code groups}, {@code values},
+ * {@code registration}, {@code moves} and the common modules.
  */
 package io.kittenfs.worker;

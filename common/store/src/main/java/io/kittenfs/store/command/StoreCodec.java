@@ -105,7 +105,7 @@ public final class StoreCodec implements CommandCodec {
             StoreCommand.class,
             (out, inner) -> write(inner, out),
             StoreCodec::read,
-            StoreCommand::weight)
+            inner -> inner.weight())
         : Objects.requireNonNull(CommandParts.BY_TYPE.get(raw), type::toString);
   }
 
