@@ -109,6 +109,22 @@ final class RandomRun {
   private void check(SimulatedCluster cluster, RandomRequests requests) {
     // A file that a lost connection was bringing cannot be fetched until that connection times out.
     cluster.client().bePatient(SimulatedRequest.SERVER_IDLE_TIMEOUT);
+    List<String> present = readAll(cluster, requests);
+    List<String> listed =
+        cluster.client().ask(cluster.master(), "GET", "/kv").json().findValuesAsText("key");
+    if (!listed.equals(present)) {
+      // A write that got no answer may have been stored between the reads and the list.
+      present = readAll(cluster, requests);
+    }
+    List<Violation> violations = new LinearizabilityChecker().check(history.operations());
+    if (!violations.isEmpty()) {
+      throw new AssertionError(violations.get(0));
+    }
+    assertThat(listed).as("the list of keys").containsExactlyElementsOf(present);
+  }
+
+  /** Returns the keys that have a value, in order. */
+  private List<String> readAll(SimulatedCluster cluster, RandomRequests requests) {
     Set<String> present = new TreeSet<>(requests.readAll(cluster.master().url().toString()));
     for (String key : archive) {
       Answer answer = send(cluster, cluster.master(), key, new Request.Get());
@@ -117,13 +133,7 @@ final class RandomRun {
         present.add(key);
       }
     }
-    List<Violation> violations = new LinearizabilityChecker().check(history.operations());
-    if (!violations.isEmpty()) {
-      throw new AssertionError(violations.get(0));
-    }
-    assertThat(cluster.client().ask(cluster.master(), "GET", "/kv").json().findValuesAsText("key"))
-        .as("the list of keys")
-        .containsExactlyElementsOf(present);
+    return List.copyOf(present);
   }
 
   /** The requests of the clients, with their answers and times. */
