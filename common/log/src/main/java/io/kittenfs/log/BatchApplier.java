@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * node: it is thrown at once, and nothing of the batch is written. If there are other copies, they
  * have the batch, so this applier must not be used again.
  *
- * <p>Not thread-safe, except for {@link #index} .
+ * <p>Not thread-safe, except for {@link #index}.
  */
 public final class BatchApplier {
   private static final Logger LOGGER = LoggerFactory.getLogger(BatchApplier.class);
@@ -171,7 +171,6 @@ public final class BatchApplier {
       throw failureOfThisNode;
     } catch (RuntimeException e) {
       writes.rollback();
-
       LOGGER.error("A command failed and changed nothing: {}", command.getClass(), e);
       return new Outcome(
           null,

@@ -14,11 +14,8 @@ import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -53,9 +50,7 @@ final class BlobKeeper implements AutoCloseable {
   private final Damage damage;
   private final InstantSource clock;
   private final Scheduler scheduler;
-
-  /** The large values whose files are missing, in the order in which they are fetched. */
-  private final Set<BlobContent> missing = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final MissingBlobs missing = new MissingBlobs(MISSING_MAX);
 
   private final Job task;
 
@@ -118,8 +113,7 @@ final class BlobKeeper implements AutoCloseable {
     if (!peers.hasOthers() || files.has(blob.id(), blob.size()) || !reaper.isLive(blob.id())) {
       return;
     }
-    if (room() > 0 || missing.contains(blob)) {
-      missing.add(blob);
+    if (missing.add(blob)) {
       task.wake();
     } else {
       scanAgain = true;
@@ -137,10 +131,9 @@ final class BlobKeeper implements AutoCloseable {
    * searched after opening, and at most 10,001.
    */
   long missing() {
-    // The count last: a search adds what it finds before it is marked as ended.
-    return peers.hasOthers()
-        ? (scanned && !scanAgain ? 0 : 1) + Math.min(MISSING_MAX, missing.size())
-        : 0;
+    // In the opposite order of the writes: a search is marked as begun before its request is
+    // cleared, and adds what it finds before it is marked as ended.
+    return peers.hasOthers() ? (!scanAgain && scanned ? 0 : 1) + missing.count() : 0;
   }
 
   /**
@@ -255,16 +248,12 @@ final class BlobKeeper implements AutoCloseable {
       scanAgain = false;
       scan.restart();
     }
-    if (!scanned && room() > 0) {
-      List<BlobContent> found = scan.next(room(), task::isClosed);
+    if (!scanned && missing.room() > 0) {
+      List<BlobContent> found = scan.next(missing.room(), task::isClosed);
       found.forEach(this::committed);
       scanned = scan.hasEnded();
     }
     return missing() == 0;
-  }
-
-  private int room() {
-    return MISSING_MAX - missing.size();
   }
 
   private void fetchMissing() {
@@ -274,18 +263,15 @@ final class BlobKeeper implements AutoCloseable {
     }
     int fetched = 0;
     int failed = 0;
-    for (BlobContent blob : missing.toArray(BlobContent[]::new)) {
+    for (BlobContent blob : missing.all()) {
       if (task.isClosed() || failed == FAILURES_MAX) {
         break;
       }
       if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
-        missing.remove(blob);
+        missing.remove(blob.id());
         fetched++;
       } else {
-        // To the end.
-        if (missing.remove(blob)) {
-          missing.add(blob);
-        }
+        missing.postpone(blob);
         failed++;
       }
     }
@@ -316,7 +302,7 @@ final class BlobKeeper implements AutoCloseable {
           "Blob {} is missing and cannot be fetched yet: {}", blob.id().hex(), e.toString());
       return false;
     }
-    missing.remove(blob);
+    missing.remove(blob.id());
     if (!reaper.isNamed(blob.id())) {
       // Its last row was removed during the fetch, so nothing else would remove the file.
       reaper.remove(List.of(blob.id()));

@@ -151,6 +151,17 @@ class MissingFileTest {
   }
 
   @Test
+  void itIsCountedWhileAttemptsToFetchItFail() {
+    putWithoutOne();
+    int before = copies.fetches.get();
+    // Without a pause, since a wrong count would last only a moment.
+    while (copies.fetches.get() < before + 20 && !Thread.interrupted()) {
+      copies.now.updateAndGet(now -> now.plusSeconds(1));
+      assertThat(copies.store(LATE).missingBlobs()).isEqualTo(1);
+    }
+  }
+
+  @Test
   void aReaderGetsTheValueAllTheSame() throws IOException {
     TestStores.put(copies.leader(), "key", LARGE, ANY);
     copies.loseFiles(StoreCopies.LEADER);
