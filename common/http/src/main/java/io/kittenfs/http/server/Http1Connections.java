@@ -1,5 +1,6 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.model.RequestThread;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.Connection;
@@ -48,6 +49,7 @@ final class Http1Connections extends HttpConnectionFactory {
   final class ReadByOne extends HttpConnection {
     private final Object reading = new Object();
     private boolean isHandedOver;
+    private boolean skipsRead;
     private Reading state = Reading.ON;
 
     private final Callback next =
@@ -77,6 +79,22 @@ final class Http1Connections extends HttpConnectionFactory {
     void handOver(ByteBuffer read) {
       isHandedOver = true;
       onUpgradeTo(read);
+    }
+
+    /**
+     * Lets Jetty return its buffer and wait for the selector, without reading. It would read twice
+     * in vain after each response.
+     */
+    void skipRead(boolean skips) {
+      skipsRead = skips;
+    }
+
+    /** Jetty asks this first when it continues, and reads only into an empty buffer. */
+    @Override
+    public boolean isRequestBufferEmpty() {
+      boolean isEmpty = !skipsRead && super.isRequestBufferEmpty();
+      skipsRead = false;
+      return isEmpty;
     }
 
     /**
@@ -133,13 +151,26 @@ final class Http1Connections extends HttpConnectionFactory {
       return reads;
     }
 
+    /**
+     * Jetty continues here after a response. Other threads than those for requests, such as that of
+     * a log, have more responses to send, and leave the next request to the selector.
+     */
+    @Override
+    public void run() {
+      read(Thread.currentThread() instanceof RequestThread);
+    }
+
     @Override
     public void onFillable() {
+      read(true);
+    }
+
+    private void read(boolean mayHaveArrived) {
       // Nothing in there blocks: work that may wait has separate threads.
       synchronized (reading) {
         if (state != Reading.ON) {
           state = Reading.DUE;
-        } else if (isOff || !reads.answer()) {
+        } else if (isOff || !reads.answer(mayHaveArrived)) {
           super.onFillable();
           isHandedOver = false;
         }

@@ -99,8 +99,10 @@ final class RepeatedReads {
   /**
    * Reads a request, if one begins, and answers it or hands it to Jetty. Returns whether it was
    * taken.
+   *
+   * @param mayHaveArrived if not, the connection only begins to wait for a request
    */
-  boolean answer() {
+  boolean answer(boolean mayHaveArrived) {
     last = null;
     boolean begins = connection.isRequestBufferEmpty() && connection.getParser().isStart();
     if (!begins || connection.getConnector().isShutdown()) {
@@ -111,7 +113,9 @@ final class RepeatedReads {
     RetainableByteBuffer request = buffers.acquire(LONGEST_REQUEST, true);
     try {
       ByteBuffer in = request.getByteBuffer();
-      if (connection.getEndPoint().fill(in) <= 0) {
+      int count = mayHaveArrived ? connection.getEndPoint().fill(in) : 0;
+      if (count <= 0) {
+        connection.skipRead(count == 0);
         return false;
       }
       byte[] sent = BufferUtil.toArray(in);
