@@ -2,11 +2,9 @@ package io.kittenfs.model;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.base.Utf8;
 import com.google.common.primitives.UnsignedBytes;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -36,15 +34,13 @@ public final class Key implements Comparable<Key> {
    * @throws KittenException INVALID_REQUEST when empty, too long or holding an unpaired surrogate
    */
   public static Key of(String text) {
-    try {
-      ByteBuffer encoded =
-          StandardCharsets.UTF_8.newEncoder().encode(java.nio.CharBuffer.wrap(text));
-      byte[] bytes = new byte[encoded.remaining()];
-      encoded.get(bytes);
-      return new Key(checkLength(bytes), text);
-    } catch (CharacterCodingException e) {
-      throw notUtf8(e);
+    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+    // An unpaired surrogate becomes a question mark.
+    Key key = ofUtf8(utf8);
+    if (!key.text.equals(text)) {
+      throw notUtf8();
     }
+    return key;
   }
 
   /**
@@ -53,12 +49,10 @@ public final class Key implements Comparable<Key> {
    * @throws KittenException INVALID_REQUEST when empty, too long or not UTF-8
    */
   public static Key ofUtf8(byte[] utf8) {
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
-      return new Key(checkLength(utf8), text);
-    } catch (CharacterCodingException e) {
-      throw notUtf8(e);
+    if (!Utf8.isWellFormed(utf8)) {
+      throw notUtf8();
     }
+    return new Key(checkLength(utf8), new String(utf8, StandardCharsets.UTF_8));
   }
 
   private static byte[] checkLength(byte[] utf8) {
@@ -73,11 +67,8 @@ public final class Key implements Comparable<Key> {
     return utf8;
   }
 
-  private static KittenException notUtf8(CharacterCodingException cause) {
-    return new KittenException(
-        ErrorCode.INVALID_REQUEST,
-        "The key is not valid UTF-8. Percent-encode its UTF-8 bytes.",
-        cause);
+  private static KittenException notUtf8() {
+    return invalid("The key is not valid UTF-8. Percent-encode its UTF-8 bytes.");
   }
 
   /** The key's bytes, shared: callers must not change them. */

@@ -2,6 +2,7 @@ package io.kittenfs.http;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.base.CharMatcher;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.io.ByteArrayOutputStream;
@@ -29,10 +30,7 @@ public final class PercentDecoding {
    */
   public static String decode(String raw, String what) {
     try {
-      if (raw.indexOf('%') < 0) {
-        StandardCharsets.UTF_8
-            .newEncoder()
-            .encode(CharBuffer.wrap(raw)); // refuses half a surrogate pair
+      if (CharMatcher.ascii().matchesAllOf(raw) && raw.indexOf('%') < 0) {
         return raw;
       }
       return StandardCharsets.UTF_8
