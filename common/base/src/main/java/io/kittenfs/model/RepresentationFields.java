@@ -2,9 +2,10 @@ package io.kittenfs.model;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Utf8;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,9 +52,13 @@ public record RepresentationFields(Map<String, String> values) {
   /** The fields must fit into a record, and into the headers of a response to GET. */
   private static final int ALL_BYTES_MAX = 4096;
 
+  private static final CharMatcher VISIBLE = CharMatcher.inRange(' ', '~').or(CharMatcher.is('\t'));
+
   /** Copies the map. */
   public RepresentationFields {
-    values = ordered(values);
+    // Most values have only a type, and Map.copyOf keeps such a map if it is immutable.
+    boolean isOnlyType = values.size() == 1 && values.containsKey(CONTENT_TYPE);
+    values = isOnlyType ? Map.copyOf(values) : ordered(values);
   }
 
   private static Map<String, String> ordered(Map<String, String> values) {
@@ -91,7 +96,7 @@ public record RepresentationFields(Map<String, String> values) {
   }
 
   private static void check(String name, String value) {
-    if (!value.chars().allMatch(it -> it == '\t' || (it >= ' ' && it <= '~'))) {
+    if (!VISIBLE.matchesAllOf(value)) {
       throw invalid(
           "The "
               + name
@@ -124,6 +129,9 @@ public record RepresentationFields(Map<String, String> values) {
   }
 
   private RepresentationFields with(String name, String value) {
+    if (value.equals(values.get(name))) {
+      return this;
+    }
     Map<String, String> changed = new LinkedHashMap<>(values);
     changed.put(name, value);
     return checked(changed);
@@ -136,8 +144,10 @@ public record RepresentationFields(Map<String, String> values) {
 
   /** The size of all values together, in bytes. */
   public int size() {
-    return values.values().stream()
-        .mapToInt(value -> value.getBytes(StandardCharsets.UTF_8).length)
-        .sum();
+    int size = 0;
+    for (String value : values.values()) {
+      size += Utf8.encodedLength(value);
+    }
+    return size;
   }
 }

@@ -65,9 +65,10 @@ public final class DigestClaims {
   }
 
   private static List<Claim> ofField(Exchange exchange, String field) {
+    List<String> lines = exchange.headers(field);
     Map<String, Optional<byte[]>> members;
     try {
-      members = StructuredDictionary.parse(String.join(", ", exchange.headers(field)));
+      members = lines.isEmpty() ? Map.of() : StructuredDictionary.parse(String.join(", ", lines));
     } catch (IllegalArgumentException e) {
       throw malformed(field);
     }

@@ -8,6 +8,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,8 @@ public record PutHead(
   private static RepresentationFields fields(Exchange exchange) {
     Map<String, String> fields = new LinkedHashMap<>();
     for (String name : RepresentationFields.NAMES) {
-      List<String> lines = exchange.headers(name).stream().filter(it -> !it.isBlank()).toList();
+      List<String> lines = new ArrayList<>(exchange.headers(name));
+      lines.removeIf(String::isBlank);
       if (lines.size() > 1 && !LISTS.contains(name)) {
         throw invalid("There is more than one " + name + ". Send one; nothing was stored.");
       }

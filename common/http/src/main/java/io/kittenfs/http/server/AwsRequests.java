@@ -1,6 +1,5 @@
 package io.kittenfs.http.server;
 
-import java.util.List;
 import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
@@ -17,9 +16,6 @@ import org.eclipse.jetty.util.Callback;
 final class AwsRequests extends Handler.Wrapper {
   /** How the credentials of all versions begin. */
   private static final String HEADER = "AWS";
-
-  /** In the query of signed URLs, of versions 4 and 2. */
-  private static final List<String> PARAMETERS = List.of("X-Amz-Signature=", "AWSAccessKeyId=");
 
   private final Predicate<String> hasRoutes;
 
@@ -60,8 +56,10 @@ final class AwsRequests extends Handler.Wrapper {
   private static boolean isSigned(Request request) {
     String credentials = request.getHeaders().get(HttpHeader.AUTHORIZATION);
     String query = request.getHttpURI().getQuery();
-    return (credentials != null && credentials.startsWith(HEADER))
-        || (query != null && PARAMETERS.stream().anyMatch(query::contains));
+    // The query of a signed URL, of version 4 or 2.
+    boolean isSignedUrl =
+        query != null && (query.contains("X-Amz-Signature=") || query.contains("AWSAccessKeyId="));
+    return isSignedUrl || (credentials != null && credentials.startsWith(HEADER));
   }
 
   private static Request redirected(Request request) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.Content;
@@ -99,7 +100,9 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public List<String> headers(String name) {
-    return request.getHeaders().getValuesList(name);
+    // Most fields that a route asks for are missing.
+    HttpFields fields = request.getHeaders();
+    return fields.getField(name) == null ? List.of() : fields.getValuesList(name);
   }
 
   @Override

@@ -18,6 +18,9 @@ final class FurtherFields {
 
   /** Encodes the fields; empty if there is only a type. */
   static byte[] encode(RepresentationFields fields) {
+    if (fields.values().size() == 1) {
+      return new byte[0];
+    }
     List<String> names = RepresentationFields.NAMES;
     ByteBuffer out = ByteBuffer.allocate(names.size() * OVERHEAD_BYTES + fields.size());
     for (int place = 1; place < names.size(); place++) {
@@ -38,6 +41,9 @@ final class FurtherFields {
    * @throws RuntimeException when they are damaged
    */
   static RepresentationFields decode(String contentType, byte[] encoded) {
+    if (encoded.length == 0) {
+      return RepresentationFields.ofType(contentType);
+    }
     Map<String, String> values = new LinkedHashMap<>();
     values.put(RepresentationFields.CONTENT_TYPE, contentType);
     ByteBuffer in = ByteBuffer.wrap(encoded);
