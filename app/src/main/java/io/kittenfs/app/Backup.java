@@ -10,6 +10,7 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import okhttp3.Response;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -41,6 +42,10 @@ final class Backup extends ClientCommand {
   private long copied;
   private long bytes;
   private long unchanged;
+
+  Backup(Map<String, String> environment) {
+    super(environment);
+  }
 
   @Override
   int run(RemoteKeys keys) throws IOException {

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Creates the certificate of a node. */
@@ -41,7 +41,11 @@ final class Certificate implements Callable<Integer> {
 
   @Spec private CommandSpec command;
 
-  @ParentCommand private Main main;
+  private final Map<String, String> environment;
+
+  Certificate(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
@@ -51,8 +55,8 @@ final class Certificate implements Callable<Integer> {
             command.commandLine(), "\"" + name + "\" is neither a host name nor an IP address.");
       }
     }
-    String named = main.environment().getOrDefault("KITTEN_HOME", "");
-    Home home = new Home(named.isEmpty() ? Home.usual(main.environment()) : Path.of(named));
+    String named = environment.getOrDefault("KITTEN_HOME", "");
+    Home home = new Home(named.isEmpty() ? Home.usual(environment) : Path.of(named));
     Path target = directory == null ? home.tls() : directory;
     List<String> all = names.isEmpty() ? namesOfThisMachine() : names;
     Protection.authority(home).issue(target, all);

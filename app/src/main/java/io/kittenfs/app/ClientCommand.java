@@ -2,12 +2,12 @@ package io.kittenfs.app;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** A command that uses a cluster as its client. */
@@ -34,14 +34,18 @@ import picocli.CommandLine.Spec;
 abstract class ClientCommand implements Callable<Integer> {
   private static final String CLUSTER = "kv:";
 
-  @ParentCommand private Main main;
+  private final Map<String, String> environment;
+
+  ClientCommand(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   @Spec private CommandSpec command;
 
   @Override
   public final Integer call() throws IOException {
     try {
-      return run(new RemoteKeys(UserConfig.with(main.environment())));
+      return run(new RemoteKeys(UserConfig.with(environment)));
     } catch (Refusal refusal) {
       messages().println(refusal.getMessage());
       return refusal.exitCode();

@@ -37,6 +37,10 @@ final class Cp extends ClientCommand {
       })
   private List<String> places;
 
+  Cp(Map<String, String> environment) {
+    super(environment);
+  }
+
   @Override
   int run(RemoteKeys keys) throws IOException {
     List<String> sources = places.subList(0, places.size() - 1);

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -32,7 +33,6 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Runs a cluster to show around, whose workers can be killed from a web page. */
@@ -59,7 +59,12 @@ final class Demo implements Callable<Integer> {
 
   @Spec private CommandSpec command;
 
-  @ParentCommand private Main main;
+  private final Map<String, String> environment;
+
+  Demo(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
   private final ScheduledExecutorService restarts = Executors.newSingleThreadScheduledExecutor();
 
   @Override
@@ -67,7 +72,7 @@ final class Demo implements Callable<Integer> {
     Path directory = Files.createTempDirectory("kittenfs-demo-").toRealPath();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(directory), "shutdown"));
     PrintWriter out = command.commandLine().getOut();
-    Background background = new Background(new Home(directory), PATIENCE, main.environment(), out);
+    Background background = new Background(new Home(directory), PATIENCE, environment, out);
     int base = freePorts(background);
     String master = background.url(base);
     List<BackgroundNode> workers =

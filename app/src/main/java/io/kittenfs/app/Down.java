@@ -2,12 +2,12 @@ package io.kittenfs.app;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Stops nodes that run in the background. */
 @Command(
@@ -27,11 +27,15 @@ final class Down implements Callable<Integer> {
 
   @Mixin private BackgroundOptions options = new BackgroundOptions();
 
-  @ParentCommand private Main main;
+  private final Map<String, String> environment;
+
+  Down(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   @Override
   public Integer call() throws IOException {
-    Background background = options.background(main.environment());
+    Background background = options.background(environment);
     List<BackgroundNode> nodes =
         background.running().stream()
             .filter(node -> ports.isEmpty() || ports.contains(node.port()))

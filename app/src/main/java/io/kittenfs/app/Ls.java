@@ -24,6 +24,10 @@ final class Ls extends ClientCommand {
       description = "List all levels.")
   private boolean isRecursive;
 
+  Ls(Map<String, String> environment) {
+    super(environment);
+  }
+
   @Override
   int run(RemoteKeys keys) throws IOException {
     if (isRecursive) {

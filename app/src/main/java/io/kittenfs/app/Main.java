@@ -26,16 +26,7 @@ import picocli.CommandLine.Command;
 public final class Main {
   private static final String LOG_LEVEL = "org.slf4j.simpleLogger.defaultLogLevel";
 
-  private final Map<String, String> environment;
-
-  private Main(Map<String, String> environment) {
-    this.environment = environment;
-  }
-
-  /** The variables of this process, for the commands. */
-  Map<String, String> environment() {
-    return environment;
-  }
+  private Main() {}
 
   /** Runs a command. A node runs until the process is stopped. */
   public static void main(String[] arguments) {
@@ -58,21 +49,21 @@ public final class Main {
 
   static CommandLine commandLine(Map<String, String> environment) {
     EnvironmentDefaults defaults = new EnvironmentDefaults(environment, Map.of());
-    return NodeOptions.commandLine(new Main(environment), defaults)
+    return NodeOptions.commandLine(new Main(), defaults)
         .addSubcommand(NodeOptions.commandLine(new Serve(environment), defaults))
-        .addSubcommand(NodeOptions.commandLine(new Up(), defaults))
-        .addSubcommand(NodeOptions.commandLine(new Start(), defaults))
-        .addSubcommand(NodeOptions.commandLine(new Down(), defaults))
-        .addSubcommand(new Demo())
-        .addSubcommand(new Status())
-        .addSubcommand(new Cp())
-        .addSubcommand(new Ls())
-        .addSubcommand(new Rm())
-        .addSubcommand(new Undo())
-        .addSubcommand(new Share())
-        .addSubcommand(new Backup())
-        .addSubcommand(new Restore())
-        .addSubcommand(new Certificate())
+        .addSubcommand(NodeOptions.commandLine(new Up(environment), defaults))
+        .addSubcommand(NodeOptions.commandLine(new Start(environment), defaults))
+        .addSubcommand(NodeOptions.commandLine(new Down(environment), defaults))
+        .addSubcommand(new Demo(environment))
+        .addSubcommand(new Status(environment))
+        .addSubcommand(new Cp(environment))
+        .addSubcommand(new Ls(environment))
+        .addSubcommand(new Rm(environment))
+        .addSubcommand(new Undo(environment))
+        .addSubcommand(new Share(environment))
+        .addSubcommand(new Backup(environment))
+        .addSubcommand(new Restore(environment))
+        .addSubcommand(new Certificate(environment))
         .addSubcommand(new AutoComplete.GenerateCompletion());
   }
 }

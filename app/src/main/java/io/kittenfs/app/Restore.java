@@ -61,6 +61,10 @@ final class Restore extends ClientCommand {
   private final AtomicLong restored = new AtomicLong();
   private final AtomicReference<IOException> failure = new AtomicReference<>();
 
+  Restore(Map<String, String> environment) {
+    super(environment);
+  }
+
   @Override
   int run(RemoteKeys keys) throws IOException {
     refuseWrongOrder();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.util.Locale;
+import java.util.Map;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -26,6 +27,10 @@ final class Rm extends ClientCommand {
       names = {"-y", "--yes"},
       description = "Do not ask for confirmation.")
   private boolean isSure;
+
+  Rm(Map<String, String> environment) {
+    super(environment);
+  }
 
   @Override
   int run(RemoteKeys keys) throws IOException {

@@ -27,6 +27,10 @@ final class Share extends ClientCommand {
       description = "How long the URL is valid, such as 10m, 12h or 30d.")
   private Duration time;
 
+  Share(Map<String, String> environment) {
+    super(environment);
+  }
+
   @Override
   int run(RemoteKeys keys) throws IOException {
     // Fails if the key is missing, because its URL would be useless.

@@ -3,6 +3,7 @@ package io.kittenfs.app;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -11,7 +12,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Starts one node. */
@@ -55,13 +55,17 @@ final class Start implements Callable<Integer> {
 
   @Spec private CommandSpec command;
 
-  @ParentCommand private Main main;
+  private final Map<String, String> environment;
+
+  Start(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   @Override
   public Integer call() throws IOException {
     checkPort(port);
     options.checkReplicas(replicas);
-    Background background = options.background(main.environment());
+    Background background = options.background(environment);
     BackgroundNode node = background.node(role == Role.MASTER ? "master" : "worker", port);
     if (role == Role.WORKER && master == null) {
       master = background.earlierMaster(node).orElse(null);

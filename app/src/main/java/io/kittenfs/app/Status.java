@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -25,6 +26,10 @@ final class Status extends ClientCommand {
 
   @Option(names = "--watch", description = "Show it again every two seconds, until Ctrl-C.")
   private boolean isWatched;
+
+  Status(Map<String, String> environment) {
+    super(environment);
+  }
 
   @Override
   int run(RemoteKeys keys) throws IOException {

@@ -1,6 +1,7 @@
 package io.kittenfs.app;
 
 import java.io.IOException;
+import java.util.Map;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -22,6 +23,10 @@ final class Undo extends ClientCommand {
       paramLabel = "TIME",
       description = "Only keys below a folder that were deleted in this time, such as 10m.")
   private String since;
+
+  Undo(Map<String, String> environment) {
+    super(environment);
+  }
 
   @Override
   int run(RemoteKeys keys) throws IOException {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -15,7 +16,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Starts a whole cluster on this machine. */
@@ -65,12 +65,16 @@ final class Up implements Callable<Integer> {
 
   @Spec private CommandSpec command;
 
-  @ParentCommand private Main main;
+  private final Map<String, String> environment;
+
+  Up(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
     check();
-    Background background = options.background(main.environment());
+    Background background = options.background(environment);
     boolean isNew = background.home().isNew();
     List<Integer> ports = ports(workers == null ? USUAL_WORKERS : workers);
     BackgroundNode master = background.node("master", base);
