@@ -1,5 +1,6 @@
 package io.kittenfs.app;
 
+import io.kittenfs.cli.EnvironmentDefaults;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -41,10 +42,14 @@ final class Certificate implements Callable<Integer> {
 
   @Spec private CommandSpec command;
 
-  private final Map<String, String> environment;
+  private final Home home;
 
   Certificate(Map<String, String> environment) {
-    this.environment = environment;
+    this.home =
+        new Home(
+            EnvironmentDefaults.read(environment, "KITTEN_HOME")
+                .map(Path::of)
+                .orElse(Home.usual(environment)));
   }
 
   @Override
@@ -55,8 +60,6 @@ final class Certificate implements Callable<Integer> {
             command.commandLine(), "\"" + name + "\" is neither a host name nor an IP address.");
       }
     }
-    String named = environment.getOrDefault("KITTEN_HOME", "");
-    Home home = new Home(named.isEmpty() ? Home.usual(environment) : Path.of(named));
     Path target = directory == null ? home.tls() : directory;
     List<String> all = names.isEmpty() ? namesOfThisMachine() : names;
     Protection.authority(home).issue(target, all);

@@ -3,6 +3,7 @@ package io.kittenfs.app;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.tls.NodeTls;
@@ -43,19 +44,13 @@ final class RemoteKeys {
    * name.
    */
   RemoteKeys(Map<String, String> environment) throws IOException {
-    http = client(variable(environment, "KITTEN_TLS_CA").map(Path::of));
-    String url = variable(environment, "KITTEN_URL").orElse(USUAL_URL);
+    http = client(EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of));
+    String url = EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(USUAL_URL);
     node = HttpUrl.parse(url);
     if (node == null) {
       throw new Refusal("KITTEN_URL is not a URL such as " + USUAL_URL + ": " + url, Refusal.USAGE);
     }
-    token = variable(environment, "KITTEN_TOKEN");
-  }
-
-  private static Optional<String> variable(Map<String, String> environment, String name) {
-    return Optional.ofNullable(environment.get(name))
-        .map(String::strip)
-        .filter(it -> !it.isEmpty());
+    token = EnvironmentDefaults.read(environment, "KITTEN_TOKEN");
   }
 
   private static OkHttpClient client(Optional<Path> authorities) throws IOException {

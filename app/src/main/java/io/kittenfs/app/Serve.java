@@ -3,6 +3,7 @@ package io.kittenfs.app;
 import com.google.common.io.Closer;
 import com.google.common.net.InetAddresses;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.MasterServer;
@@ -190,7 +191,9 @@ final class Serve implements Callable<Integer> {
       throws IOException, GeneralSecurityException {
     boolean joinsOpen = other.isPresent() && Files.exists(home.secret());
     boolean isOpen = host == null ? joinsOpen : !THIS_MACHINE.contains(host);
-    if (!isOpen || OF_PROTECTION.stream().anyMatch(nodes::containsKey)) {
+    if (!isOpen
+        || OF_PROTECTION.stream()
+            .anyMatch(name -> EnvironmentDefaults.read(nodes, name).isPresent())) {
       return NodeFlags.plain(home, host == null ? "127.0.0.1" : host);
     }
     boolean isNamed = host != null && !InetAddress.getByName(host).isAnyLocalAddress();

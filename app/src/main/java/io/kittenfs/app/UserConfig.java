@@ -1,5 +1,6 @@
 package io.kittenfs.app;
 
+import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.UserHome;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
@@ -30,8 +31,8 @@ final class UserConfig {
    */
   static Map<String, String> with(Map<String, String> environment) throws IOException {
     String directory =
-        environment.getOrDefault(
-            "XDG_CONFIG_HOME", UserHome.of(environment).resolve(".config").toString());
+        EnvironmentDefaults.read(environment, "XDG_CONFIG_HOME")
+            .orElse(UserHome.of(environment).resolve(".config").toString());
     Path file = Path.of(directory, "kittenfs", "config");
     Map<String, String> all = new HashMap<>();
     if (Files.exists(file)) {

@@ -83,7 +83,14 @@ class ServeIT {
   @Tag("full")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
   void anotherMachineJoinsWithTheCommandThatIsPrinted() throws Exception {
-    String said = serve(directory.resolve("one"), "--host=127.0.0.2", "--port=" + port);
+    // An empty variable does not turn the protection off.
+    String said =
+        run(
+            Map.of("KITTEN_INSECURE", ""),
+            "serve",
+            directory.resolve("one").toString(),
+            "--host=127.0.0.2",
+            "--port=" + port);
     Map<String, String> user =
         said.lines()
             .map(String::strip)

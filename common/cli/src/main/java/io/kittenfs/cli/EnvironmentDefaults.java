@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -73,7 +74,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
 
   /** Whether the variable of this flag has a value. */
   boolean isSet(String flag) {
-    return !valueOf(flag).isEmpty();
+    return read(environment, variable(flag)).isPresent();
   }
 
   /**
@@ -112,9 +113,12 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
     return variables.stream().map(variable -> variable.substring(PREFIX.length())).toList();
   }
 
-  private String valueOf(String flag) {
+  /** The value of any variable; empty if it has none. */
+  public static Optional<String> read(Map<String, String> environment, String variable) {
     // A file with CRLF leaves a CR at the end of each value.
-    return environment.getOrDefault(variable(flag), "").strip();
+    return Optional.ofNullable(environment.get(variable))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty());
   }
 
   @Override
@@ -122,7 +126,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
     if (!(argument instanceof OptionSpec option)) {
       return null;
     }
-    String value = valueOf(option.longestName());
-    return value.isEmpty() ? nodeDefaults.get(option.longestName()) : value;
+    String flag = option.longestName();
+    return read(environment, variable(flag)).orElse(nodeDefaults.get(flag));
   }
 }
