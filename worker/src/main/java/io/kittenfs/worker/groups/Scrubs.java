@@ -1,7 +1,6 @@
 package io.kittenfs.worker.groups;
 
 import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.Target;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Member;
@@ -41,7 +40,6 @@ public final class Scrubs implements Closeable {
   private static final Duration PACE_WHILE_WRONG = Duration.ofSeconds(15);
 
   private static final Duration LOOKS = Duration.ofSeconds(1);
-  private static final Duration QUESTION = Duration.ofSeconds(2);
   private static final Duration ANSWERS = Duration.ofSeconds(10);
   private static final Duration ANSWERS_PACE = Duration.ofMillis(200);
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrubs.class);
@@ -49,7 +47,7 @@ public final class Scrubs implements Closeable {
   private final Copies copies;
   private final CopyKeeper keeper;
   private final WorkerIdentity identity;
-  private final NodeHttp http;
+  private final ScrubRequests members;
   private final LongSupplier nanoTime;
   private final Scheduler scheduler;
   private final TaskQueue queue;
@@ -84,7 +82,7 @@ public final class Scrubs implements Closeable {
     this.copies = copies;
     this.keeper = keeper;
     this.identity = identity;
-    this.http = http;
+    this.members = new ScrubRequests(http);
     this.nanoTime = nanoTime;
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
@@ -138,9 +136,7 @@ public final class Scrubs implements Closeable {
     asked.remove(group);
     copy.setDivergentSlots(0);
     if (copy.damage().isPresent()) {
-      copies
-          .leaderElsewhere(group)
-          .ifPresent(leader -> command(leader, Target.ofGroup(group, "scrub")));
+      copies.leaderElsewhere(group).ifPresent(leader -> members.scrub(leader, group));
     }
   }
 
@@ -180,10 +176,7 @@ public final class Scrubs implements Closeable {
       found.wrong().keySet().stream()
           .findFirst()
           .flatMap(this::address)
-          .ifPresent(
-              member ->
-                  command(
-                      member, Target.ofGroup(group, "quarantine").with("checkpoint", checkpoint)));
+          .ifPresent(member -> members.quarantine(member, group, checkpoint));
     }
   }
 
@@ -212,17 +205,9 @@ public final class Scrubs implements Closeable {
 
   /** Empty when the address of the worker is not known. */
   private Optional<CopyDigest> answer(Copy copy, int worker, long checkpoint) {
-    Target digest = Target.ofGroup(copy.group().id(), "digest").with("checkpoint", checkpoint);
     return identity.hasIndex(worker)
         ? Optional.of(CopyReports.digest(copy, checkpoint))
-        : address(worker)
-            .map(
-                member ->
-                    http.call(http.request(member, "GET", digest), QUESTION, CopyDigest.class));
-  }
-
-  private void command(NodeAddress member, Target target) {
-    byte[] unused = http.call(http.command(member, target), QUESTION);
+        : address(worker).map(member -> members.digest(member, copy.group().id(), checkpoint));
   }
 
   /** Logs only what is new, so that a copy that is being replaced is not logged again and again. */
