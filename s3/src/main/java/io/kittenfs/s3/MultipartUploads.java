@@ -11,7 +11,6 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.ValuePart;
@@ -77,18 +76,14 @@ final class MultipartUploads {
   }
 
   private static Key part(String id, int number, Target target) {
-    int slot = slot(target.key());
+    int slot = target.key().slot();
     String start = PLACE + id + "/%05d-".formatted(number);
     // About a thousand attempts, which take a millisecond.
     return IntStream.iterate(0, i -> i + 1)
         .mapToObj(i -> Key.of(start + i))
-        .filter(key -> slot(key) == slot)
+        .filter(key -> key.slot() == slot)
         .findFirst()
         .orElseThrow();
-  }
-
-  private static int slot(Key key) {
-    return key.hash().slot(SlotTable.SLOTS);
   }
 
   /** Begins an upload. */
@@ -261,7 +256,7 @@ final class MultipartUploads {
   private String join(
       List<Part> parts, long bytes, Key key, List<Map.Entry<String, String>> headers)
       throws IOException {
-    if (parts.stream().allMatch(part -> slot(part.key()) == slot(key))) {
+    if (parts.stream().allMatch(part -> part.key().slot() == key.slot())) {
       return objects.store(
           key,
           headers,

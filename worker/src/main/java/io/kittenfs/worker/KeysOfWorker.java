@@ -8,7 +8,6 @@ import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
@@ -56,7 +55,7 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
 
   @Override
   public void readStale(Exchange exchange, Key key, Duration maxStale) throws IOException {
-    int slot = key.hash().slot(SlotTable.SLOTS);
+    int slot = key.slot();
     int self =
         identity.index().orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
     values(slot).getStale(exchange, key, self, maxStale);
@@ -64,7 +63,7 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
 
   @Override
   public KeyReplica explain(Key key, OptionalInt group) throws IOException {
-    int slot = key.hash().slot(SlotTable.SLOTS);
+    int slot = key.slot();
     Copy copy = group.isPresent() ? copies.ofGroup(group) : copies.forSlot(slot);
     boolean isShared = copy.group().isReplicated();
     return copy.call(

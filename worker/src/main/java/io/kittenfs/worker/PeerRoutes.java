@@ -23,7 +23,6 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
-import io.kittenfs.model.SlotTable;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
@@ -80,7 +79,7 @@ final class PeerRoutes {
   }
 
   private ValueRoutes values(Key key) {
-    return keys.values(key.hash().slot(SlotTable.SLOTS));
+    return keys.values(key.slot());
   }
 
   private KeyRoute answering(KeyRoute route) {

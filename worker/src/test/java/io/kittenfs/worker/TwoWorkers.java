@@ -79,7 +79,7 @@ final class TwoWorkers implements AutoCloseable {
   }
 
   static int slot(String key) {
-    return Key.of(key).hash().slot(SlotTable.SLOTS);
+    return Key.of(key).slot();
   }
 
   /** Moves a slot of the first worker to the second, without the master's knowledge. */

@@ -91,6 +91,11 @@ public final class Key implements Comparable<Key> {
     return known;
   }
 
+  /** The slot of this key among those of a cluster. */
+  public int slot() {
+    return hash().slot(SlotTable.SLOTS);
+  }
+
   @Override
   public int compareTo(Key other) {
     return UnsignedBytes.lexicographicalComparator().compare(utf8, other.utf8);

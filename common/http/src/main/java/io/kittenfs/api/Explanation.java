@@ -9,7 +9,6 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
-import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -43,7 +42,7 @@ final class Explanation {
   }
 
   private Map<String, Object> document(Key key) {
-    int slot = key.hash().slot(SlotTable.SLOTS);
+    int slot = key.slot();
     List<Object> copies = new ArrayList<>();
     String problem = null;
     if (replicatedGroup(slot).isEmpty()) {

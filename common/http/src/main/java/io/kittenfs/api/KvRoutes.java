@@ -16,7 +16,6 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
-import io.kittenfs.model.SlotTable;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,7 +112,7 @@ public final class KvRoutes {
   private CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key, byte[] none)
       throws IOException {
     boolean takesAnyCopy = ReadConsistency.of(exchange).maxStale().isPresent();
-    if ((takesAnyCopy && hasCopy(slot(key))) || KeyPages.areAskedFor(exchange, key)) {
+    if ((takesAnyCopy && hasCopy(key.slot())) || KeyPages.areAskedFor(exchange, key)) {
       return QuickRoute.NEEDS_THREAD;
     }
     return isHere(key) && !takesAnyCopy
@@ -143,7 +142,7 @@ public final class KvRoutes {
 
   /** Whether this node answers for a key, as far as it knows without waiting. */
   public boolean isHere(Key key) {
-    return local.isPresent() && local.get().answersFor(slot(key));
+    return local.isPresent() && local.get().answersFor(key.slot());
   }
 
   private boolean hasCopy(int slot) {
@@ -187,7 +186,7 @@ public final class KvRoutes {
           exchange,
           key,
           Optional.empty(),
-          hasCopy(slot(key)),
+          hasCopy(key.slot()),
           () -> local.orElseThrow().readStale(exchange, key, maxStale.get()));
     } else {
       answer(exchange, key, Optional.empty(), () -> values(key).get(exchange, key));
@@ -228,14 +227,10 @@ public final class KvRoutes {
    * @throws NotOwnerException when there is none
    */
   public Values values(Key key) {
-    int slot = slot(key);
+    int slot = key.slot();
     return local
         .map(here -> here.values(slot))
         .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
-  }
-
-  private static int slot(Key key) {
-    return key.hash().slot(SlotTable.SLOTS);
   }
 
   private void answer(Exchange exchange, Key key, Optional<ClientBody> body, Here answering)
@@ -290,7 +285,7 @@ public final class KvRoutes {
   /** Whether this node's copy takes no requests, but another copy of the key's group may. */
   private boolean mayOthersAnswer(KittenException refusal, Key key, Optional<ClientBody> body) {
     return refusal.code() == ErrorCode.UNAVAILABLE
-        && maps.group(slot(key)) > Member.MAX_INDEX
+        && maps.group(key.slot()) > Member.MAX_INDEX
         && body.filter(ClientBody::isConsumed).isEmpty();
   }
 

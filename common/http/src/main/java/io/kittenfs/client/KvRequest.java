@@ -2,7 +2,6 @@ package io.kittenfs.client;
 
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;
-import io.kittenfs.model.SlotTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +108,7 @@ public record KvRequest(
 
   /** The key's slot in the cluster. */
   public int slot() {
-    return key.hash().slot(SlotTable.SLOTS);
+    return key.slot();
   }
 
   /** Whether it changes nothing, so that it may be sent twice. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +19,7 @@ class SlotOverviewTest {
   @Test
   void showsChangesOfKeysOfKeptValuesAndOfRoles(@TempDir Path directory) throws IOException {
     Key key = Key.of("cat");
-    int slot = key.hash().slot(SlotTable.SLOTS);
+    int slot = key.slot();
     StoreOptions options =
         StoreOptions.clusterStore().keepingDeleted(() -> Optional.of(Duration.ofDays(1)));
     try (Store store =

@@ -173,7 +173,7 @@ class KeysOfReplicatedGroupsTest {
       assertThat(refused.detail())
           .isEqualTo(
               "Slot "
-                  + Key.of("mood").hash().slot(SlotTable.SLOTS)
+                  + Key.of("mood").slot()
                   + " is in group 65536 on workers 0, 1, 2; workers 0 and 2 are down,"
                   + " so there is no majority. Nothing was stored.");
     }

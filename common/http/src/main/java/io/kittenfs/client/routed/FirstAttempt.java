@@ -9,7 +9,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
-import io.kittenfs.model.SlotTable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -84,7 +83,7 @@ final class FirstAttempt {
   CompletableFuture<Optional<SmallValue>> readSmall(Key key) {
     return known
         .maps()
-        .route(key.hash().slot(SlotTable.SLOTS))
+        .route(key.slot())
         .filter(route -> !isToBeAvoided(route))
         .map(
             route ->

@@ -75,8 +75,7 @@ final class OverlappingPages {
             Key key = entry.key();
             boolean isKnown = end.isEmpty() || key.compareTo(end.get()) <= 0;
             // A prefix belongs to no slot, but every page has it while there are keys with it.
-            boolean isOfThisPage =
-                entry.isPrefix() || pageOf[key.hash().slot(SlotTable.SLOTS)] == number;
+            boolean isOfThisPage = entry.isPrefix() || pageOf[key.slot()] == number;
             if (isKnown && isOfThisPage) {
               entries.put(key, entry);
             }

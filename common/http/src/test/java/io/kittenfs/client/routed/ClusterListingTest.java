@@ -59,7 +59,7 @@ class ClusterListingTest {
     }
 
     private static int slot(Key key) {
-      return key.hash().slot(SlotTable.SLOTS);
+      return key.slot();
     }
 
     /** Takes the slot of some key from its owner, or gives it to a new one. */
