@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,7 +50,9 @@ public final class Copy implements StoreAccess {
   /** The result of the last comparison by this worker as the leader. */
   private volatile int divergentSlots;
 
-  private volatile boolean isClosing;
+  /** How many threads close it. They may overlap, and each waits for a renewal that it cancels. */
+  private final AtomicInteger closings = new AtomicInteger();
+
   private volatile CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
 
   /** Whether it is being given up and must not be opened. */
@@ -118,9 +121,11 @@ public final class Copy implements StoreAccess {
   /** Its state now. */
   public CopyState state() {
     if (isLeaving) {
-      return isClosing || !renewal.isDone() || store.isOpen() ? CopyState.LEAVING : CopyState.LEFT;
+      return isClosing() || !renewal.isDone() || store.isOpen()
+          ? CopyState.LEAVING
+          : CopyState.LEFT;
     }
-    if (isClosing) {
+    if (isClosing()) {
       return CopyState.CLOSING;
     }
     if (!renewal.isDone()) {
@@ -238,7 +243,7 @@ public final class Copy implements StoreAccess {
   private void renew(LocalCopies files) {
     try {
       LOGGER.info("Replacing this worker's copy of group {} by that of its leader", group.id());
-      files.renew(group, () -> isClosing);
+      files.renew(group, this::isClosing);
       LOGGER.info("This worker's copy of group {} was replaced", group.id());
       why = WhyClosed.because(why.problem());
     } catch (IOException | RuntimeException | Error e) {
@@ -368,20 +373,36 @@ public final class Copy implements StoreAccess {
    */
   @CanIgnoreReturnValue
   CompletableFuture<Void> closeSoon(String reason) {
-    isClosing = true;
-    return inBackground("close", () -> closeNow(reason));
+    closings.incrementAndGet();
+    return inBackground(
+        "close",
+        () -> {
+          try {
+            finishClosing(reason);
+          } catch (IOException | RuntimeException | Error e) {
+            LOGGER.warn("This worker's copy of group {} did not close cleanly", group.id(), e);
+          }
+        });
   }
 
-  private void closeNow(String reason) {
+  /** Closes it on request, after the requests that use it. */
+  void close() throws IOException {
+    closings.incrementAndGet();
+    finishClosing(null);
+  }
+
+  private boolean isClosing() {
+    return closings.get() > 0;
+  }
+
+  private void finishClosing(String reason) throws IOException {
     try {
       scheduler.join(renewal);
       store.ask(this::status).ifPresent(status -> last = status);
       why = WhyClosed.because(reason);
       store.close();
-    } catch (IOException | RuntimeException | Error e) {
-      LOGGER.warn("This worker's copy of group {} did not close cleanly", group.id(), e);
     } finally {
-      isClosing = false;
+      closings.decrementAndGet();
     }
   }
 }

@@ -7,6 +7,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ConsensusNode;
+import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
@@ -51,6 +52,9 @@ public final class CopyKeeper implements Closeable {
   private final LongSupplier nanoTime;
   private final TaskQueue queue;
 
+  /** Held while the copy of the solo group opens or closes, so that it follows {@link #wanted}. */
+  private final Mutex soloChange;
+
   /** How this worker takes part; null before it does. */
   private volatile Member.Vote vote;
 
@@ -92,6 +96,7 @@ public final class CopyKeeper implements Closeable {
     this.bodies = bodies;
     this.nanoTime = nanoTime;
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
+    this.soloChange = new Mutex(stores.scheduler());
   }
 
   /** How this worker takes part in replicated groups; empty while it does not. */
@@ -146,11 +151,13 @@ public final class CopyKeeper implements Closeable {
   public void changeSolo(HeartbeatReply reply) {
     Copy solo = solo().orElseThrow();
     // Not while it is closing, which takes as long as its slowest request.
-    if (wanted && (solo.state() == CopyState.CLOSED || solo.state() == CopyState.FAILED)) {
-      solo.tryToOpen();
-      if (!wanted) {
-        solo.closeSoon(null);
-      }
+    if (solo.state() == CopyState.CLOSED || solo.state() == CopyState.FAILED) {
+      soloChange.run(
+          () -> {
+            if (wanted) {
+              solo.tryToOpen();
+            }
+          });
     }
     if (solo.run(store -> store.slots().change(reply.revoked(), reply.assignments()))
         && !reply.revoked().isEmpty()) {
@@ -324,12 +331,21 @@ public final class CopyKeeper implements Closeable {
 
   /** Opens the copies: that of the solo group now, the others soon. */
   public void open() throws IOException {
-    wanted = true;
-    Optional<Copy> solo = solo();
-    if (solo.isPresent()) {
-      solo.get().open();
-    }
+    want(true);
     queue.execute(() -> copies.replicated().forEach(copy -> upkeep.open(copy)));
+  }
+
+  private void want(boolean isWanted) throws IOException {
+    soloChange.run(
+        () -> {
+          wanted = isWanted;
+          Optional<Copy> solo = solo();
+          if (solo.isPresent() && isWanted) {
+            solo.get().open();
+          } else if (solo.isPresent()) {
+            solo.get().close();
+          }
+        });
   }
 
   /** Takes part before a master has accepted this start, because an operator allowed it. */
@@ -370,11 +386,18 @@ public final class CopyKeeper implements Closeable {
    * Hands leadership over, waits for requests that use the copies, and closes them. They can be
    * opened again.
    */
-  public void closeCopies() {
-    wanted = false;
+  public void closeCopies() throws IOException {
+    try {
+      want(false);
+    } finally {
+      closeReplicated();
+    }
+  }
+
+  private void closeReplicated() {
     handOver();
     // In parallel, because each log takes up to a second to close.
-    copies.all().stream()
+    copies.replicated().stream()
         .map(copy -> copy.closeSoon(null))
         .toList()
         .forEach(stores.scheduler()::join);
@@ -385,9 +408,9 @@ public final class CopyKeeper implements Closeable {
   public void close() throws IOException {
     wanted = false;
     queue.close(CLOSE_TIMEOUT);
-    closeCopies();
-    if (node != null) {
-      node.close();
+    ConsensusNode started = node;
+    try (started) {
+      closeCopies();
     }
   }
 }

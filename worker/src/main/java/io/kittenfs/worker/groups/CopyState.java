@@ -1,8 +1,9 @@
 package io.kittenfs.worker.groups;
 
 /**
- * The states of a {@link Copy}, each with what follows it. {@link CopyUpkeep} takes the steps. It
- * never closes the copy of a solo group, because no other copy could answer instead.
+ * The states of a {@link Copy}, each with what follows it. {@link CopyUpkeep} takes the steps for
+ * replicated groups. The copy of a solo group is only opened, with each reply of the master: no
+ * other copy could answer while it is closed.
  */
 public enum CopyState {
   /** Is opened while copies are wanted and the disk has space. */
