@@ -249,29 +249,16 @@ public final class CopyKeeper implements Closeable {
         node = nodes.start(found.peer(), keeper.logs(found.peer()), found.port());
       }
       Member.Vote begun = keeper.begin(found, node.port());
-      files =
-          new LocalCopies(
-              new CopyDirectories(stores.data(), stores::place, stores.clock()),
-              node,
-              nodes,
-              begun);
-      Runnable tellMaster = nodes.tellMaster();
-      orders =
-          new CopyOrders(
-              identity, files, copies.byGroup(), this::open, space, nanoTime, tellMaster);
-      upkeep =
-          new CopyUpkeep(
-              copies.replicated(),
-              files,
-              space,
-              nanoTime,
-              () -> wanted,
-              this::handOver,
-              tellMaster);
+      if (upkeep == null) {
+        prepare(begun);
+      }
       upkeep.look();
       for (VoteKeeper.OnDisk copy : found.copies()) {
         Group group = copy.file().group();
-        copies.byGroup().put(group.id(), open(group));
+        // An earlier attempt may have opened it.
+        if (copies.find(group.id()).isEmpty()) {
+          copies.byGroup().put(group.id(), open(group));
+        }
       }
       for (VoteKeeper.OnDisk copy : found.retired()) {
         LOGGER.warn(
@@ -283,7 +270,7 @@ public final class CopyKeeper implements Closeable {
       Runnable removeFormer = () -> upkeep.removeFormer(CopyUpkeep.FORMER_KEPT);
       queue.execute(removeFormer);
       queue.every(Duration.ofHours(1), removeFormer);
-      tellMaster.run();
+      nodes.tellMaster().run();
     } catch (IOException e) {
       // Each reply of the master makes it try again.
       if (!e.toString().equals(problem)) {
@@ -292,6 +279,18 @@ public final class CopyKeeper implements Closeable {
             "This worker cannot take part in replicated groups yet, and tries again: {}", problem);
       }
     }
+  }
+
+  private void prepare(Member.Vote begun) {
+    files =
+        new LocalCopies(
+            new CopyDirectories(stores.data(), stores::place, stores.clock()), node, nodes, begun);
+    Runnable tellMaster = nodes.tellMaster();
+    orders =
+        new CopyOrders(identity, files, copies.byGroup(), this::open, space, nanoTime, tellMaster);
+    upkeep =
+        new CopyUpkeep(
+            copies.replicated(), files, space, nanoTime, () -> wanted, this::handOver, tellMaster);
   }
 
   private Copy open(Group group) {
