@@ -241,14 +241,8 @@ public final class Copy implements StoreAccess {
   }
 
   private void renew(LocalCopies files) {
-    try {
-      LOGGER.info("Replacing this worker's copy of group {} by that of its leader", group.id());
-      files.renew(group, this::isClosing);
-      LOGGER.info("This worker's copy of group {} was replaced", group.id());
+    if (files.renew(group, this::isClosing)) {
       why = WhyClosed.because(why.problem());
-    } catch (IOException | RuntimeException | Error e) {
-      LOGGER.warn(
-          "This worker's copy of group {} could not be replaced yet: {}", group.id(), e.toString());
     }
   }
 

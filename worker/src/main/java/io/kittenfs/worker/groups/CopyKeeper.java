@@ -8,7 +8,6 @@ import io.kittenfs.model.Member;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.tasks.Mutex;
-import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupOrder;
@@ -20,14 +19,12 @@ import io.kittenfs.worker.values.BodyRules;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * groups, so that heartbeats go on meanwhile. Safe for use by many threads.
  */
 public final class CopyKeeper implements Closeable {
-  private static final Duration HAND_OVER_STEP = Duration.ofMillis(10);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyKeeper.class);
@@ -51,6 +47,7 @@ public final class CopyKeeper implements Closeable {
   private final BodyRules bodies;
   private final LongSupplier nanoTime;
   private final TaskQueue queue;
+  private final Successors successors;
 
   /** Held while the copy of the solo group opens or closes, so that it follows {@link #wanted}. */
   private final Mutex soloChange;
@@ -59,9 +56,6 @@ public final class CopyKeeper implements Closeable {
   private volatile Member.Vote vote;
 
   private volatile boolean wanted = true;
-
-  /** The workers that are down, according to the master. */
-  private volatile Set<Integer> down = Set.of();
 
   private volatile ConsensusNode node;
   private volatile LocalCopies files;
@@ -96,6 +90,8 @@ public final class CopyKeeper implements Closeable {
     this.bodies = bodies;
     this.nanoTime = nanoTime;
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
+    this.successors =
+        new Successors(copies, identity, stores.scheduler(), nodes.times().handOver());
     this.soloChange = new Mutex(stores.scheduler());
   }
 
@@ -189,7 +185,7 @@ public final class CopyKeeper implements Closeable {
 
   /** Applies what a reply of the master says about replicated groups. */
   public void replied(HeartbeatReply reply) {
-    down = reply.down().keySet();
+    successors.setDown(reply.down().keySet());
     boolean takesPart = identity.view().copies() > 1 || identity.vote().isPresent();
     if (takesPart && vote == null) {
       queue.execute(this::start);
@@ -359,26 +355,7 @@ public final class CopyKeeper implements Closeable {
    * is silent.
    */
   public void handOver() {
-    // Groups without a successor are not waited for.
-    List<Copy> led = new ArrayList<>();
-    for (Copy copy : copies.replicated()) {
-      Optional<Integer> successor = successors(copy.group()).findFirst();
-      if (copy.leads() && successor.isPresent()) {
-        handOver(copy.group().id(), successor.get());
-        led.add(copy);
-      }
-    }
-    Scheduler scheduler = stores.scheduler();
-    long end = scheduler.nanoTime() + nodes.times().handOver().toNanos();
-    while (led.stream().anyMatch(Copy::leads) && scheduler.nanoTime() - end < 0) {
-      scheduler.sleepUninterruptibly(HAND_OVER_STEP);
-    }
-  }
-
-  private Stream<Integer> successors(Group group) {
-    return group.members().stream()
-        .filter(member -> !member.equals(identity.index().orElse(null)))
-        .filter(member -> !down.contains(member));
+    successors.handOver(this::handOver);
   }
 
   /**

@@ -23,12 +23,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The files of this worker's copies of replicated groups: a store and a Raft log for each, which
  * are created, opened and given up together. One thread changes them; many may ask.
  */
 final class LocalCopies {
+  private static final Logger LOGGER = LoggerFactory.getLogger(LocalCopies.class);
 
   /** More than the number of elections of a group between two recoveries. */
   private static final long TERMS = 1_000_000_000;
@@ -164,10 +167,21 @@ final class LocalCopies {
   /**
    * Replaces the database of a copy that is not open by that of the leader; its log and this
    * worker's votes are kept. Called by any thread, one at a time for each group.
+   *
+   * @return whether it succeeded; a failure is logged
    */
-  void renew(Group group, BooleanSupplier isCancelled) throws IOException {
-    copyOfLeader(group.id(), nodes.blobPeers().apply(group))
-        .renew(nodes.stores().renewal(group.id()), isCancelled);
+  boolean renew(Group group, BooleanSupplier isCancelled) {
+    int id = group.id();
+    try {
+      LOGGER.info("Replacing this worker's copy of group {} by that of its leader", id);
+      copyOfLeader(id, nodes.blobPeers().apply(group))
+          .renew(nodes.stores().renewal(id), isCancelled);
+      LOGGER.info("This worker's copy of group {} was replaced", id);
+      return true;
+    } catch (IOException | RuntimeException | Error e) {
+      LOGGER.warn("This worker's copy of group {} could not be replaced yet: {}", id, e.toString());
+      return false;
+    }
   }
 
   /**
