@@ -109,7 +109,7 @@ final class ClusterParts implements Closeable {
     this.disk =
         new DiskWatch(usableBytes, stores.data().toFile()::getTotalSpace, settings.minFree());
     this.maps = new MapCache(identity::view);
-    this.copies = new Copies(identity);
+    this.copies = new Copies(identity, maps::group);
 
     Jitter jitter = new Jitter(stores.random());
     this.keeper =

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntUnaryOperator;
 
 /**
  * This worker's copies, by group and by slot: that of its solo group, once the worker has an index,
@@ -20,11 +21,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class Copies {
   private final WorkerIdentity identity;
+  private final IntUnaryOperator owners;
   private final ConcurrentNavigableMap<Integer, Copy> byGroup = new ConcurrentSkipListMap<>();
 
-  /** Begins without copies. */
-  public Copies(WorkerIdentity identity) {
+  /**
+   * Begins without copies.
+   *
+   * @param owners returns the group of a slot according to the newest map
+   */
+  public Copies(WorkerIdentity identity, IntUnaryOperator owners) {
     this.identity = identity;
+    this.owners = owners;
   }
 
   Map<Integer, Copy> byGroup() {
@@ -80,15 +87,15 @@ public final class Copies {
    * that of the group that owns the slot according to the map, if it is here.
    */
   public Optional<Copy> withSlot(int slot) {
-    Copy known = byGroup.get(identity.view().slots().group(slot));
-    if (known == null || !known.answersFor(slot)) {
-      for (Copy copy : all()) {
-        if (copy.answersFor(slot)) {
-          return Optional.of(copy);
-        }
-      }
-    }
-    return Optional.ofNullable(known);
+    Optional<Copy> onMap = find(owners.applyAsInt(slot));
+    return answering(slot, onMap).or(() -> onMap);
+  }
+
+  /** Asks the copy on the map first, since that nearly always has the slot. */
+  private Optional<Copy> answering(int slot, Optional<Copy> onMap) {
+    return onMap
+        .filter(copy -> copy.answersFor(slot))
+        .or(() -> all().stream().filter(copy -> copy.answersFor(slot)).findFirst());
   }
 
   /** The same, or else the copy of the solo group, which refuses requests and names the owner. */
@@ -101,15 +108,9 @@ public final class Copies {
    * that is closed refuses them here, because no other copy could answer.
    */
   public boolean answerFor(int slot) {
-    for (Copy copy : all()) {
-      if (copy.isOpen()
-          ? copy.answersFor(slot)
-          : !copy.group().isReplicated()
-              && identity.view().slots().group(slot) == copy.group().id()) {
-        return true;
-      }
-    }
-    return false;
+    Optional<Copy> onMap = find(owners.applyAsInt(slot));
+    return answering(slot, onMap).isPresent()
+        || onMap.filter(copy -> !copy.group().isReplicated() && !copy.isOpen()).isPresent();
   }
 
   /**
