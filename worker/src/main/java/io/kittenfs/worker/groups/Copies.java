@@ -2,9 +2,11 @@ package io.kittenfs.worker.groups;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.store.Store;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.util.Collection;
 import java.util.Map;
@@ -114,15 +116,15 @@ public final class Copies {
   }
 
   /**
-   * The address of the worker that leads a group; empty while that is this one, or unknown. If the
-   * copy here knows no leader, the one that the master reported is used.
+   * The address of the worker that leads a group; empty while that is this one, or unknown, as
+   * during an election. The master's report counts only while the log here does not run.
    */
   public Optional<NodeAddress> leaderElsewhere(int group) {
     return find(group)
-        .flatMap(copy -> copy.ask(store -> store.logStatus().leader()))
-        .filter(OptionalInt::isPresent)
-        .map(OptionalInt::getAsInt)
-        .or(() -> identity.view().group(group).flatMap(Group::leader))
+        .flatMap(copy -> copy.ask(Store::logStatus))
+        .filter(log -> log.role() != LogStatus.Role.STOPPED)
+        .map(log -> log.leader().stream().boxed().findAny())
+        .orElseGet(() -> identity.view().group(group).flatMap(Group::leader))
         .filter(worker -> !identity.hasIndex(worker))
         .flatMap(identity.view()::member)
         .map(Member::address);
