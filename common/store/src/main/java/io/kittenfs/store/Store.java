@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
@@ -323,7 +324,9 @@ public final class Store implements Closeable {
    * dropped it.
    */
   public Optional<Checkpoint> checkpoint(long number) {
-    return Optional.ofNullable(parts.checkpoints.getIfPresent(number));
+    return List.copyOf(parts.checkpoints).stream()
+        .filter(kept -> kept.number() == number)
+        .findAny();
   }
 
   /** A description of damaged rows in this copy; empty while none were found. */

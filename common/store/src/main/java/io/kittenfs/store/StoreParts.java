@@ -1,7 +1,7 @@
 package io.kittenfs.store;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Queues;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
@@ -23,6 +23,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
@@ -48,9 +49,8 @@ final class StoreParts implements Closeable {
   final BlobPeers peers;
   final Damage damage;
 
-  /** The last checkpoints since this copy was opened, by number. */
-  final Cache<Long, Checkpoint> checkpoints =
-      CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(4).build();
+  /** The last checkpoints since this copy was opened. */
+  final Queue<Checkpoint> checkpoints = Queues.synchronizedQueue(EvictingQueue.create(4));
 
   final ExportPins pins = new ExportPins();
   final BlobFiles files;
@@ -166,7 +166,7 @@ final class StoreParts implements Closeable {
   }
 
   private void reached(CheckpointCommand command, Checkpoint answer) {
-    checkpoints.put(answer.number(), answer);
+    checkpoints.add(answer);
     if (command.verify()) {
       verification.begin();
     }
@@ -194,7 +194,7 @@ final class StoreParts implements Closeable {
           check.run();
           databases.goOnWith(next, database);
           damage.forget();
-          checkpoints.invalidateAll();
+          checkpoints.clear();
           keeper.lookAgain();
         });
   }

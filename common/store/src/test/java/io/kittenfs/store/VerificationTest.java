@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +102,17 @@ class VerificationTest {
     TestStores.put(copies.leader(), "later", "value");
     assertThat(copies.leader().newCheckpoint(false).slots())
         .isNotEqualTo(copies.leader().checkpoint(number).orElseThrow().slots());
+  }
+
+  @Test
+  void theFourNewestCheckpointsAreKeptWhicheverIsRead() {
+    Store store = copies.leader();
+    List<Long> numbers = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      numbers.add(store.newCheckpoint(false).number());
+      assertThat(store.checkpoint(numbers.get(0)).isPresent()).isEqualTo(i < 4);
+    }
+    assertThat(numbers.subList(1, 5)).allMatch(number -> store.checkpoint(number).isPresent());
   }
 
   @Test
