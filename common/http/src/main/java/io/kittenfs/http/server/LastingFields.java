@@ -12,7 +12,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
-/** The header fields that every response has, also after it was reset. */
+/** The header fields that a response keeps when it is reset. */
 final class LastingFields {
   private LastingFields() {}
 
