@@ -206,6 +206,7 @@ class ClusterEventsTest {
     events.observe(facts);
     assertThat(log.count("Worker 2 joined")).isEqualTo(1);
     assertThat(log.count("Worker 2 is being drained")).isEqualTo(1);
+    assertThat(log.count("Worker 2 is")).isEqualTo(1);
     assertThat(log.count("4321 slots started")).isEqualTo(1);
     assertThat(log.count("4321 of 4321 slots moved")).isEqualTo(1);
   }
