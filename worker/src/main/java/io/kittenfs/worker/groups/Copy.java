@@ -298,30 +298,15 @@ public final class Copy implements StoreAccess {
   GroupReport report(ClusterView view, Configuration agreed, Set<Integer> sendingTo) {
     return store
         .ask(opened -> report(opened, view, agreed, sendingTo))
-        .orElseGet(() -> reportClosed(agreed));
+        .orElseGet(
+            () ->
+                CopyReports.ofClosed(
+                    group, last, why.problem(), lackOfSpace.get(), agreed, !renewal.isDone()));
   }
 
   /** The shorter report about a solo group; empty while it is closed. */
   Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> sendingTo) {
     return store.ask(opened -> reporter.report(group, opened.slots(), view, sendingTo));
-  }
-
-  private GroupReport reportClosed(Configuration agreed) {
-    String problem = why.problem();
-    Optional<String> lack = lackOfSpace.get();
-    return new GroupReport(
-        group.id(),
-        last.term(),
-        null,
-        last.applied(),
-        last.missingBlobs(),
-        lack.orElse(problem == null ? GroupStatus.CLOSED : problem),
-        agreed,
-        false,
-        0,
-        problem != null && lack.isEmpty() && renewal.isDone(),
-        !renewal.isDone(),
-        group.uuid());
   }
 
   private GroupReport report(

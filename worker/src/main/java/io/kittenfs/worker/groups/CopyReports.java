@@ -3,6 +3,8 @@ package io.kittenfs.worker.groups;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.Configuration;
+import io.kittenfs.model.Group;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.SlotOverview;
 import io.kittenfs.store.SlotStatus;
@@ -11,6 +13,7 @@ import io.kittenfs.store.StoreStats;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.CopyDigest;
+import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.GroupStatus;
 import java.util.Optional;
 
@@ -74,5 +77,34 @@ public final class CopyReports {
         reached.map(Checkpoint::rest).orElse(null),
         reached.map(Checkpoint::slots).orElse(null),
         damage.orElse(null));
+  }
+
+  /**
+   * The report about a closed copy.
+   *
+   * @param last its state when it was closed
+   * @param problem why it is closed; null if that was requested
+   * @param lack as {@link SpaceForCopies#problem}
+   */
+  static GroupReport ofClosed(
+      Group group,
+      GroupStatus last,
+      String problem,
+      Optional<String> lack,
+      Configuration agreed,
+      boolean isRenewing) {
+    return new GroupReport(
+        group.id(),
+        last.term(),
+        null,
+        last.applied(),
+        last.missingBlobs(),
+        lack.orElse(problem == null ? GroupStatus.CLOSED : problem),
+        agreed,
+        false,
+        0,
+        problem != null && lack.isEmpty() && !isRenewing,
+        isRenewing,
+        group.uuid());
   }
 }
