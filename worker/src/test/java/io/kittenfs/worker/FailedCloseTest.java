@@ -15,6 +15,8 @@ import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.worker.groups.ConsensusLibrary;
+import io.kittenfs.worker.groups.CopyTimes;
+import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -30,12 +32,17 @@ class FailedCloseTest {
   void theRequestFails(@TempDir Path directory) throws IOException {
     FailingDisk machine = new FailingDisk(new SystemMachine(), new AtomicBoolean());
     try (WorkerServer worker =
-        WorkerOnMachine.start(
+        WorkerServer.start(
             TestWorker.settings(directory, Optional.empty()),
             InstantSource.system(),
             reason -> {},
-            machine,
-            ConsensusLibrary.RATIS)) {
+            new WorkerMachine(
+                machine,
+                ConsensusLibrary.RATIS,
+                any -> Long.MAX_VALUE,
+                System::nanoTime,
+                CopyTimes.USUAL,
+                MoveObserver.NONE))) {
       RawClient client = new RawClient(worker.port());
       // Only databases that are opened from now on fail: that of node-local keys is open already.
       machine.fails().set(true);
