@@ -47,4 +47,26 @@
       <type>test-jar</type>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Runs after e2e: beside browsers, its groups get too little processor time to keep a leader. -->
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.kittenfs</groupId>
+          <artifactId>kittenfs-e2e</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
