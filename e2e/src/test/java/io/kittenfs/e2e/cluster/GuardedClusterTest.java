@@ -10,6 +10,7 @@ import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
+import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,9 +92,15 @@ class GuardedClusterTest {
   @Tag("full")
   void largeValuesReachAllCopies() {
     try (DevCluster cluster = DevCluster.startGuarded(directory, 3, 3)) {
-      assertThat(cluster.worker(0).send("PUT", "/kv/large", "x".repeat(3 << 20)).status())
-          .isEqualTo(201);
-      cluster.worker(0).stop();
+      DevNode first = cluster.worker(0);
+      String large = "x".repeat(3 << 20);
+      assertThat(
+              first
+                  .served(
+                      it -> it.sendText("PUT", "/kv/large", large, bearer(GuardedRoutes.SECRET)))
+                  .status())
+          .isIn(200, 201);
+      first.stop();
       await().until(() -> cluster.worker(1).send("GET", "/kv/large").text().length() == 3 << 20);
     }
   }

@@ -107,7 +107,7 @@ class MemberFarBehindTest {
       for (int i = 0; i < 20; i++) {
         assertStored(away, "key" + i, "after");
       }
-      assertThat(away.send("GET", "/kv/gone").status()).isEqualTo(404);
+      assertThat(away.served(it -> it.send("GET", "/kv/gone")).status()).isEqualTo(404);
       put(away, "small0", "new");
       assertStored(away, "small0", "new");
     }

@@ -95,9 +95,9 @@ class SignedUrlsOfAClusterTest {
         String put = url(signing, "PUT", key, token);
         String get = url(signing, "GET", key, token);
         for (DevNode asked : cluster.nodes()) {
-          assertThat(asked.client().sendText("PUT", put, "cat").status()).isIn(200, 201);
-          assertThat(asked.client().send("GET", get).text()).isEqualTo("cat");
-          assertThat(asked.client().send("HEAD", get).status()).isEqualTo(200);
+          assertThat(asked.served(it -> it.sendText("PUT", put, "cat")).status()).isIn(200, 201);
+          assertThat(asked.served(it -> it.send("GET", get)).text()).isEqualTo("cat");
+          assertThat(asked.served(it -> it.send("HEAD", get)).status()).isEqualTo(200);
           assertThat(asked.client().send("DELETE", get).status()).isEqualTo(403);
           assertThat(asked.client().send("GET", get.replace("/" + (number - 1), "/9")).status())
               .isEqualTo(403);

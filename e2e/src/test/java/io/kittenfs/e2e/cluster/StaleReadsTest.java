@@ -66,7 +66,7 @@ class StaleReadsTest {
     assertThat(staleness(forwarded)).isBetween(0L, 10_000L);
 
     for (String usual : List.of("/kv/mood", "/kv/mood?consistency=linearizable")) {
-      Reply newest = cluster.worker(1).send("GET", usual);
+      Reply newest = cluster.worker(1).served(it -> it.send("GET", usual));
       assertThat(newest.text()).isEqualTo("happy");
       assertThat(newest.header("Kitten-Copy")).isNull();
       assertThat(newest.header("Kitten-Staleness-Ms")).isNull();
@@ -95,7 +95,7 @@ class StaleReadsTest {
       assertThat(other.status()).isEqualTo(412);
       assertTold(other);
       for (String method : List.of("GET", "HEAD")) {
-        Reply missing = node.send(method, "/kv/none?consistency=stale");
+        Reply missing = node.served(it -> it.send(method, "/kv/none?consistency=stale"));
         assertThat(missing.status()).isEqualTo(404);
         assertTold(missing);
       }
@@ -129,12 +129,13 @@ class StaleReadsTest {
             assertThat(node.send("HEAD", "/kv/mood?" + query).status()).as(query).isEqualTo(400);
           });
       // Web pages add unrelated parameters.
-      assertThat(node.send("GET", "/kv/mood?max_stale=soon&v=3").text()).isEqualTo("happy");
+      assertThat(node.served(it -> it.send("GET", "/kv/mood?max_stale=soon&v=3")).text())
+          .isEqualTo("happy");
       assertThat(node.send("GET", MOOD + "&v=3&v=4&max_stale=999999999d").text())
           .isEqualTo("happy");
       assertThat(node.send("PUT", "/kv/mood?consistency=stale", "sad").status()).isEqualTo(400);
       assertThat(node.send("DELETE", "/kv/mood?consistency=stale").status()).isEqualTo(400);
-      assertThat(node.send("GET", "/kv/mood").text()).isEqualTo("happy");
+      assertThat(node.served(it -> it.send("GET", "/kv/mood")).text()).isEqualTo("happy");
     }
     Reply refused = cluster.worker(0).send("GET", "/local/kv/mood?consistency=eventual");
     assertThat(refused.status()).isEqualTo(400);

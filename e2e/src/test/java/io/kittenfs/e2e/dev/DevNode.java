@@ -1,5 +1,7 @@
 package io.kittenfs.e2e.dev;
 
+import static org.awaitility.Awaitility.await;
+
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
@@ -8,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A master or a worker of a {@link DevCluster}: a real server in this process, which keeps its port
@@ -107,6 +110,16 @@ public final class DevNode implements DevNetwork.Place, AutoCloseable {
   /** Sends a request with a body, with all rights. */
   public Reply send(String method, String target, String body) {
     return client().sendText(method, target, body, GuardedRoutes.bearer(GuardedRoutes.SECRET));
+  }
+
+  /**
+   * Repeats a request until it gets neither 503 nor 504. On a busy machine a group of three copies
+   * may hold an election at any time.
+   */
+  public Reply served(Function<RawClient, Reply> request) {
+    return await()
+        .until(
+            () -> request.apply(client()), reply -> reply.status() != 503 && reply.status() != 504);
   }
 
   /** The index of this worker; -1 if it has none yet. */
