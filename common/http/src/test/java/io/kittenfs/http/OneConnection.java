@@ -19,6 +19,7 @@ public final class OneConnection implements Closeable {
   /** Connects to this port of the loopback address. */
   public OneConnection(int port) throws IOException {
     this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    socket.setTcpNoDelay(true);
   }
 
   /** A GET with these lines of header fields, besides Host. */

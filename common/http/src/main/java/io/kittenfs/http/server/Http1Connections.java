@@ -14,7 +14,7 @@ import org.eclipse.jetty.util.Callback;
 /** HTTP/1.1 connections, each read by one thread at a time. */
 final class Http1Connections extends HttpConnectionFactory {
   /** Set to true, leaves all requests to Jetty, to compare the two. */
-  private static final String OFF = "kittenfs.http.no-repeated-reads";
+  static final String OFF = "kittenfs.http.no-repeated-reads";
 
   private final boolean isOff = Boolean.getBoolean(OFF);
   private final KeyRouter keys;

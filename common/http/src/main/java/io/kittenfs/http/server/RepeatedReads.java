@@ -62,7 +62,7 @@ final class RepeatedReads {
   private final RequestMetrics metrics;
   private final Http1Connections.ReadByOne connection;
 
-  /** The fields of the request that Jetty answers now; null unless it is a plain read. */
+  /** The fields of the request that was last handed to Jetty; null unless it is a plain read. */
   private volatile byte[] last;
 
   /** Fields that may be repeated; null when there are none. */
@@ -74,7 +74,7 @@ final class RepeatedReads {
   /** How many requests were answered since the last miss, up to {@link #PAUSE}. */
   private final AtomicInteger hits = new AtomicInteger(PAUSE);
 
-  /** Fields as they were sent, and as Jetty parsed them. */
+  /** Fields as they were sent, and as parsed from these very bytes. */
   private record Known(byte[] sent, HttpFields fields) {}
 
   RepeatedReads(KeyRouter keys, RequestMetrics metrics, Http1Connections.ReadByOne connection) {
@@ -83,11 +83,16 @@ final class RepeatedReads {
     this.connection = connection;
   }
 
-  /** Remembers the fields of the request that Jetty parsed and that was answered with a value. */
-  void mayRepeat(HttpFields fields) {
+  /**
+   * Remembers the fields of the last plain read, if Jetty has accepted equal ones. Jetty also reads
+   * requests itself, so the accepted one may be a later request: its fields are only compared.
+   */
+  void mayRepeat(HttpFields accepted) {
     byte[] sent = last;
-    if (sent != null && fields.stream().allMatch(RepeatedReads::isHarmless)) {
-      known = new Known(sent, fields.asImmutable());
+    if (sent != null && accepted.stream().allMatch(RepeatedReads::isHarmless)) {
+      FieldParser.parse(sent)
+          .filter(accepted::isEqualTo)
+          .ifPresent(fields -> known = new Known(sent, fields));
     }
   }
 
