@@ -34,6 +34,9 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *       others are being truncated, it may still be sent too early.
  *   <li>Two requests at the same time could have their entries written in the wrong order. So the
  *       requests of a group are processed one at a time.
+ *   <li>Without a previous entry in a request, Ratis commits one entry more than the request has
+ *       shown to match. An entry of a former leader could then never be replaced. So the commit
+ *       index of such a request is limited to its own entries.
  * </ul>
  */
 final class GuardedAppends implements ServerInterceptor {
@@ -57,16 +60,28 @@ final class GuardedAppends implements ServerInterceptor {
       @Override
       @SuppressWarnings("unchecked")
       public void onMessage(Q message) {
-        if (message instanceof AppendEntriesRequestProto request && request.getEntriesCount() > 0) {
-          RaftGroupIdProto group = request.getServerRequest().getRaftGroupId();
-          synchronized (turns.computeIfAbsent(group, unused -> new Object())) {
-            super.onMessage((Q) (isRepeated(request) ? answers.withoutEntries(request) : request));
-          }
-        } else {
+        if (!(message instanceof AppendEntriesRequestProto sent)) {
           super.onMessage(message);
+          return;
+        }
+        AppendEntriesRequestProto request = withSafeCommit(sent);
+        if (request.getEntriesCount() == 0) {
+          super.onMessage((Q) request);
+          return;
+        }
+        RaftGroupIdProto group = request.getServerRequest().getRaftGroupId();
+        synchronized (turns.computeIfAbsent(group, unused -> new Object())) {
+          super.onMessage((Q) (isRepeated(request) ? answers.withoutEntries(request) : request));
         }
       }
     };
+  }
+
+  private static AppendEntriesRequestProto withSafeCommit(AppendEntriesRequestProto request) {
+    long matched = request.getEntriesCount() - 1L;
+    return request.hasPreviousLog() || request.getLeaderCommit() <= matched
+        ? request
+        : request.toBuilder().setLeaderCommit(matched).build();
   }
 
   private Optional<RaftLog> log(RaftGroupIdProto group) {

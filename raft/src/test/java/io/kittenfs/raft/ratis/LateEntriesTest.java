@@ -9,22 +9,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class LateEntriesTest {
   private static final Group GROUP = Members.group(65_536);
-  private static final int FOLLOWER = 1;
+  private static final int FOLLOWER = AppendStream.FOLLOWER;
   private static final List<PeerId> ALL = GROUP.peers();
   private static final List<PeerId> TWO = ALL.subList(0, 2);
 
@@ -69,55 +59,16 @@ class LateEntriesTest {
     members.close();
   }
 
-  /** The requests of a leader to a follower on one connection. */
-  private final class Stream implements StreamObserver<AppendEntriesReplyProto> {
-    private final BlockingQueue<AppendEntriesReplyProto> replies = new LinkedBlockingQueue<>();
-    private final StreamObserver<AppendEntriesRequestProto> requests =
-        RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(this);
-
-    void send(LogEntryProto... entries) {
-      requests.onNext(request(entries));
-    }
-
-    @Override
-    public void onNext(AppendEntriesReplyProto reply) {
-      replies.add(reply);
-    }
-
-    @Override
-    public void onError(Throwable endOfTheTest) {}
-
-    @Override
-    public void onCompleted() {}
-  }
-
-  private AppendEntriesRequestProto request(LogEntryProto... entries) {
-    ByteString group = RaftGroupId.valueOf(GROUP.uuid()).toByteString();
+  private AppendEntriesRequestProto.Builder request(LogEntryProto... entries) {
     return AppendEntriesRequestProto.newBuilder()
-        .setServerRequest(
-            RaftRpcRequestProto.newBuilder()
-                .setRequestorId(ByteString.copyFromUtf8(ALL.get(0).toString()))
-                .setReplyId(ByteString.copyFromUtf8(ALL.get(FOLLOWER).toString()))
-                .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group)))
         .setLeaderTerm(term)
         .setPreviousLog(Positions.termIndex(last).toProto())
         .setLeaderCommit(Positions.ratisIndex(last))
-        .addAllEntries(List.of(entries))
-        .build();
+        .addAllEntries(List.of(entries));
   }
 
-  /** An entry that names these members. */
   private LogEntryProto entry(int behindLast, List<PeerId> peers) {
-    RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
-    for (PeerId peer : peers) {
-      configuration.addPeers(
-          RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8(peer.toString())));
-    }
-    return LogEntryProto.newBuilder()
-        .setTerm(term)
-        .setIndex(Positions.ratisIndex(last) + behindLast)
-        .setConfigurationEntry(configuration)
-        .build();
+    return AppendStream.entry(term, Positions.ratisIndex(last) + behindLast, peers);
   }
 
   /** The entries may be repeated on the same stream, or on the next one. */
@@ -125,17 +76,14 @@ class LateEntriesTest {
   @ValueSource(booleans = {true, false})
   void whoTheMembersAreIsNotForgotten(boolean byTheNext) throws InterruptedException {
     LogEntryProto first = entry(1, ALL);
-    Stream given = new Stream();
-    given.send(first);
-    assertIsTaken(given.replies.take(), first);
+    AppendStream given = new AppendStream(channel, GROUP);
+    assertIsTaken(given.ask(request(first)), first);
     LogEntryProto second = entry(2, TWO);
-    Stream next = new Stream();
-    next.send(first, second);
-    assertIsTaken(next.replies.take(), second);
+    AppendStream next = new AppendStream(channel, GROUP);
+    assertIsTaken(next.ask(request(first, second)), second);
 
-    Stream late = byTheNext ? next : given;
-    late.send(first);
-    assertIsTaken(late.replies.take(), first);
+    AppendStream late = byTheNext ? next : given;
+    assertIsTaken(late.ask(request(first)), first);
     assertThat(members.part(GROUP, FOLLOWER).consensus().state().configuration().isOf(TWO))
         .isTrue();
   }
