@@ -159,6 +159,14 @@ final class ClusterProblems {
                   stopped.get(0).problem()),
           "It tries again within five minutes. If that fails, repair or replace its disk.");
     }
+    if (!known.stalledCopies().isEmpty()) {
+      add(
+          "copies-stalled",
+          "Worker %d runs, but its copies of these groups make no progress: %s."
+              .formatted(index, Joiner.on(", ").join(known.stalledCopies())),
+          "Check that the other workers reach its Raft port. If they do, wait: the copies are"
+              + " replaced after --replace-after.");
+    }
     facts
         .clocks()
         .skew(index)

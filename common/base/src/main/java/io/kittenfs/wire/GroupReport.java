@@ -49,6 +49,8 @@ public record GroupReport(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean renewing,
     UUID uuid) {
+  private static final String STALLED = "This copy is behind its leader and makes no progress.";
+
   /** Checks what arrives from other nodes. */
   public GroupReport {
     Group.requireId(group);
@@ -69,6 +71,28 @@ public record GroupReport(
         failed,
         renewing,
         uuid);
+  }
+
+  /** This report about a copy that the master has found to make no progress. */
+  public GroupReport asStalled() {
+    return new GroupReport(
+        group,
+        term,
+        null,
+        applied,
+        missingBlobs,
+        STALLED,
+        agreed,
+        dissolved,
+        divergentSlots,
+        true,
+        renewing,
+        uuid);
+  }
+
+  /** Whether this report is from {@link #asStalled}. */
+  public boolean hasStalled() {
+    return STALLED.equals(problem);
   }
 
   /** Whether the report is about this group, and not about another one with the same number. */

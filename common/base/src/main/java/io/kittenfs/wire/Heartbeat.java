@@ -121,6 +121,11 @@ public record Heartbeat(
     return with(view, groups.stream().filter(counts).toList());
   }
 
+  /** This heartbeat with other reports. */
+  public Heartbeat withGroups(List<GroupReport> others) {
+    return with(view, others);
+  }
+
   /** This heartbeat with another view. */
   public Heartbeat withView(ClusterView other) {
     return with(other, groups);

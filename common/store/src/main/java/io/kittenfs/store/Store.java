@@ -348,6 +348,11 @@ public final class Store implements Closeable {
     parts.damage.found(what);
   }
 
+  /** Whether this copy is being replaced with another one, see {@link #startInstall}. */
+  public boolean isInstalling() {
+    return parts.isInstalling.get();
+  }
+
   /** The state of this copy in its log. */
   public LogStatus logStatus() {
     return parts.log.status();

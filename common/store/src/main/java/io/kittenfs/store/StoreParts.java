@@ -61,7 +61,7 @@ final class StoreParts implements Closeable {
   private final SpaceGuard space;
 
   /** While an install runs, files without a record may be about to get one. */
-  private final AtomicBoolean isInstalling = new AtomicBoolean();
+  final AtomicBoolean isInstalling = new AtomicBoolean();
 
   /** The files of a store. */
   private record Files(StoreDatabases databases, Database database, BlobFiles blobs) {}

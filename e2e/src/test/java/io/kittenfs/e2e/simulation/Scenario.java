@@ -166,6 +166,11 @@ final class Scenario {
     }
   }
 
+  /** The types of the problems that the master names. */
+  List<String> problems() {
+    return ask("GET", "/problems").json().findValuesAsText("type");
+  }
+
   /** The members of each replicated group. */
   List<Set<Integer>> members() {
     List<Set<Integer>> groups = new ArrayList<>();

@@ -132,6 +132,11 @@ public final class Liveness {
     return new MemberFacts(worker, state(last, now), last, figures, since);
   }
 
+  /** The time by which heartbeats are recorded. */
+  Instant now() {
+    return clock.instant();
+  }
+
   /** Forgets all heartbeats and figures. */
   void reset() {
     heard.clear();

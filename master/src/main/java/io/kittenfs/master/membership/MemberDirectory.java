@@ -2,10 +2,13 @@ package io.kittenfs.master.membership;
 
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
+import io.kittenfs.model.PeerId;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,6 +26,7 @@ import java.util.stream.Stream;
 public final class MemberDirectory {
   private final Registry registry;
   private final Liveness liveness;
+  private final StalledCopies stalled = new StalledCopies();
   private final Mutex changing;
   private final Supplier<UUID> newUuid;
   private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);
@@ -84,7 +88,22 @@ public final class MemberDirectory {
 
   /** Records a heartbeat of a worker, with its reports on slots and groups. */
   void heard(int index, Heartbeat heartbeat) {
-    liveness.heard(index, heartbeat, registry.snapshot().groupsOf(heartbeat.voter()));
+    Heartbeat marked =
+        stalled.mark(index, heartbeat, group -> leaderOf(group, heartbeat.voter()), liveness.now());
+    liveness.heard(index, marked, registry.snapshot().groupsOf(heartbeat.voter()));
+  }
+
+  /** The report of the leader of a group that has this member. */
+  private Optional<GroupReport> leaderOf(int group, PeerId member) {
+    return registry
+        .snapshot()
+        .view()
+        .group(group)
+        .filter(known -> member != null && known.peers().contains(member))
+        .flatMap(Group::leader)
+        .flatMap(this::member)
+        .flatMap(leader -> leader.copyOf(group))
+        .filter(GroupReport::leads);
   }
 
   /** Forgets all heartbeats, and begins a new session. */

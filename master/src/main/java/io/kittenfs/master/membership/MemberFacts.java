@@ -169,7 +169,16 @@ public record MemberFacts(
   public List<GroupReport> stoppedCopies() {
     return told(Heartbeat::groups).stream()
         .flatMap(List::stream)
-        .filter(GroupReport::failed)
+        .filter(copy -> copy.failed() && !copy.hasStalled())
+        .toList();
+  }
+
+  /** The replicated groups whose copy on this worker stays behind the leader without progress. */
+  public List<Integer> stalledCopies() {
+    return told(Heartbeat::groups).stream()
+        .flatMap(List::stream)
+        .filter(GroupReport::hasStalled)
+        .map(GroupReport::group)
         .toList();
   }
 

@@ -329,7 +329,7 @@ public final class Copy implements StoreAccess {
         opened.slots().isDissolved(),
         leads ? divergentSlots : 0,
         isStopped && lack.isEmpty(),
-        false,
+        opened.isInstalling(),
         group.uuid());
   }
 
