@@ -221,7 +221,8 @@ final class FakeWorker implements AutoCloseable {
             disk,
             traffic,
             keepsDeleted,
-            certificateEndsAt);
+            certificateEndsAt,
+            null);
     // A new client each time, because a stopping master would wait for open connections.
     try (NodeClient client = TestClients.of(Optional::empty)) {
       return client.heartbeat(

@@ -48,6 +48,8 @@ import java.util.function.Predicate;
  *     from workers that do not know this
  * @param certificateEndsAt when the worker's certificate ends, if that is soon; else null, and not
  *     written
+ * @param starts the last starts of the data directory; null, and not written, once this one was
+ *     accepted, and from workers that do not report them
  */
 public record Heartbeat(
     UUID uuid,
@@ -68,7 +70,8 @@ public record Heartbeat(
     @JsonInclude(JsonInclude.Include.NON_NULL) DiskSpace disk,
     @JsonInclude(JsonInclude.Include.NON_NULL) Traffic traffic,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean keepsDeleted,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Instant certificateEndsAt) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Instant certificateEndsAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts) {
 
   /**
    * The view that a worker last received from its master.
@@ -151,6 +154,7 @@ public record Heartbeat(
         disk,
         traffic,
         keepsDeleted,
-        certificateEndsAt);
+        certificateEndsAt,
+        starts);
   }
 }

@@ -34,9 +34,13 @@ class RestoredWorkerTest {
       worker.stop();
       MoreFiles.deleteRecursively(data);
       FilesBelow.copy(backup, data);
-      worker.start();
-      await("the older directory is refused").until(() -> worker.reasonToStop().isPresent());
-      assertThat(worker.reasonToStop().orElseThrow()).contains("DELETE /clear");
+      // A service manager starts it again and again.
+      for (int start = 0; start < 3; start++) {
+        worker.start();
+        await("the older directory is refused")
+            .until(() -> worker.reasonToStop().isPresent() && !worker.isRunning());
+        assertThat(worker.reasonToStop().orElseThrow()).contains("DELETE /clear");
+      }
       assertThat(cluster.master().send("DELETE", "/clear").status()).isEqualTo(200);
       worker.start();
       awaitReady(cluster);

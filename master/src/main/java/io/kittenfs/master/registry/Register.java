@@ -31,7 +31,7 @@ public record Register(
       if (!known.process().equals(silentProcess)) {
         return now.answer(new RegisterOutcome.Probe(known.url(), known.process()));
       }
-      if (heartbeat.incarnation() == known.incarnation()) {
+      if (heartbeat.incarnation() == known.incarnation() || hasMissed(known)) {
         throw superseded(known);
       }
     }
@@ -59,6 +59,12 @@ public record Register(
 
   private boolean isAnotherProcess(MemberRecord known) {
     return known.process() != null && !known.process().equals(heartbeat.process());
+  }
+
+  /** Whether the directory is older than the known start, although it was started more often. */
+  private boolean hasMissed(MemberRecord known) {
+    return heartbeat.starts() != null
+        && !heartbeat.starts().include(known.incarnation(), known.process());
   }
 
   private boolean isNew() {

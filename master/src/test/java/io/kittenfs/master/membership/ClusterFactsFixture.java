@@ -236,6 +236,7 @@ public final class ClusterFactsFixture {
         null,
         null,
         null,
+        null,
         null);
   }
 }

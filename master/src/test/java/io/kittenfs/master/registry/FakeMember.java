@@ -88,6 +88,7 @@ public final class FakeMember {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -24,9 +24,10 @@ import org.slf4j.LoggerFactory;
  * a vote could vote twice, so both are stored in three places: {@code identity.json}, the directory
  * of the logs, and each copy. Each start writes its number into the copies, then beside the logs,
  * and last, before the worker takes part in anything, into the identity. Files with a lower number
- * than the identity were restored from a backup. In that case, or when a record of its votes is
- * damaged, the worker takes a new peer ID that never voted, and its copies wait until their groups
- * add it as a new member. Used by one thread.
+ * than the identity were restored from a backup. In that case, when the master has refused the
+ * directory as outdated, or when a record of its votes is damaged, the worker takes a new peer ID
+ * that never voted, and its copies wait until their groups add it as a new member. Used by one
+ * thread.
  */
 final class VoteKeeper {
   private static final Logger LOGGER = LoggerFactory.getLogger(VoteKeeper.class);
@@ -81,7 +82,10 @@ final class VoteKeeper {
     int port = kept.map(Member.Vote::port).orElse(0);
     List<OnDisk> own = copies.stream().filter(copy -> belongsTo(kept, copy)).toList();
     boolean isFirst = kept.isEmpty() && beside.isEmpty() && copies.isEmpty();
-    if (!isFirst && isWhole(kept, beside, own) && own.stream().noneMatch(this::hasDamagedVote)) {
+    if (!isFirst
+        && !identity.isSuperseded()
+        && isWhole(kept, beside, own)
+        && own.stream().noneMatch(this::hasDamagedVote)) {
       List<OnDisk> others = copies.stream().filter(copy -> !own.contains(copy)).toList();
       return new Found(kept.get().peer(), port, own, others);
     }

@@ -3,6 +3,7 @@ package io.kittenfs.worker.registration;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.Starts;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import java.util.UUID;
  * @param view the worker's last view of its cluster, including the cluster's uuid
  * @param vote how the worker last took part in replicated groups; null, and omitted, when it never
  *     did
+ * @param starts the starts since a master last accepted one; null, and omitted, if there are none
  */
 record Identity(
     int formatVersion,
@@ -28,7 +30,8 @@ record Identity(
     String engine,
     Instant createdAt,
     ClusterView view,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts) {
   static final int FORMAT_VERSION = 1;
 
   /** Checks what is read. */
@@ -39,23 +42,41 @@ record Identity(
   }
 
   static Identity fresh(UUID uuid, Instant now) {
-    return new Identity(FORMAT_VERSION, uuid, 0, null, null, now, ClusterView.EMPTY, null);
+    return new Identity(FORMAT_VERSION, uuid, 0, null, null, now, ClusterView.EMPTY, null, null);
   }
 
-  Identity started(String withEngine) {
+  Identity started(String withEngine, String process) {
+    Starts before = starts == null ? Starts.upTo(incarnation) : starts;
     return new Identity(
-        formatVersion, uuid, incarnation + 1, index, withEngine, createdAt, view, vote);
+        formatVersion,
+        uuid,
+        incarnation + 1,
+        index,
+        withEngine,
+        createdAt,
+        view,
+        vote,
+        before.and(process));
+  }
+
+  /** This identity after a master has accepted its last start. */
+  Identity accepted() {
+    return new Identity(
+        formatVersion, uuid, incarnation, index, engine, createdAt, view, vote, null);
   }
 
   Identity withIndex(int taken) {
-    return new Identity(formatVersion, uuid, incarnation, taken, engine, createdAt, view, vote);
+    return new Identity(
+        formatVersion, uuid, incarnation, taken, engine, createdAt, view, vote, starts);
   }
 
   Identity withVote(Member.Vote cast) {
-    return new Identity(formatVersion, uuid, incarnation, index, engine, createdAt, view, cast);
+    return new Identity(
+        formatVersion, uuid, incarnation, index, engine, createdAt, view, cast, starts);
   }
 
   Identity withView(ClusterView seen) {
-    return new Identity(formatVersion, uuid, incarnation, index, engine, createdAt, seen, vote);
+    return new Identity(
+        formatVersion, uuid, incarnation, index, engine, createdAt, seen, vote, starts);
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 final class IdentityFile {
   private static final String NAME = "identity.json";
   private static final String REMOVED = "removed";
+  private static final String SUPERSEDED = "superseded";
 
   private final Path directory;
 
@@ -60,6 +61,24 @@ final class IdentityFile {
     SyncedFile.write(
         directory.resolve(REMOVED),
         "This worker was removed from its cluster. Its directory is no longer needed.\n");
+  }
+
+  boolean isSuperseded() {
+    return Files.exists(directory.resolve(SUPERSEDED));
+  }
+
+  /** Notes that the master knows a later start of this directory. */
+  void markSuperseded() throws IOException {
+    SyncedFile.write(
+        directory.resolve(SUPERSEDED),
+        """
+        This directory is older than the last start of its worker, so its replicated copies will be
+        replaced. Delete this file only if all workers were restored to the same moment.
+        """);
+  }
+
+  void unmarkSuperseded() throws IOException {
+    Files.deleteIfExists(directory.resolve(SUPERSEDED));
   }
 
   /** Replaces the identity, durably when this returns. */

@@ -179,6 +179,8 @@ public final class Registration implements Closeable {
       stopped = reason.filter(RejectionReason::mustStop).isPresent();
       if (reason.filter(RejectionReason.REMOVED::equals).isPresent()) {
         identity.removed();
+      } else if (reason.filter(RejectionReason.SUPERSEDED::equals).isPresent()) {
+        identity.superseded();
       }
       return new RegistrationStatus(State.REFUSED, e.getMessage());
     } catch (NodeUnreachableException e) {

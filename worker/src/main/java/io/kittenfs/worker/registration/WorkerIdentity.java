@@ -68,9 +68,10 @@ public final class WorkerIdentity {
     Optional<Identity> before = file.load();
     Identity identity =
         before.isPresent() ? before.get() : Identity.fresh(newUuid.get(), clock.instant());
-    Identity started = identity.started(engine);
+    String process = newUuid.get().toString();
+    Identity started = identity.started(engine, process);
     file.save(started);
-    return new WorkerIdentity(file, started, newUuid.get().toString());
+    return new WorkerIdentity(file, started, process);
   }
 
   /**
@@ -88,6 +89,22 @@ public final class WorkerIdentity {
     } catch (IOException e) {
       LOGGER.warn("The data directory could not be marked as that of a removed worker", e);
     }
+  }
+
+  /** Notes in the data directory that a later start of it may have voted. */
+  void superseded() {
+    try {
+      if (vote().isPresent()) {
+        file.markSuperseded();
+      }
+    } catch (IOException e) {
+      LOGGER.warn("The data directory could not be marked as outdated", e);
+    }
+  }
+
+  /** Whether a later start of this directory may have voted under the peer ID of {@link #vote}. */
+  public boolean isSuperseded() {
+    return file.isSuperseded();
   }
 
   /** The worker's permanent id. */
@@ -131,9 +148,13 @@ public final class WorkerIdentity {
    *
    * @throws KittenException OUTCOME_UNKNOWN when the disk fails
    */
-  public synchronized void keepVote(Member.Vote vote) {
+  public synchronized void keepVote(Member.Vote vote) throws IOException {
+    boolean isNewPeer = vote().filter(last -> last.peer().equals(vote.peer())).isEmpty();
     if (!vote.equals(identity.vote())) {
       save(identity.withVote(vote));
+    }
+    if (isNewPeer) {
+      file.unmarkSuperseded();
     }
   }
 
@@ -219,7 +240,8 @@ public final class WorkerIdentity {
         report.disk(),
         report.traffic(),
         true,
-        report.certificateEndsAt());
+        report.certificateEndsAt(),
+        now.starts());
   }
 
   /** Whether the reply is from a master that does not have the earlier reports of this process. */
@@ -246,7 +268,7 @@ public final class WorkerIdentity {
     ClusterView view = reply.viewAfter(known.view());
     // Before saving, which may fail: a deleted token must stop working at once.
     tokens = view.tokens();
-    Identity learned = known.view().equals(view) ? known : known.withView(view);
+    Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted();
     if (!learned.equals(identity)) {
       save(learned);
     }

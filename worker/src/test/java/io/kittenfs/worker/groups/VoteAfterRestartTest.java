@@ -147,4 +147,15 @@ class VoteAfterRestartTest {
     assertThat(next.retired()).hasSize(1);
     assertThat(next.copies()).isEmpty();
   }
+
+  @Test
+  void aDirectoryThatTheMasterRefusedTakesANewNameOnce() throws IOException {
+    Files.createFile(data.resolve("superseded"));
+
+    VoteKeeper.Found found = restart();
+
+    assertThat(found.peer()).isNotEqualTo(first.peer());
+    assertThat(found.copies()).isEmpty();
+    assertThat(restart().peer()).isEqualTo(found.peer());
+  }
 }

@@ -213,6 +213,7 @@ class WorkerIdentityTest {
 
     assertThat(identity.view().slots().count(0)).isEqualTo(1024);
     assertThat(identity.view().groups()).isEmpty();
+    identity.learn(Samples.heartbeatReply(0, identity.view()));
     assertThat(directory.resolve("identity.json"))
         .content()
         .isEqualTo(before.replace("\"incarnation\":6", "\"incarnation\":7"));
