@@ -42,7 +42,6 @@ import io.kittenfs.worker.registration.WorkerReport;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.Closeable;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -50,7 +49,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -73,7 +71,7 @@ final class ClusterParts implements Closeable {
   private final boolean startsWithoutMaster;
   private final SlotEvents events = new SlotEvents();
   private final DiskWatch disk;
-  private final AtomicReference<Duration> keepDeleted;
+
   private final NodeTls tls;
   private final Scheduler scheduler;
   private final Semaphore blobSenders = new Semaphore(BLOB_SENDERS);
@@ -103,7 +101,6 @@ final class ClusterParts implements Closeable {
     this.tls = tls;
     this.scheduler = stores.scheduler();
     this.clock = stores.clock();
-    this.keepDeleted = stores.keepDeleted();
 
     this.startsWithoutMaster = settings.startWithoutMaster();
     this.disk =
@@ -258,10 +255,6 @@ final class ClusterParts implements Closeable {
 
   void replied(HeartbeatReply reply) {
     saidToBeDown = reply.down();
-    // A master that has just started omits the time until all workers have reported.
-    if (reply.keepDeletedMs() != null) {
-      keepDeleted.set(Duration.ofMillis(reply.keepDeletedMs()));
-    }
     keeper.changeSolo(reply);
     mover.accept(reply.orders());
     keeper.replied(reply);

@@ -120,7 +120,7 @@ public final class WorkerServer implements Closeable {
             settings.verifyRate(),
             clock,
             new SpaceGuard(() -> machine.usableBytes().applyAsLong(data), settings.minFree()),
-            new AtomicReference<>(),
+            identity::keepDeleted,
             new LogMetrics(),
             scheduler,
             machine.base().random());

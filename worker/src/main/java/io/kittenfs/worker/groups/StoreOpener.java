@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -27,7 +26,7 @@ import java.util.random.RandomGenerator;
  * @param data the worker's directory
  * @param engine the implementation of LevelDB
  * @param verifyRate as {@link StoreOptions#verifyRate}
- * @param keepDeleted how long stores of cluster keys keep deleted and replaced values; null while
+ * @param keepDeleted how long stores of cluster keys keep deleted and replaced values; empty while
  *     it is unknown
  * @param commits counts the commits of the stores' logs
  */
@@ -38,7 +37,7 @@ public record StoreOpener(
     long verifyRate,
     WorkerClock clock,
     SpaceGuard space,
-    AtomicReference<Duration> keepDeleted,
+    Supplier<Optional<Duration>> keepDeleted,
     LogMetrics commits,
     Scheduler scheduler,
     RandomGenerator random) {
@@ -66,7 +65,7 @@ public record StoreOpener(
   }
 
   private StoreOptions ofCluster() {
-    return StoreOptions.clusterStore().keepingDeleted(() -> Optional.ofNullable(keepDeleted.get()));
+    return StoreOptions.clusterStore().keepingDeleted(keepDeleted);
   }
 
   /** Replaces the database of a copy that is not open. */

@@ -3,6 +3,7 @@ package io.kittenfs.worker.registration;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.Starts;
 import java.time.Instant;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import java.util.UUID;
  * @param vote how the worker last took part in replicated groups; null, and omitted, when it never
  *     did
  * @param starts the starts since a master last accepted one; null, and omitted, if there are none
+ * @param keepDeletedMs as in the last {@link HeartbeatReply} that had it; null, and omitted, before
  */
 record Identity(
     int formatVersion,
@@ -31,7 +33,8 @@ record Identity(
     Instant createdAt,
     ClusterView view,
     @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs) {
   static final int FORMAT_VERSION = 1;
 
   /** Checks what is read. */
@@ -42,7 +45,8 @@ record Identity(
   }
 
   static Identity fresh(UUID uuid, Instant now) {
-    return new Identity(FORMAT_VERSION, uuid, 0, null, null, now, ClusterView.EMPTY, null, null);
+    return new Identity(
+        FORMAT_VERSION, uuid, 0, null, null, now, ClusterView.EMPTY, null, null, null);
   }
 
   Identity started(String withEngine, String process) {
@@ -56,27 +60,57 @@ record Identity(
         createdAt,
         view,
         vote,
-        before.and(process));
+        before.and(process),
+        keepDeletedMs);
   }
 
-  /** This identity after a master has accepted its last start. */
-  Identity accepted() {
+  /** This identity after a master has accepted its last start with this reply. */
+  Identity accepted(HeartbeatReply reply) {
+    // A master that has just started omits the time until all workers have reported.
+    Long keep = reply.keepDeletedMs() == null ? keepDeletedMs : reply.keepDeletedMs();
     return new Identity(
-        formatVersion, uuid, incarnation, index, engine, createdAt, view, vote, null);
+        formatVersion, uuid, incarnation, index, engine, createdAt, view, vote, null, keep);
   }
 
   Identity withIndex(int taken) {
     return new Identity(
-        formatVersion, uuid, incarnation, taken, engine, createdAt, view, vote, starts);
+        formatVersion,
+        uuid,
+        incarnation,
+        taken,
+        engine,
+        createdAt,
+        view,
+        vote,
+        starts,
+        keepDeletedMs);
   }
 
   Identity withVote(Member.Vote cast) {
     return new Identity(
-        formatVersion, uuid, incarnation, index, engine, createdAt, view, cast, starts);
+        formatVersion,
+        uuid,
+        incarnation,
+        index,
+        engine,
+        createdAt,
+        view,
+        cast,
+        starts,
+        keepDeletedMs);
   }
 
   Identity withView(ClusterView seen) {
     return new Identity(
-        formatVersion, uuid, incarnation, index, engine, createdAt, seen, vote, starts);
+        formatVersion,
+        uuid,
+        incarnation,
+        index,
+        engine,
+        createdAt,
+        seen,
+        vote,
+        starts,
+        keepDeletedMs);
   }
 }

@@ -15,6 +15,7 @@ import io.kittenfs.wire.NodeHealth;
 import io.kittenfs.wire.UsageStats;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -163,6 +164,11 @@ public final class WorkerIdentity {
     return Optional.ofNullable(identity.view().cluster());
   }
 
+  /** How long the cluster keeps deleted and replaced values; empty until a master has sent it. */
+  public Optional<Duration> keepDeleted() {
+    return Optional.ofNullable(identity.keepDeletedMs()).map(Duration::ofMillis);
+  }
+
   /** The tokens of the cluster, as last received. */
   public List<AccessToken> tokens() {
     return tokens;
@@ -268,7 +274,7 @@ public final class WorkerIdentity {
     ClusterView view = reply.viewAfter(known.view());
     // Before saving, which may fail: a deleted token must stop working at once.
     tokens = view.tokens();
-    Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted();
+    Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted(reply);
     if (!learned.equals(identity)) {
       save(learned);
     }
