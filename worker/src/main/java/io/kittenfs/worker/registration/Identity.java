@@ -35,7 +35,11 @@ record Identity(
     @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
     @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs) {
-  static final int FORMAT_VERSION = 1;
+  /**
+   * Rises whenever earlier releases would misread something in the directory. Format 2 adds fields
+   * and commands to format 1, so a start migrates by writing the number, before any store opens.
+   */
+  static final int FORMAT_VERSION = 2;
 
   /** Checks what is read. */
   Identity {
@@ -52,7 +56,7 @@ record Identity(
   Identity started(String withEngine, String process) {
     Starts before = starts == null ? Starts.upTo(incarnation) : starts;
     return new Identity(
-        formatVersion,
+        FORMAT_VERSION,
         uuid,
         incarnation + 1,
         index,

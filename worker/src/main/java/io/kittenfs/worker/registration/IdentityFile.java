@@ -40,11 +40,11 @@ final class IdentityFile {
           NAME + " in the data directory is damaged. Restore it from a backup of the directory.",
           e);
     }
-    if (identity.formatVersion() != Identity.FORMAT_VERSION) {
+    if (identity.formatVersion() < 1 || identity.formatVersion() > Identity.FORMAT_VERSION) {
       throw new IOException(
           "The data directory has format "
               + identity.formatVersion()
-              + ", but this version of KittenFS reads only format "
+              + ", but this version of KittenFS reads only formats 1 to "
               + Identity.FORMAT_VERSION
               + ". Use the version that wrote it.");
     }

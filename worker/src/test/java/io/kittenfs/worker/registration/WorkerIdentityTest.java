@@ -128,7 +128,7 @@ class WorkerIdentityTest {
 
     assertThat(Files.readString(directory.resolve("identity.json")))
         .contains("\"engine\":\"java\"")
-        .contains("\"format_version\":1");
+        .contains("\"format_version\":2");
   }
 
   @Test
@@ -191,15 +191,15 @@ class WorkerIdentityTest {
   void aDirectoryOfALaterFormatIsLeftAlone() throws IOException {
     start();
     Path file = directory.resolve("identity.json");
-    String later = Files.readString(file).replace("\"format_version\":1", "\"format_version\":2");
+    String later = Files.readString(file).replace("\"format_version\":2", "\"format_version\":3");
     Files.writeString(file, later);
 
-    assertThatThrownBy(this::start).hasMessageContaining("format 2");
+    assertThatThrownBy(this::start).hasMessageContaining("format 3");
     assertThat(Files.readString(file)).isEqualTo(later);
   }
 
   @Test
-  void aFileOfBeforeThereWereGroupsIsReadAndWrittenAsItWas() throws IOException {
+  void aFileOfBeforeThereWereGroupsGetsThePresentFormat() throws IOException {
     String before =
         ("{'format_version':1,'uuid':'00000000-0000-0000-0000-000000000001','incarnation':6,"
                 + "'index':0,'engine':'native','created_at':'1970-01-01T00:00:00Z','view':{"
@@ -216,7 +216,10 @@ class WorkerIdentityTest {
     identity.learn(Samples.heartbeatReply(0, identity.view()));
     assertThat(directory.resolve("identity.json"))
         .content()
-        .isEqualTo(before.replace("\"incarnation\":6", "\"incarnation\":7"));
+        .isEqualTo(
+            before
+                .replace("\"incarnation\":6", "\"incarnation\":7")
+                .replace("\"format_version\":1", "\"format_version\":2"));
   }
 
   private static ClusterView viewWith(UUID worker, int index) {
