@@ -173,7 +173,7 @@ final class Authority {
     X509Certificate signed =
         sign(
             new JcaX509v3CertificateBuilder(
-                NAME,
+                certificate,
                 new BigInteger(Long.SIZE, random),
                 Date.from(begin),
                 Date.from(begin.plus(NODE_VALIDITY)),

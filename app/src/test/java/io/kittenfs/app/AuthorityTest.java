@@ -2,14 +2,20 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import com.google.common.io.MoreFiles;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,5 +54,35 @@ class AuthorityTest {
     assertThat(MoreFiles.asByteSource(directory.resolve("a/ca.pem")).read())
         .isEqualTo(MoreFiles.asByteSource(directory.resolve("b/ca.pem")).read());
     read("b", "cert.pem").verify(read("a", "ca.pem").getPublicKey());
+  }
+
+  @Test
+  void oneThatKeytoolMadeUnderAnotherNameIssuesValidCertificates() throws Exception {
+    Path file = directory.resolve("authority.p12");
+    List<String> keytool =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair",
+                "-keystore",
+                file.toString(),
+                "-dname",
+                "CN=KittenFS authority of storage-1"));
+    keytool.addAll(
+        Splitter.on(' ')
+            .splitToList(
+                "-alias authority -keyalg EC -groupname secp256r1 -storetype PKCS12 -storepass"
+                    + " kittenfs -ext bc:critical=ca:true,pathlen:0 -ext ku:critical=keyCertSign"));
+    assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
+
+    Authority.in(file, random).issue(directory.resolve("a"), List.of("localhost"));
+
+    PKIXParameters trust = new PKIXParameters(Set.of(new TrustAnchor(read("a", "ca.pem"), null)));
+    trust.setRevocationEnabled(false);
+    CertPathValidator.getInstance("PKIX")
+        .validate(
+            CertificateFactory.getInstance("X.509")
+                .generateCertPath(List.of(read("a", "cert.pem"))),
+            trust);
   }
 }
