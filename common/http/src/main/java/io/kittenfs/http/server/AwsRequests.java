@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.MimeTypes;
@@ -16,6 +17,10 @@ import org.eclipse.jetty.util.Callback;
 final class AwsRequests extends Handler.Wrapper {
   /** How the credentials of all versions begin. */
   private static final String HEADER = "AWS";
+
+  /** A parameter of a signed URL, of version 4 or 2. */
+  private static final Pattern SIGNED_QUERY =
+      Pattern.compile("(^|&)(X-Amz-Signature|AWSAccessKeyId)=");
 
   private final Predicate<String> hasRoutes;
 
@@ -56,9 +61,7 @@ final class AwsRequests extends Handler.Wrapper {
   private static boolean isSigned(Request request) {
     String credentials = request.getHeaders().get(HttpHeader.AUTHORIZATION);
     String query = request.getHttpURI().getQuery();
-    // The query of a signed URL, of version 4 or 2.
-    boolean isSignedUrl =
-        query != null && (query.contains("X-Amz-Signature=") || query.contains("AWSAccessKeyId="));
+    boolean isSignedUrl = query != null && SIGNED_QUERY.matcher(query).find();
     return isSignedUrl || (credentials != null && credentials.startsWith(HEADER));
   }
 
