@@ -43,6 +43,11 @@ public final class RunningFile {
     }
   }
 
+  /** Whether this was closed cleanly, or never open. */
+  public boolean wasClosed() {
+    return Files.notExists(file);
+  }
+
   /** Records durably that the database or log is open. Call this before the first write. */
   public void begin() throws IOException {
     SyncedFile.write(file, bootId.orElse(UNKNOWN));

@@ -1,5 +1,6 @@
 package io.kittenfs.leveldb;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 
 /** Thrown when a database cannot be opened because its files are damaged. */
@@ -7,6 +8,10 @@ public final class DamagedDatabaseException extends IOException {
   private static final long serialVersionUID = 1L;
 
   DamagedDatabaseException(Exception cause) {
-    super("The database is damaged: " + cause.getMessage(), cause);
+    super("The database is damaged: " + Throwables.getRootCause(cause).getMessage(), cause);
+  }
+
+  DamagedDatabaseException(String what) {
+    super("The database is damaged: " + what);
   }
 }

@@ -27,6 +27,8 @@ final class DatabaseOptions {
     // Uncompressed, so that each engine can read the files of the other.
     return new Options()
         .createIfMissing(true)
+        // Otherwise a compaction gives a damaged block a valid checksum.
+        .paranoidChecks(true)
         .compressionType(CompressionType.NONE)
         .writeBufferSize(writeBufferBytes)
         .blockSize(BLOCK_BYTES)

@@ -29,7 +29,7 @@ final class LevelDbDirectory implements EngineDatabase {
   }
 
   /**
-   * Opens a directory. After a loss of power it first cuts the logs at their first hole.
+   * Opens a directory. Its logs are checked first, see {@link LogRecovery}.
    *
    * @param bootId as {@link BootId#read}
    */
@@ -38,9 +38,7 @@ final class LevelDbDirectory implements EngineDatabase {
     this.size = new DiskSize(directory);
     this.running = new RunningFile(directory, bootId);
     this.afterPowerLoss = running.tellsOfPowerLoss();
-    if (afterPowerLoss) {
-      new LogRecovery(directory).cutAtFirstHole();
-    }
+    new LogRecovery(directory, running).run();
     this.db = openDb(opener);
     try {
       running.begin();

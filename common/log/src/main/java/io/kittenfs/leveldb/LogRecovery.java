@@ -1,14 +1,17 @@
 package io.kittenfs.leveldb;
 
+import io.kittenfs.files.RunningFile;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.OptionalLong;
 import org.iq80.leveldb.env.Env;
 import org.iq80.leveldb.env.SequentialFile;
 import org.iq80.leveldb.fileenv.EnvImpl;
@@ -25,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * what it cannot read and continues behind it, so it would keep a later write and lose an earlier
  * one. After the cut, the database is in the state after one of its writes. Neither the missing nor
  * the removed writes were ever synced.
+ *
+ * <p>A killed process can only leave half a record at the end, which is cut, too: the native engine
+ * would refuse it. Any other hole is damage. Skipping it would bring overwritten values back.
  */
 final class LogRecovery {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogRecovery.class);
@@ -32,11 +38,18 @@ final class LogRecovery {
   /** A batch in a log begins with number(8) and count(4). */
   private static final int BATCH_HEADER_BYTES = 12;
 
+  /** A record is cut into one fragment for each block that it touches. */
+  private static final int BLOCK_BYTES = 32 << 10;
+
+  /** A fragment begins with checksum(4), length(2) and type(1). */
+  private static final int FRAGMENT_HEADER_BYTES = 7;
+
   /** No log is in use: LevelDB refuses the directory, or creates a new database in it. */
   private static final long NONE = Long.MAX_VALUE;
 
   private final Env files = EnvImpl.createEnv();
   private final Path directory;
+  private final RunningFile running;
 
   /** Handles one record; returns whether to continue with the next. */
   private interface RecordReader {
@@ -44,15 +57,18 @@ final class LogRecovery {
   }
 
   /** For a directory that is not open in this process; another process may have it open. */
-  LogRecovery(Path directory) {
+  LogRecovery(Path directory, RunningFile running) {
+    this.running = running;
     this.directory = directory;
   }
 
   /**
    * Cuts the logs durably at their first hole, and logs a warning. Does nothing while another
    * process has the directory open, because this one cannot open it then.
+   *
+   * @throws DamagedDatabaseException when no crash explains a hole
    */
-  void cutAtFirstHole() throws IOException {
+  void run() throws IOException {
     try (FileChannel channel =
             FileChannel.open(
                 directory.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -60,6 +76,8 @@ final class LogRecovery {
       if (lock != null) {
         cutLogsFrom(oldestLogInUse());
       }
+    } catch (OverlappingFileLockException e) {
+      // This process has it open, so the engine refuses it.
     }
   }
 
@@ -73,11 +91,7 @@ final class LogRecovery {
     }
     for (Path log : logs) {
       order.startLog();
-      OptionalLong hole =
-          readRecords(log, (offset, record) -> follows(order, offset, record.input()));
-      if (hole.isPresent()) {
-        cut(log, hole.getAsLong());
-      }
+      cut(log, readRecords(log, (offset, record) -> follows(order, offset, record.input())));
     }
   }
 
@@ -109,27 +123,78 @@ final class LogRecovery {
     return oldest[0];
   }
 
-  /** Reads what LevelDB's own recovery would; returns the offset at which the reader stopped. */
-  private OptionalLong readRecords(Path file, RecordReader reader) throws IOException {
+  /**
+   * The usable beginning of a file.
+   *
+   * @param length up to the end of the last record that the reader took
+   * @param hasMore whether a complete record lies behind that
+   */
+  private record Prefix(long length, boolean hasMore) {}
+
+  /** Reads what LevelDB's own recovery would, until the reader stops. */
+  private Prefix readRecords(Path file, RecordReader reader) throws IOException {
     try (SequentialFile in = files.newSequentialFile(files.toFile(file.toString()))) {
       LogReader records = new LogReader(in, null, true, 0);
+      long end = 0;
       for (Slice record = records.readRecord(); record != null; record = records.readRecord()) {
         if (!reader.read(records.getLastRecordOffset(), record)) {
-          return OptionalLong.of(records.getLastRecordOffset());
+          return new Prefix(end, true);
         }
+        end = endOf(records.getLastRecordOffset(), record.length());
       }
-      return OptionalLong.empty();
+      return new Prefix(end, false);
     }
   }
 
-  private static void cut(Path log, long length) throws IOException {
-    try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
+  private static long endOf(long offset, int length) {
+    long end = offset;
+    long left = length;
+    do {
+      long fragment = Math.min(left, BLOCK_BYTES - end % BLOCK_BYTES - FRAGMENT_HEADER_BYTES);
+      end += FRAGMENT_HEADER_BYTES + fragment;
+      left -= fragment;
+    } while (left > 0);
+    return end;
+  }
+
+  private void cut(Path log, Prefix usable) throws IOException {
+    long rest = Files.size(log) - usable.length();
+    if (rest == 0) {
+      return;
+    }
+    boolean isDamaged =
+        usable.hasMore()
+            ? !running.tellsOfPowerLoss()
+            : running.wasClosed() && !isBlank(log, usable.length());
+    if (isDamaged) {
+      throw new DamagedDatabaseException(
+          log
+              + " cannot be read from byte "
+              + usable.length()
+              + " on. Restore a backup, or create an empty file RUNNING beside it to give up the"
+              + " writes from there on.");
+    }
+    if (usable.hasMore()) {
       LOGGER.warn(
           "The power failed while {} was written; removed {} unsynced bytes after its first gap",
           log,
-          channel.size() - length);
-      channel.truncate(length);
+          rest);
+    }
+    try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
+      channel.truncate(usable.length());
       channel.force(true);
+    }
+  }
+
+  /** Whether only zeros follow, as where the native engine has allocated space ahead. */
+  private static boolean isBlank(Path log, long from) throws IOException {
+    try (InputStream rest = new BufferedInputStream(Files.newInputStream(log))) {
+      rest.skipNBytes(from);
+      int next = rest.read();
+      while (next == 0) {
+        next = rest.read();
+      }
+      return next < 0;
     }
   }
 }

@@ -2,6 +2,7 @@ package io.kittenfs.leveldb;
 
 import static io.kittenfs.leveldb.TestDatabases.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A loss of power may take any unsynced page of a log, and the end of an older log while a newer
- * one is complete. Everything behind such a hole is removed. Without a loss of power, logs are not
- * changed.
+ * one is complete. Everything behind such a hole is removed. Without a loss of power, a hole is
+ * damage.
  */
 class HoleInTheLogsTest {
   private static final int WRITES = 8;
@@ -119,15 +120,30 @@ class HoleInTheLogsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NATIVE", "JAVA"})
-  void withoutALossOfPowerNothingIsCut(EngineChoice choice) throws IOException {
+  void withoutALossOfPowerAHoleIsDamage(EngineChoice choice) throws IOException {
     byte[] log = write(choice);
     split(log, 4, 3 * BLOCK);
-    Path copy = directory.resolve("copy");
-    copy(database, copy);
-    // This is the hole that LevelDB leaves without the recovery.
-    assertThat(keysAfter(choice, End.CLEAN)).containsExactly(0, 1, 2, 4, 5, 6, 7);
-    copy(copy, database);
-    assertThat(keysAfter(choice, End.KILLED)).containsExactly(0, 1, 2, 4, 5, 6, 7);
+    for (End end : List.of(End.CLEAN, End.KILLED)) {
+      assertThatThrownBy(() -> keysAfter(choice, end))
+          .isInstanceOf(DamagedDatabaseException.class)
+          .hasMessageContaining("empty file RUNNING");
+    }
+
+    Files.writeString(database.resolve(RUNNING), "");
+    open(choice).close();
+    assertThat(keysAfter(choice, End.CLEAN)).containsExactly(0, 1, 2);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NATIVE", "JAVA"})
+  void onlyACrashExplainsABrokenLastRecord(EngineChoice choice) throws IOException {
+    byte[] log = write(choice);
+    log[log.length - 1] ^= 1;
+    Files.write(LogFiles.newest(database), log);
+
+    assertThatThrownBy(() -> keysAfter(choice, End.CLEAN))
+        .isInstanceOf(DamagedDatabaseException.class);
+    assertThat(keysAfter(choice, End.KILLED)).isEqualTo(first(WRITES - 1));
   }
 
   /** Writes this many entries, and returns their log. */

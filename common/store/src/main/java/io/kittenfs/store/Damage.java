@@ -3,10 +3,13 @@ package io.kittenfs.store;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.files.SyncedFile;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.store.record.StoredRecord;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The damage that was found in a store: damaged values, and the first problem with any other row.
- * Thread-safe.
+ * The damage that was found in a store: damaged values, and the first problem with any other row. A
+ * file keeps the fact over restarts, until a verification has found the details again. Thread-safe.
  */
 final class Damage {
   private static final Logger LOGGER = LoggerFactory.getLogger(Damage.class);
@@ -34,18 +37,56 @@ final class Damage {
 
   private final boolean hasOthers;
 
+  private final StoreDatabases databases;
   private volatile String found;
+
+  /** Whether damage was known before the store was opened, and has not been verified since. */
+  private volatile boolean isUnverified;
+
+  /** Whether the file exists; guarded by this. */
+  private boolean isMarked;
 
   /** The versions of the damaged records, by the hashes of their keys. */
   private final Map<KeyHash, Long> values = new ConcurrentHashMap<>();
 
   /**
-   * For a store without known damage.
+   * Reads whether damage was known when the store was last open.
    *
    * @param hasOthers whether there are other copies to repair it from
    */
-  Damage(boolean hasOthers) {
+  Damage(boolean hasOthers, StoreDatabases databases) throws IOException {
     this.hasOthers = hasOthers;
+    this.databases = databases;
+    this.isMarked = Files.exists(databases.damageMark());
+    this.isUnverified = isMarked;
+  }
+
+  /** Whether a verification must find out what is left of earlier damage. */
+  boolean isUnverified() {
+    return isUnverified;
+  }
+
+  /** Notes the end of a complete verification, which has recorded all damage. */
+  void verified() {
+    isUnverified = false;
+    updateMark();
+  }
+
+  private synchronized void updateMark() {
+    boolean isDamaged = isUnverified || found != null || !values.isEmpty();
+    if (isDamaged == isMarked) {
+      return;
+    }
+    isMarked = isDamaged;
+    try {
+      if (isDamaged) {
+        SyncedFile.write(databases.damageMark(), "");
+      } else {
+        Files.deleteIfExists(databases.damageMark());
+      }
+    } catch (IOException e) {
+      LOGGER.warn("Whether this store is damaged could not be saved: {}", e.toString());
+    }
   }
 
   /** A description of the damage; empty if none was found. */
@@ -62,6 +103,7 @@ final class Damage {
   synchronized void found(String what) {
     if (found == null) {
       found = what;
+      updateMark();
       LOGGER.error("The data on the disk is damaged: {}", what);
     }
   }
@@ -93,8 +135,11 @@ final class Damage {
   }
 
   private boolean isNew(Key key, long version) {
-    return values.size() < VALUES_MAX
-        && !Long.valueOf(version).equals(values.put(key.hash(), version));
+    boolean isNew =
+        values.size() < VALUES_MAX
+            && !Long.valueOf(version).equals(values.put(key.hash(), version));
+    updateMark();
+    return isNew;
   }
 
   /**
@@ -105,7 +150,8 @@ final class Damage {
    */
   long values(Function<KeyHash, Optional<StoredRecord>> records) {
     values.entrySet().removeIf(value -> !isThere(value.getKey(), value.getValue(), records));
-    return Math.max(values.size(), found == null ? 0 : 1);
+    updateMark();
+    return Math.max(values.size(), found != null || isUnverified ? 1 : 0);
   }
 
   private static boolean isThere(
@@ -121,6 +167,7 @@ final class Damage {
   synchronized void forget() {
     found = null;
     values.clear();
+    verified();
   }
 
   /** Runs an action that reads rows. If rows cannot be read, that is recorded as damage. */

@@ -335,9 +335,9 @@ public final class Store implements Closeable {
   }
 
   /**
-   * The number of values that are damaged on the disk, as found by reads and verification since
-   * this was opened, without those that were stored again or deleted. At least 1 while any other
-   * row is damaged, and at most 100.
+   * The number of values that are damaged on the disk, as found by reads and verification, without
+   * those that were stored again or deleted. At least 1 while any other row is damaged, and at most
+   * 100.
    */
   public long damagedValues() {
     return parts.damage.values(parts.reader::copyOf);

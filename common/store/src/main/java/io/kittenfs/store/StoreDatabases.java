@@ -93,6 +93,13 @@ final class StoreDatabases {
     }
   }
 
+  /**
+   * The file that exists while the live database, or a value that it names, is known to be damaged.
+   */
+  Path damageMark() throws IOException {
+    return store.resolve(liveName()).resolve("DAMAGED");
+  }
+
   private Database open(Path directory) throws IOException {
     return Database.open(directory, engine, RowKeys.residentFamilies());
   }

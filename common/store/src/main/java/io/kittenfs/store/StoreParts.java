@@ -73,7 +73,8 @@ final class StoreParts implements Closeable {
       SpaceGuard space,
       StoreClock clock,
       RandomGenerator random,
-      BlobPeers peers) {
+      BlobPeers peers)
+      throws IOException {
     this.databases = opened.databases();
     this.files = opened.blobs();
     this.space = space;
@@ -83,7 +84,7 @@ final class StoreParts implements Closeable {
     Upkeep upkeep = new Upkeep(scheduler, options.pause());
     this.peers = peers;
     this.random = random;
-    this.damage = new Damage(peers.hasOthers());
+    this.damage = new Damage(peers.hasOthers(), databases);
 
     this.reaper =
         new BlobReaper(
@@ -143,7 +144,7 @@ final class StoreParts implements Closeable {
       parts =
           new StoreParts(
               options, new Files(databases, database, files), logs, space, clock, random, peers);
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       database.close();
       throw e;
     }

@@ -49,6 +49,9 @@ final class Verification implements AutoCloseable {
   /** Larger generations are not compared with their counters: see {@link RowWalk}. */
   private static final long AT_ONE_MOMENT_MAX = 1L << 30;
 
+  /** Known damage is verified after a start even if verification is off; bytes per second. */
+  private static final long RECHECK_RATE = 8 << 20;
+
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** Lists the files with the rows of a database. */
@@ -91,14 +94,14 @@ final class Verification implements AutoCloseable {
     this.clock = clock.source();
     long bytesPerSecond = options.verifyRate();
     this.isOn = bytesPerSecond > 0;
-    this.limiter = RateLimiter.create(isOn ? (double) bytesPerSecond : 1);
+    this.limiter = RateLimiter.create((double) (isOn ? bytesPerSecond : RECHECK_RATE));
     this.due = clock.source().instant().plus(FIRST);
     this.isAfterPowerLoss = database.isAfterPowerLoss();
     this.task = new Upkeep(clock.scheduler(), options.pause()).job("verification", this::run);
   }
 
   void start() {
-    if (isOn || isAfterPowerLoss) {
+    if (isOn || isAfterPowerLoss || damage.isUnverified()) {
       task.start();
     }
   }
@@ -115,9 +118,12 @@ final class Verification implements AutoCloseable {
       checkCounters();
     }
     Instant now = clock.instant();
-    if (isOn && !now.isBefore(due)) {
+    if (damage.isUnverified() || (isOn && !now.isBefore(due))) {
       due = now.plus(PACE);
       verify();
+      if (!task.isClosed()) {
+        damage.verified();
+      }
     }
     return true;
   }

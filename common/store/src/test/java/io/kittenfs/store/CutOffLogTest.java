@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.files.BootId;
+import io.kittenfs.files.RunningFile;
 import io.kittenfs.fixture.MemoryScratch;
 import io.kittenfs.leveldb.EngineChoice;
 import java.io.IOException;
@@ -72,6 +74,7 @@ class CutOffLogTest {
     Path copy = directory.resolve("copy");
     copy(written, copy);
     Files.write(logFile(copy), log);
+    new RunningFile(copy.resolve("db"), BootId.read()).begin();
     try (Store store = open(copy, engine)) {
       assertThat(TestStores.get(store, "first")).contains(new byte[] {'1'});
       assertThat(TestStores.get(store, "second")).contains(new byte[] {'2'});

@@ -184,4 +184,22 @@ class DamagedValuesTest {
     assertThat(store.delete(Key.of("large"), ANY, false)).isPresent();
     await().until(() -> files("blobs", ".*").isEmpty());
   }
+
+  @Test
+  void damageStaysKnownOverRestartsUntilItIsRepaired() throws IOException {
+    put("large", 200_000);
+    flipInTheMiddle(files("blobs", ".*").get(0));
+    verify();
+    await().until(() -> store.damagedValues() == 1);
+
+    store.close();
+    open();
+    assertThat(store.damagedValues()).isEqualTo(1);
+
+    put("large", 200_000);
+    await().until(() -> store.damagedValues() == 0);
+    store.close();
+    open();
+    assertThat(store.damagedValues()).isZero();
+  }
 }
