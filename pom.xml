@@ -11,6 +11,10 @@
   <name>KittenFS</name>
   <description>An actually simple distributed key-value store: a master, workers, curl.</description>
 
+  <scm>
+    <connection>scm:git:file:///.</connection>
+  </scm>
+
   <modules>
     <module>common/base</module>
     <module>common/log</module>
@@ -44,6 +48,8 @@
     <skipJars>false</skipJars>
     <!-- The jars of a master and a worker alone. -->
     <skipNodeJars>false</skipNodeJars>
+    <!-- For a build outside a git checkout. -->
+    <kittenfs.commit>unknown</kittenfs.commit>
     <!-- With -am a class is in one of the modules only. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Only e2e has something to run: a cluster in one process. -->
@@ -283,6 +289,23 @@
           <version>3.9.0</version>
         </plugin>
         <plugin>
+          <!-- The commit is part of the version, so that the master notices a node that was not upgraded. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>buildnumber-maven-plugin</artifactId>
+          <version>3.3.1</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>create</goal>
+              </goals>
+              <configuration>
+                <shortRevisionLength>8</shortRevisionLength>
+                <revisionOnScmFailure>${kittenfs.commit}</revisionOnScmFailure>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
           <executions>
@@ -324,7 +347,7 @@
                     <mainClass>${main.class}</mainClass>
                     <manifestEntries>
                       <Implementation-Title>${project.name}</Implementation-Title>
-                      <Implementation-Version>${project.version}</Implementation-Version>
+                      <Implementation-Version>${project.version}+${buildNumber}</Implementation-Version>
                       <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                       <Multi-Release>true</Multi-Release>
                     </manifestEntries>

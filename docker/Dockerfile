@@ -20,7 +20,9 @@ RUN for pom in $(find . -mindepth 2 -name pom.xml); do \
       echo 'class Nothing {}' | tee "${pom%/*}/src/main/java/Nothing.java" >"${pom%/*}/src/test/java/Nothing.java"; \
     done && $MAVEN package && find . -name src -prune -exec rm -r {} + -o -name target -prune -exec rm -r {} +
 COPY . .
-RUN $MAVEN package
+# The end of the version: --build-arg KITTEN_COMMIT=$(git rev-parse --short=8 HEAD)
+ARG KITTEN_COMMIT=unknown
+RUN $MAVEN -Dkittenfs.commit=$KITTEN_COMMIT package
 
 FROM ${KITTEN_RUNTIME_IMAGE:-eclipse-temurin:17-jre} AS node
 RUN groupadd --gid 10001 kitten && \

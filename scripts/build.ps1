@@ -59,7 +59,9 @@ if (Test-Path -LiteralPath $jar) {
 Set-Location -LiteralPath $root
 # What Maven says on standard error is not an error of this script.
 $ErrorActionPreference = 'Continue'
-& mvn -q -B -DskipTests '-DskipTestClasses=true' -P '!error-prone' '-DskipNodeJars=true' -pl app -am package |
+# The jars of a master and a worker alone are kept current if they exist.
+$onlyApp = -not ((Test-Path 'worker/target/kittenfs-worker.jar') -or (Test-Path 'master/target/kittenfs-master.jar'))
+& mvn -q -B -DskipTests '-DskipTestClasses=true' -P '!error-prone' "-DskipNodeJars=$onlyApp" -pl app -am package |
     ForEach-Object { [Console]::Error.WriteLine($_) }
 if ($LASTEXITCODE -ne 0) {
     if (Test-Path -LiteralPath "$jar.old") { Move-Item -LiteralPath "$jar.old" -Destination $jar -Force }

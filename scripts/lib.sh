@@ -198,27 +198,34 @@ classpath_of_tests() {
   echo "$ROOT/e2e/target/test-classes:$(cat "$ROOT/e2e/target/classpath")"
 }
 
-# Builds kittenfs.jar if it is missing or old, and prepares fast starts.
+# Builds kittenfs.jar if it is missing or old, and prepares fast starts. The jars of a master and a worker alone are
+# kept current if they exist.
 build_if_needed() { # JAVA
-  local jar log=$ROOT/target/build.log
-  jar=$(jar_of app)
-  if is_stale "$jar"; then
+  local jar jars log=$ROOT/target/build.log stale=false only_app=true
+  jars=("$(jar_of app)")
+  for jar in "$(jar_of worker)" "$(jar_of master)"; do
+    [ -f "$jar" ] || continue
+    jars+=("$jar")
+    only_app=false
+  done
+  for jar in "${jars[@]}"; do ! is_stale "$jar" || stale=true; done
+  if "$stale"; then
     need_build_tools "$1"
     mkdir -p "$ROOT/target"
     say "building KittenFS, which takes a minute or two ..." >&2
-    # Maven would write into the file that running nodes read their classes from.
-    [ ! -f "$jar" ] || mv -f "$jar" "$jar.old"
-    (cd "$ROOT" && mvn -q -B -DskipTests -DskipTestClasses=true -P '!error-prone' -DskipNodeJars=true -pl app -am \
-      package) >"$log" 2>&1 </dev/null || {
+    # Maven would write into the files that running nodes read their classes from.
+    for jar in "${jars[@]}"; do [ ! -f "$jar" ] || mv -f "$jar" "$jar.old"; done
+    (cd "$ROOT" && mvn -q -B -DskipTests -DskipTestClasses=true -P '!error-prone' -DskipNodeJars="$only_app" \
+      -pl app -am package) >"$log" 2>&1 </dev/null || {
       # `down` needs a jar to stop running nodes.
-      [ ! -f "$jar.old" ] || mv -f "$jar.old" "$jar"
+      for jar in "${jars[@]}"; do [ ! -f "$jar.old" ] || mv -f "$jar.old" "$jar"; done
       fail_with_log "the build failed" "$log"
     }
-    rm -f "$jar.old"
+    rm -f "${jars[@]/%/.old}"
     # Maven does not rewrite a jar whose content stays the same, so mark it as current.
-    touch "$jar"
+    touch -c "${jars[@]}"
   fi
-  write_archive "$1" "$jar"
+  write_archive "$1" "${jars[0]}"
 }
 
 # Writes a class archive once for each build and each Java. KittenFS also starts without one, only more slowly, so a
