@@ -24,6 +24,7 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.WorkerProbe;
+import io.kittenfs.master.registry.Registry;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
@@ -177,7 +178,7 @@ public final class MasterServer implements Closeable {
                 new MasterStore.Dependencies(
                     settings,
                     engine,
-                    SpaceGuard.of(settings.data(), settings.minFree()),
+                    SpaceGuard.of(settings.data(), Math.min(settings.minFree(), Registry.MIN_FREE)),
                     clock,
                     machine::newUuid,
                     history,

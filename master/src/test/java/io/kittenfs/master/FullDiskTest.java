@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A master whose disk is nearly full refuses changes and still answers reads. */
+/** A master whose disk is nearly full still takes the changes that lead out of that state. */
 class FullDiskTest {
   @TempDir Path data;
   private final HttpClient http = HttpClient.newHttpClient();
@@ -46,11 +46,11 @@ class FullDiskTest {
   }
 
   @Test
-  void changesAreRefusedAndReadsGoOn() throws IOException, InterruptedException {
+  void aWorkerCanBeAdded() throws IOException, InterruptedException {
     try (MasterServer master = start(Optional.empty())) {
       HttpRequest.Builder reserve =
           HttpRequest.newBuilder(URI.create(master.url() + "/add_worker?url=http://127.0.0.1:1"));
-      assertThat(status(reserve.POST(BodyPublishers.noBody()))).isEqualTo(507);
+      assertThat(status(reserve.POST(BodyPublishers.noBody()))).isEqualTo(200);
       assertThat(status(HttpRequest.newBuilder(URI.create(master.url() + "/workers"))))
           .isEqualTo(200);
     }

@@ -15,6 +15,12 @@ import java.util.Optional;
  * RegistrySnapshot}. Safe for use by many threads.
  */
 public final class Registry {
+  /**
+   * The free bytes that changes need. They are small, and they are the way out of a full disk, so
+   * they may use the space that {@code --min-free} keeps from values.
+   */
+  public static final long MIN_FREE = 4 << 20;
+
   private final Database database;
   private final CommandLog log;
   private final SpaceGuard space;
