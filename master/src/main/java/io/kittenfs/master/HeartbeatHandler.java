@@ -3,6 +3,7 @@ package io.kittenfs.master;
 import io.kittenfs.master.membership.Clocks;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberDirectory;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.membership.ProbeResult;
 import io.kittenfs.master.membership.Registrar;
 import io.kittenfs.master.rebalance.GroupOrders;
@@ -135,7 +136,8 @@ final class HeartbeatHandler {
                 this::copy,
                 clocks,
                 group -> members.isWhole(directory.facts(), group),
-                this::outdated)
+                this::outdated,
+                worker -> directory.member(worker).filter(MemberFacts::isFull).isPresent())
             .all();
     Stream<GroupOrder> elections =
         heartbeat.groups().stream()

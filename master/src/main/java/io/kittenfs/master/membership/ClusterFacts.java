@@ -221,7 +221,7 @@ public record ClusterFacts(
 
   /** Whether the leader of this group refuses writes because its disk is full. */
   public boolean lacksSpace(Group group) {
-    return leader(group.id()).map(MemberFacts::disk).filter(DiskSpace::full).isPresent();
+    return leader(group.id()).filter(MemberFacts::isFull).isPresent();
   }
 
   /** Whether this solo group refuses writes because the disk of its worker failed. */

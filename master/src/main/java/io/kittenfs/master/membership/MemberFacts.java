@@ -155,6 +155,11 @@ public record MemberFacts(
     return told(Heartbeat::disk).orElse(null);
   }
 
+  /** Whether it refuses writes for lack of space. */
+  public boolean isFull() {
+    return told(Heartbeat::disk).filter(DiskSpace::full).isPresent();
+  }
+
   /** When its certificate ends, if that is soon; else empty. */
   public Optional<Instant> certificateEndsAt() {
     return told(Heartbeat::certificateEndsAt);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  *     member stays, and a former one keeps its copy
  * @param outdated returns the outdated claims, as {@link ClusterFacts#outdated} does, given the id
  *     of a group and its claims
+ * @param isFull whether a worker refuses writes for lack of space
  */
 public record GroupOrders(
     RegistrySnapshot now,
@@ -39,7 +41,8 @@ public record GroupOrders(
     BiFunction<Integer, Integer, Optional<GroupReport>> copies,
     Clocks clocks,
     Predicate<Group> isWhole,
-    BiFunction<Integer, List<SlotRange>, List<SlotRange>> outdated) {
+    BiFunction<Integer, List<SlotRange>, List<SlotRange>> outdated,
+    IntPredicate isFull) {
 
   /**
    * The orders for the sender of the heartbeat, by rising id of the group. Groups without work are
@@ -73,7 +76,7 @@ public record GroupOrders(
         report == null
             ? null
             : LeaderPlacement.successor(
-                    group, worker, member -> copies.apply(member, group.id()), clocks)
+                    group, worker, member -> copies.apply(member, group.id()), clocks, isFull)
                 .orElse(null);
     boolean create = row.isToBegin(worker, heartbeat.voter());
     boolean changes = report != null && isToChange(group);

@@ -4,8 +4,10 @@ import io.kittenfs.master.membership.Clocks;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.model.Group;
 import io.kittenfs.wire.GroupReport;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** Chooses the leader of a replicated group: a pure function of its members' reports. */
@@ -23,19 +25,30 @@ final class LeaderPlacement {
    * @param reports returns the last report of a member on its copy; empty when the member is not up
    * @param clocks the clocks of all workers, which matter because a leader's clock determines the
    *     versions of values
+   * @param isFull whether a worker refuses writes for lack of space
    */
   static Optional<Integer> successor(
-      Group group, int leader, IntFunction<Optional<GroupReport>> reports, Clocks clocks) {
+      Group group,
+      int leader,
+      IntFunction<Optional<GroupReport>> reports,
+      Clocks clocks,
+      IntPredicate isFull) {
     Optional<GroupReport> own = reports.apply(leader);
-    return Stream.concat(Stream.of(group.preferred(), leader), group.members().stream().sorted())
-        .filter(member -> !isToGo(group, member))
-        .filter(
-            member ->
-                member == leader
-                    ? own.filter(GroupReport::takesPart).isPresent()
-                    : isUpToDate(reports.apply(member), own))
-        .filter(member -> clocks.mayLead(member, member == leader))
+    List<Integer> fit =
+        Stream.concat(Stream.of(group.preferred(), leader), group.members().stream().sorted())
+            .filter(member -> !isToGo(group, member))
+            .filter(
+                member ->
+                    member == leader
+                        ? own.filter(GroupReport::takesPart).isPresent()
+                        : isUpToDate(reports.apply(member), own))
+            .filter(member -> clocks.mayLead(member, member == leader))
+            .toList();
+    return fit.stream()
+        .filter(member -> !isFull.test(member))
         .findFirst()
+        // Without room anywhere, only a leader that has to go hands over.
+        .or(() -> fit.contains(leader) ? Optional.empty() : fit.stream().findFirst())
         .filter(member -> member != leader);
   }
 

@@ -212,7 +212,13 @@ sealed interface NextStep {
   private static boolean isToHandOver(ClusterFacts facts, Group group, int leader) {
     IntFunction<Optional<GroupReport>> copies =
         member -> facts.member(member).flatMap(known -> known.copyOf(group.id()));
-    return LeaderPlacement.successor(group, leader, copies, facts.clocks()).isPresent();
+    return LeaderPlacement.successor(
+            group,
+            leader,
+            copies,
+            facts.clocks(),
+            worker -> facts.member(worker).filter(MemberFacts::isFull).isPresent())
+        .isPresent();
   }
 
   /** Assigns slots to the replicated groups when each has reported a leader. */

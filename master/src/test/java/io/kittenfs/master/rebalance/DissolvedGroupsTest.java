@@ -50,7 +50,8 @@ class DissolvedGroupsTest {
             facts::reportOf,
             facts.clocks(),
             group -> false,
-            facts::outdated)
+            facts::outdated,
+            member -> false)
         .all();
   }
 

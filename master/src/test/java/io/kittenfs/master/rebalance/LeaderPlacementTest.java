@@ -8,9 +8,11 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.wire.GroupReport;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -29,13 +31,19 @@ class LeaderPlacementTest {
   /** How far each worker's clock is ahead of the median, in milliseconds. */
   private final Map<Integer, Long> offsets = new HashMap<>();
 
+  private final Set<Integer> full = new HashSet<>();
+
   private void up(int worker, long applied, String problem) {
     reports.put(worker, Samples.groupReport(GROUP, 3, null, applied, 0, problem));
   }
 
   private Optional<Integer> successorOf(int leader) {
     return LeaderPlacement.successor(
-        group, leader, worker -> Optional.ofNullable(reports.get(worker)), new Clocks(offsets, 0L));
+        group,
+        leader,
+        worker -> Optional.ofNullable(reports.get(worker)),
+        new Clocks(offsets, 0L),
+        full::contains);
   }
 
   @Test
@@ -113,5 +121,17 @@ class LeaderPlacementTest {
 
     assertThat(successorOf(0)).isEmpty();
     assertThat(successorOf(1)).isEmpty();
+  }
+
+  @Test
+  void aFullLeaderHandsOverOnlyToAMemberWithRoom() {
+    group.members().forEach(member -> up(member, 5_000, null));
+    full.addAll(List.of(0, 1));
+    assertThat(successorOf(1)).contains(2);
+    assertThat(successorOf(2)).isEmpty();
+
+    full.add(2);
+    assertThat(successorOf(1)).isEmpty();
+    assertThat(successorOf(2)).isEmpty();
   }
 }

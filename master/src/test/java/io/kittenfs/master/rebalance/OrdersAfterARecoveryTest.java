@@ -40,7 +40,8 @@ class OrdersAfterARecoveryTest {
             cluster.facts()::reportOf,
             cluster.facts().clocks(),
             group -> false,
-            cluster.facts()::outdated)
+            cluster.facts()::outdated,
+            member -> false)
         .all();
   }
 

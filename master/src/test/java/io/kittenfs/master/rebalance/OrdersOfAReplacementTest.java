@@ -54,7 +54,8 @@ class OrdersOfAReplacementTest {
             facts::reportOf,
             facts.clocks(),
             group -> isWhole,
-            facts::outdated)
+            facts::outdated,
+            member -> false)
         .all();
   }
 
