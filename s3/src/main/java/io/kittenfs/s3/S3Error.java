@@ -66,7 +66,8 @@ final class S3Error extends RuntimeException {
       case RANGE_NOT_SATISFIABLE -> new S3Error(416, "InvalidRange", refusal);
       case VALUE_TOO_LARGE -> new S3Error(400, "EntityTooLarge", refusal);
       case INVALID_REQUEST -> new S3Error(400, "InvalidRequest", refusal);
-      case UNAVAILABLE, SLOT_FROZEN, DISK_FULL -> new S3Error(503, "SlowDown", refusal);
+      case DISK_FULL -> new S3Error(507, "InsufficientStorage", refusal);
+      case UNAVAILABLE, SLOT_FROZEN -> new S3Error(503, "SlowDown", refusal);
       case LOCKED, CONFLICT -> new S3Error(409, "OperationAborted", refusal);
       default -> new S3Error(500, "InternalError", refusal);
     };

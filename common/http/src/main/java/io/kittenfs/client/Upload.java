@@ -2,6 +2,7 @@ package io.kittenfs.client;
 
 import io.kittenfs.tasks.Scheduler;
 import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.client.OutputStreamRequestContent;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 
 /** The body of a request, which the thread that waits for the response writes. */
 public final class Upload extends OutputStreamRequestContent {
@@ -20,6 +22,7 @@ public final class Upload extends OutputStreamRequestContent {
   private final Writer writer;
   private final CompletableFuture<Void> decided = new CompletableFuture<>();
   private volatile boolean isWanted;
+  private volatile boolean isRefused;
 
   /** Writes a body. */
   @FunctionalInterface
@@ -67,22 +70,49 @@ public final class Upload extends OutputStreamRequestContent {
     if (!request.getHeaders().contains(HttpHeader.EXPECT)) {
       want();
     }
-    request.onResponseHeaders(response -> decided.complete(null));
+    request.onResponseHeaders(
+        response -> {
+          isRefused = response.getStatus() >= HttpStatus.BAD_REQUEST_400;
+          decided.complete(null);
+        });
     request.onComplete(result -> decided.complete(null));
   }
 
   /**
-   * Writes the body once the other node wants it. Returns at once when it answers without.
+   * Writes the body once the other node wants it. Returns at once when it answers without, or
+   * refuses the rest.
    *
    * @param atMost how long it may take to decide; zero for no limit
    */
   void write(Scheduler scheduler, Duration atMost) throws IOException {
     awaitDecision(scheduler, atMost);
-    if (isWanted) {
-      OutputStream out = new BufferedOutputStream(getOutputStream(), BUFFER_BYTES);
+    if (!isWanted) {
+      return;
+    }
+    try {
+      OutputStream out = new BufferedOutputStream(new UntilRefused(), BUFFER_BYTES);
       writer.writeTo(out);
       // Not after a failure: the body would look complete.
       out.close();
+    } catch (IOException e) {
+      if (!isRefused) {
+        throw e;
+      }
+    }
+  }
+
+  /** Fails once the other node has refused, so that its answer is read before it disconnects. */
+  private final class UntilRefused extends FilterOutputStream {
+    UntilRefused() {
+      super(getOutputStream());
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int count) throws IOException {
+      if (isRefused) {
+        throw new IOException("the node has refused the body");
+      }
+      out.write(bytes, offset, count);
     }
   }
 

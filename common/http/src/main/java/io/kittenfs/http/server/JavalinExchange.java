@@ -146,12 +146,13 @@ final class JavalinExchange implements Exchange {
   static void finish(Context context, UnreadBody unread) {
     HttpServletRequest request = context.req();
     ServletContextRequest jetty = ServletContextRequest.getServletContextRequest(request);
-    if (!UnreadBody.mayCome(jetty.getHeaders(), request.getAttribute(ASKED) != null)) {
+    boolean asked = request.getAttribute(ASKED) != null;
+    if (!UnreadBody.mayCome(jetty.getHeaders(), asked)) {
       return;
     }
     try {
       context.res().getOutputStream().close();
-      unread.take(jetty, request.getInputStream());
+      unread.take(jetty, request.getInputStream(), asked);
     } catch (IOException | RuntimeException clientIsGone) {
       jetty.getServletChannel().abort(clientIsGone);
     }

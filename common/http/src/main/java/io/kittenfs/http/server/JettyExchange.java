@@ -298,7 +298,7 @@ final class JettyExchange implements ServedExchange {
           Callback.from(callback::succeeded, brokenOff));
     } else if (!isRead && UnreadBody.mayCome(request.getHeaders(), asked)) {
       output().close();
-      unread.take(request, Content.Source.asInputStream(source));
+      unread.take(request, Content.Source.asInputStream(source), asked);
       callback.succeeded();
     } else if (output != null) {
       output.end(callback);

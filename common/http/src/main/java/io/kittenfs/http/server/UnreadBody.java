@@ -18,7 +18,7 @@ import org.eclipse.jetty.server.Request;
  * write. Safe for use by many threads.
  */
 final class UnreadBody {
-  /** Longer bodies are not read to their end, and their clients may lose the response. */
+  /** Longer bodies that no route began to read are cut off; their clients may lose the response. */
   private static final int MAX_BYTES = 1 << 20;
 
   private static final int PIECE_BYTES = 8 << 10;
@@ -45,10 +45,11 @@ final class UnreadBody {
    * since others need this thread.
    *
    * @param request whose body it is
+   * @param asked whether a route began to read it; then only the time is limited
    * @throws IOException when the client is gone, or silent, or when too many threads are here
    *     already
    */
-  void take(Request request, InputStream rest) throws IOException {
+  void take(Request request, InputStream rest, boolean asked) throws IOException {
     ConnectionMetaData connection = request.getConnectionMetaData();
     if (connection.getHttpVersion() == HttpVersion.HTTP_2) {
       // In HTTP/2 a request ends by itself, even if the client still sends.
@@ -58,28 +59,29 @@ final class UnreadBody {
       throw new IOException("too many clients still send bodies of finished requests");
     }
     try {
-      takeFrom(connection.getConnection().getEndPoint(), rest);
+      takeFrom(connection.getConnection().getEndPoint(), rest, asked ? Long.MAX_VALUE : MAX_BYTES);
     } finally {
       threads.release();
     }
   }
 
-  private static void takeFrom(EndPoint socket, InputStream rest) throws IOException {
+  private static void takeFrom(EndPoint socket, InputStream rest, long maxBytes)
+      throws IOException {
     long usual = socket.getIdleTimeout();
     socket.setIdleTimeout(Math.min(usual, SILENCE_MILLIS));
     try {
-      exhaust(rest);
+      exhaust(rest, maxBytes);
     } finally {
       socket.setIdleTimeout(usual);
     }
   }
 
-  private static void exhaust(InputStream rest) throws IOException {
+  private static void exhaust(InputStream rest, long maxBytes) throws IOException {
     long end = System.nanoTime() + PATIENCE.toNanos();
     // Nearly all bodies were read to their end, so this is checked before there is a buffer.
     int read = rest.read();
     byte[] piece = new byte[read < 0 ? 0 : PIECE_BYTES];
-    for (int taken = 0; read >= 0 && taken < MAX_BYTES && System.nanoTime() < end; taken += read) {
+    for (long taken = 0; read >= 0 && taken < maxBytes && System.nanoTime() < end; taken += read) {
       read = rest.read(piece);
     }
   }
