@@ -7,17 +7,19 @@ import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Starts a worker on a simulated machine, for tests in other packages. */
 public final class WorkerOnMachine {
   private WorkerOnMachine() {}
 
-  /** As {@link WorkerServer#start}, with the usual timeouts and a disk that is never full. */
+  /** As {@link WorkerServer#start}, with the usual timeouts. */
   public static WorkerServer start(
       WorkerSettings settings,
       InstantSource clock,
       Consumer<String> mustStop,
       Machine machine,
+      LongSupplier usableBytes,
       ConsensusLibrary consensus)
       throws IOException {
     return WorkerServer.start(
@@ -27,7 +29,7 @@ public final class WorkerOnMachine {
         new WorkerMachine(
             machine,
             consensus,
-            directory -> Long.MAX_VALUE,
+            directory -> usableBytes.getAsLong(),
             machine.scheduler()::nanoTime,
             CopyTimes.USUAL,
             MoveObserver.NONE));

@@ -49,6 +49,7 @@ final class GroupBlobRoutes {
         .put("/local/groups/{group}/blobs/{id}", this::receive, "size", "sha256")
         .get("/local/groups/{group}/blobs/{id}", this::send)
         .delete("/local/groups/{group}/blobs/{id}", this::discard)
+        .delete("/local/groups/{group}/kept", this::forgetDeleted, "up_to")
         .get("/local/groups/{group}/copy", this::sendRows)
         .get("/local/groups/{group}/commands", this::commands)
         .get("/local/groups/{group}/status", this::status);
@@ -103,6 +104,14 @@ final class GroupBlobRoutes {
     BlobId id = id(exchange);
     copy.with(store -> store.blobs().discard(id));
     exchange.status(204);
+  }
+
+  /** Gives up deleted values for a member that needs their space. */
+  private void forgetDeleted(Exchange exchange) throws IOException {
+    StoreAccess copy = copy(exchange);
+    long upTo = exchange.query().requiredNumber("up_to", 0);
+    copy.with(store -> store.forgetDeleted(upTo));
+    exchange.status(202);
   }
 
   /** Sends a snapshot of all rows, followed by their number and digest. */

@@ -129,20 +129,23 @@ final class HttpBlobPeers implements BlobPeers {
 
   @Override
   public void discard(BlobId id) {
-    for (NodeAddress member : others.get().copies()) {
-      try {
-        executor.execute(() -> discard(member, id));
-      } catch (RejectedExecutionException orphanSweepRemovesIt) {
-        // No record refers to it.
-      }
+    // After a failure, the search for orphans removes the file.
+    others.get().copies().forEach(member -> deleteSoon(member, target(id)));
+  }
+
+  private void deleteSoon(NodeAddress member, Target target) {
+    try {
+      executor.execute(() -> delete(member, target));
+    } catch (RejectedExecutionException e) {
+      LOGGER.debug("DELETE {} was not sent to {}", target, member, e);
     }
   }
 
-  private void discard(NodeAddress member, BlobId id) {
+  private void delete(NodeAddress member, Target target) {
     try {
-      byte[] unused = http.call(http.request(member, "DELETE", target(id)), QUESTION);
-    } catch (KittenException orphanSweepRemovesIt) {
-      // No record refers to it.
+      byte[] unused = http.call(http.request(member, "DELETE", target), QUESTION);
+    } catch (KittenException e) {
+      LOGGER.debug("DELETE {} failed at {}", target, member, e);
     }
   }
 
@@ -231,6 +234,14 @@ final class HttpBlobPeers implements BlobPeers {
             QUESTION,
             CommandCount.class)
         .thenApply(CommandCount::commands);
+  }
+
+  @Override
+  public void forgetDeleted(long upToMillis) {
+    leader
+        .get()
+        .ifPresent(
+            member -> deleteSoon(member, Target.ofGroup(group, "kept").with("up_to", upToMillis)));
   }
 
   private Target target(BlobId id) {

@@ -70,6 +70,9 @@ public interface BlobPeers {
    */
   CompletableFuture<Long> commandsAtLeader();
 
+  /** Asks the leader for {@link Store#forgetDeleted}. Does not wait, and ignores failures. */
+  void forgetDeleted(long upToMillis);
+
   /** A file that can be read once for each copy that needs it. */
   @FunctionalInterface
   interface Source {

@@ -4,7 +4,6 @@ import com.google.common.primitives.Longs;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.Command;
@@ -30,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +53,9 @@ final class Janitor implements Leadership, AutoCloseable {
   private final LiveMoves moves;
   private final SlotReader slots;
   private final StoreClock clock;
-  private final SpaceGuard space;
+
+  /** Values that were deleted up to this time must go early, in milliseconds. */
+  private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
 
   /** When the layers were last searched for old records, in milliseconds; used only by the task. */
   private long forgotAt = NEVER;
@@ -83,8 +85,7 @@ final class Janitor implements Leadership, AutoCloseable {
       CommandLog log,
       ExportPins pins,
       LiveMoves moves,
-      StoreClock clock,
-      SpaceGuard space) {
+      StoreClock clock) {
     this.database = slots.database();
     this.options = options;
     this.log = log;
@@ -92,7 +93,6 @@ final class Janitor implements Leadership, AutoCloseable {
     this.moves = moves;
     this.slots = slots;
     this.clock = clock;
-    this.space = space;
     this.changing = new Mutex(clock.scheduler());
   }
 
@@ -171,6 +171,12 @@ final class Janitor implements Leadership, AutoCloseable {
     }
   }
 
+  /** As {@link Store#forgetDeleted}. */
+  void forgetDeletedUpTo(long millis) {
+    unwantedUpTo.accumulateAndGet(millis, Math::max);
+    wake();
+  }
+
   int pendingSweeps() {
     return pendingSweeps;
   }
@@ -187,8 +193,8 @@ final class Janitor implements Leadership, AutoCloseable {
 
   /** Always returns false, because commands do not report that they left work behind. */
   private boolean run() {
-    long now = log.commandIndex();
     options.keepDeleted().get().ifPresent(this::forgetDeleted);
+    long now = log.commandIndex();
     if (now != quietAt) {
       removeWhatNobodySees(now);
     }
@@ -204,12 +210,9 @@ final class Janitor implements Leadership, AutoCloseable {
       sweep.forget(Layer.ANSWERS, now - OnceCommand.REMEMBERED.toMillis());
       forgotAt = now;
     }
-    if (space.isShort()) {
-      // The older half, then half of the rest a second later. Files are removed in the background.
-      sweep
-          .oldestDeletion()
-          .ifPresent(
-              oldest -> sweep.forget(Layer.KEPT, Math.max(oldest, oldest + (now - oldest) / 2)));
+    long upTo = unwantedUpTo.getAndSet(NEVER);
+    if (upTo != NEVER) {
+      sweep.forget(Layer.KEPT, upTo);
     }
   }
 

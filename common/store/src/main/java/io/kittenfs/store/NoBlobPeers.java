@@ -37,6 +37,9 @@ final class NoBlobPeers implements BlobPeers {
   }
 
   @Override
+  public void forgetDeleted(long upToMillis) {}
+
+  @Override
   public CompletableFuture<Long> commandsAtLeader() {
     return CompletableFuture.failedFuture(
         new KittenException(ErrorCode.UNAVAILABLE, "There is no other copy."));

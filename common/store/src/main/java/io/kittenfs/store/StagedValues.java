@@ -2,7 +2,6 @@ package io.kittenfs.store;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.ValueWriter;
@@ -31,7 +30,7 @@ final class StagedValues {
 
   private final int inlineMax;
   private final BlobFiles files;
-  private final SpaceGuard space;
+  private final ValueWriter.Room room;
   private final InstantSource clock;
   private final RandomGenerator random;
   private final BlobPeers peers;
@@ -49,13 +48,13 @@ final class StagedValues {
   StagedValues(
       int inlineMax,
       BlobFiles files,
-      SpaceGuard space,
+      ValueWriter.Room room,
       InstantSource clock,
       RandomGenerator random,
       BlobPeers peers) {
     this.inlineMax = inlineMax;
     this.files = files;
-    this.space = space;
+    this.room = room;
     this.clock = clock;
     this.random = random;
     this.peers = peers;
@@ -68,7 +67,7 @@ final class StagedValues {
 
   /** Starts a value. */
   ValueWriter newValue() {
-    return new ValueWriter(inlineMax, files, () -> BlobId.random(random), clock, space);
+    return new ValueWriter(inlineMax, files, () -> BlobId.random(random), clock, room);
   }
 
   /**
@@ -86,7 +85,7 @@ final class StagedValues {
     }
     try {
       if (!files.has(blob.id(), blob.size())) {
-        space.check(blob.size());
+        room.require(blob.size());
         copy(blob, sent);
       }
     } finally {
@@ -96,7 +95,7 @@ final class StagedValues {
 
   private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
     try (InputStream bytes = sent.open();
-        ValueWriter writer = new ValueWriter(0, files, blob::id, clock, space)) {
+        ValueWriter writer = new ValueWriter(0, files, blob::id, clock, room)) {
       byte[] buffer = new byte[COPY_BYTES];
       long left = blob.size();
       for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {
@@ -111,12 +110,12 @@ final class StagedValues {
   }
 
   /**
-   * Checks that there is room for a value, apart from its bytes.
+   * Checks that there is room for a value, apart from its bytes. May wait until there is.
    *
    * @throws KittenException DISK_FULL otherwise
    */
   void checkSpace() {
-    space.check(0);
+    room.require(0);
   }
 
   /**

@@ -228,6 +228,16 @@ public final class Store implements Closeable {
     return parts.writer.touch(key, condition, ttl);
   }
 
+  /**
+   * Soon removes the kept values that were deleted or replaced up to a time, in milliseconds since
+   * 1970, if this copy leads.
+   */
+  public void forgetDeleted(long upToMillis) {
+    if (role().leads()) {
+      parts.janitor.forgetDeletedUpTo(upToMillis);
+    }
+  }
+
   /** Deletes all keys in one step, and returns their number. */
   public long clear() {
     return parts.writer.clear();

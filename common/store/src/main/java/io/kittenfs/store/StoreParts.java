@@ -55,6 +55,7 @@ final class StoreParts implements Closeable {
   final ExportPins pins = new ExportPins();
   final BlobFiles files;
   final RandomGenerator random;
+  private final KeptValues kept;
   private final Verification verification;
   private final Scheduler scheduler;
   private final StoreDatabases databases;
@@ -89,7 +90,14 @@ final class StoreParts implements Closeable {
     this.reaper =
         new BlobReaper(
             database, files, time, this::makeDurable, isInstalling::get, this::isCaughtUp, upkeep);
-    this.values = new StagedValues(options.inlineMax(), files, space, time, random, peers);
+    this.values =
+        new StagedValues(
+            options.inlineMax(),
+            files,
+            bytes -> space.makeRoom(bytes, scheduler),
+            time,
+            random,
+            peers);
 
     this.keeper =
         new BlobKeeper(peers, values, reaper, new BlobScan(database, files), damage, time, upkeep);
@@ -105,13 +113,14 @@ final class StoreParts implements Closeable {
     LiveMoves moves = new LiveMoves();
     this.view = new StoreView(database::get);
     this.slotReader = new SlotReader(database, view, options.slots());
-    this.janitor = new Janitor(slotReader, options, log, pins, moves, clock, space);
+    this.janitor = new Janitor(slotReader, options, log, pins, moves, clock);
+    this.kept = new KeptValues(slotReader, log, janitor, reaper, peers, clock, space, upkeep);
     this.staleness = new Staleness(log, peers, view, clock);
 
     this.submitter = new Submitter(log, clock, janitor);
     this.reader = new StoreReader(options.slots(), database, view, keeper, log, clock, damage);
     this.blobs = new SharedBlobs(database, files, values, reaper, reader);
-    this.writer = new StoreWriter(options, view, reader, values, submitter);
+    this.writer = new StoreWriter(options, view, reader, values, submitter, space);
 
     this.slots =
         new Slots(
@@ -158,6 +167,7 @@ final class StoreParts implements Closeable {
     parts.reaper.start();
     parts.keeper.start();
     parts.verification.start();
+    parts.kept.start();
     return parts;
   }
 
@@ -224,7 +234,8 @@ final class StoreParts implements Closeable {
         log;
         reaper;
         keeper;
-        verification) {
+        verification;
+        kept) {
       janitor.close();
     }
   }

@@ -57,7 +57,7 @@ public final class StoreRenewal {
     BlobFiles files = new BlobFiles(directory.resolve("blobs"));
     files.open();
     databases.removeOthers();
-    StagedValues values = new StagedValues(0, files, space, clock, random, BlobPeers.NONE);
+    StagedValues values = new StagedValues(0, files, space::check, clock, random, BlobPeers.NONE);
     return new SnapshotInstall(
         databases,
         files,

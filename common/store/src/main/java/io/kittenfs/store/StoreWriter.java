@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
+import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
@@ -38,6 +39,7 @@ final class StoreWriter {
   private final StoreReader reader;
   private final StagedValues values;
   private final Submitter submitter;
+  private final SpaceGuard space;
   private final Supplier<Optional<Duration>> keepDeleted;
 
   StoreWriter(
@@ -45,7 +47,9 @@ final class StoreWriter {
       StoreView view,
       StoreReader reader,
       StagedValues values,
-      Submitter submitter) {
+      Submitter submitter,
+      SpaceGuard space) {
+    this.space = space;
     this.slots = options.slots();
     this.keepDeleted = options.keepDeleted();
     this.view = view;
@@ -92,6 +96,8 @@ final class StoreWriter {
 
   private Stored submit(Key key, PutRequest request) {
     StagedValue value = request.value();
+    submitter.requireWritable();
+    values.checkSpace();
     checkWritable(key, request);
     values.replicate(value);
     values.checkFresh(value);
@@ -114,7 +120,7 @@ final class StoreWriter {
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
-    values.checkSpace();
+    space.check(0);
     request.ttl().ifPresent(StoreWriter::checkTtl);
     view.writable(key.hash().slot(slots));
   }
@@ -177,7 +183,8 @@ final class StoreWriter {
 
   /** As {@link Store#undo}. */
   Optional<Metadata> undo(Key key, Precondition condition) {
-    values.checkSpace();
+    // Making room could remove the very value that is wanted.
+    space.check(0);
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
     return submit(hash, now, new UndoCommand(hash.slot(slots), hash, condition, now));

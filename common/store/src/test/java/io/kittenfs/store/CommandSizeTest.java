@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
-import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.log.Command;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
@@ -85,7 +84,7 @@ class CommandSizeTest {
         new StagedValues(
             StoreOptions.DEFAULT_INLINE_MAX,
             new BlobFiles(directory),
-            new SpaceGuard(() -> Long.MAX_VALUE, 0),
+            more -> {},
             InstantSource.system(),
             new Random(),
             BlobPeers.NONE);

@@ -283,6 +283,9 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
+    public void forgetDeleted(long upToMillis) {}
+
+    @Override
     public CompletableFuture<Long> commandsAtLeader() {
       questions.incrementAndGet();
       return leaderAnswers

@@ -125,8 +125,8 @@ public final class TestStores {
 
   /** Creates a blob of one byte with this id. */
   static void makeBlob(BlobFiles files, BlobId id) {
-    SpaceGuard space = new SpaceGuard(() -> Long.MAX_VALUE, 0);
-    try (ValueWriter writer = new ValueWriter(0, files, () -> id, InstantSource.system(), space)) {
+    try (ValueWriter writer =
+        new ValueWriter(0, files, () -> id, InstantSource.system(), more -> {})) {
       writer.write(0);
       writer.finish();
     }
@@ -137,7 +137,7 @@ public final class TestStores {
     return new StagedValues(
         StoreOptions.DEFAULT_INLINE_MAX,
         files,
-        new SpaceGuard(() -> Long.MAX_VALUE, 0),
+        more -> {},
         InstantSource.system(),
         new Random(),
         BlobPeers.NONE);

@@ -112,6 +112,15 @@ public final class DevCluster implements AutoCloseable {
     return start(directory, workers, InstantSource.system());
   }
 
+  /** As {@link #start(Path, int)}, with a change to each worker. */
+  public static DevCluster start(
+      Path directory, int workers, UnaryOperator<WorkerInProcess> change) {
+    return start(
+        new DevCluster(directory, InstantSource.system(), LeasedPorts::next, 1, REPLACE_AFTER),
+        workers,
+        change);
+  }
+
   /** As {@link #start(Path, int)}, with this clock for all nodes. */
   public static DevCluster start(Path directory, int workers, InstantSource clock) {
     return start(directory, workers, clock, LeasedPorts::next);

@@ -83,6 +83,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker PUT /local/groups/{number}/blobs/00112233445566778899aabbccddeeff?size={number}&sha256=00 with hello
       worker GET /local/groups/{number}/blobs/00112233445566778899aabbccddeeff
       worker DELETE /local/groups/{number}/blobs/00112233445566778899aabbccddeeff
+      worker DELETE /local/groups/{number}/kept?up_to={number}
       worker GET /local/groups/{number}/copy
       worker GET /local/groups/{number}/commands
       worker GET /local/groups/{number}/status

@@ -94,10 +94,12 @@ final class SimulatedCluster {
                 "--port=" + host.url().port(),
                 "--raft-port=" + host.raftPort(),
                 "--master=" + master.url(),
+                "--min-free=" + SimulatedDisk.MIN_FREE,
                 "--data=" + host.disk().data()),
             host.clock(),
             reason -> simulator.fail(new AssertionError(host + " must stop: " + reason)),
             machine,
+            host.disk()::usableBytes,
             (settings, addresses, scheduler) ->
                 consensus.listen(
                     settings,

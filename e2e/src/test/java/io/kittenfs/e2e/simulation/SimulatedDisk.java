@@ -1,5 +1,6 @@
 package io.kittenfs.e2e.simulation;
 
+import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.Changes;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineDatabase;
@@ -18,6 +19,9 @@ import java.util.Set;
  * files are real, and lose nothing.
  */
 final class SimulatedDisk {
+  /** The {@code --min-free} of workers, in bytes. */
+  static final long MIN_FREE = 1_000;
+
   /** The file that says which database a directory has; it moves with the directory. */
   private static final String NAME = "DATABASE";
 
@@ -26,6 +30,7 @@ final class SimulatedDisk {
   private final Set<EngineDatabase> open = new LinkedHashSet<>();
   private int databases;
   private int processes;
+  private long size = Long.MAX_VALUE;
 
   /**
    * @param parent of the data directory
@@ -37,6 +42,21 @@ final class SimulatedDisk {
   /** The data directory of the present process, or of the next one. */
   Path data() {
     return parent.resolve("start-" + processes);
+  }
+
+  /** Gives the disk a size in bytes. Only the files of large values take space. */
+  void resize(long bytes) {
+    size = bytes;
+  }
+
+  long usableBytes() {
+    return size == Long.MAX_VALUE
+        ? size
+        : size
+            - FilesBelow.list(data()).stream()
+                .filter(file -> file.toString().contains("blobs"))
+                .mapToLong(file -> file.toFile().length())
+                .sum();
   }
 
   /** The engine of one process, which fails once that has crashed. */

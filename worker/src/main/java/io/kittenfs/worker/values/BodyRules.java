@@ -89,10 +89,11 @@ public final class BodyRules {
       BodySource checked = () -> digests.body(body.open());
       Optional<String> type =
           switch (head.isRaw() ? "" : MediaTypes.of(contentType)) {
-            case MediaTypes.FORM -> readForm(exchange, checked, out, guess);
+            case MediaTypes.FORM -> readForm(exchange, checked, out, guess, writer);
             case MultipartValue.TYPE -> MultipartValue.read(checked.open(), contentType, out);
             default -> {
-              readAll(exchange, checked, out);
+              refuseTooLarge(exchange, writer);
+              copy(exchange, checked.open(), out);
               yield head.isRaw() ? typed(head).contentType() : fields.contentType();
             }
           };
@@ -114,14 +115,9 @@ public final class BodyRules {
     return fields.contentType().isPresent() ? fields : fields.withType(MediaTypes.BYTES);
   }
 
-  private void readAll(Exchange exchange, BodySource body, OutputStream out) throws IOException {
-    refuseTooLarge(exchange);
-    copy(exchange, body.open(), out);
-  }
-
   /** Reads an urlencoded form; returns the type of its value, if known. */
   private Optional<String> readForm(
-      Exchange exchange, BodySource source, OutputStream out, GuessedType guess)
+      Exchange exchange, BodySource source, OutputStream out, GuessedType guess, ValueWriter writer)
       throws IOException {
     // Percent-encoding at most triples the length of a value.
     boolean isTooLong = (exchange.contentLength() - VALUE_FIELD.length) / 3 > maximumBytes;
@@ -140,7 +136,7 @@ public final class BodyRules {
       whole.skipNBytes(FILE_FIELD.length());
       return Optional.of(guess.of(importFile(whole, directory, out)));
     }
-    refuseTooLarge(exchange);
+    refuseTooLarge(exchange, writer);
     copy(exchange, whole, out);
     return Optional.empty();
   }
@@ -163,10 +159,11 @@ public final class BodyRules {
     return name;
   }
 
-  private void refuseTooLarge(Exchange exchange) {
+  private void refuseTooLarge(Exchange exchange, ValueWriter writer) {
     if (exchange.contentLength() > maximumBytes) {
       throw LimitedOutput.tooLarge(maximumBytes);
     }
+    writer.expect(exchange.contentLength());
   }
 
   /**

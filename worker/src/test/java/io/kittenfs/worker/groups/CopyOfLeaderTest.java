@@ -196,6 +196,9 @@ class CopyOfLeaderTest {
     }
 
     @Override
+    public void forgetDeleted(long upToMillis) {}
+
+    @Override
     public CompletableFuture<Long> commandsAtLeader() {
       return new CompletableFuture<>();
     }

@@ -3,7 +3,6 @@ package io.kittenfs.store.blob;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.model.Digests;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
@@ -37,7 +36,7 @@ public final class ValueWriter extends OutputStream {
   private final BlobFiles files;
   private final Supplier<BlobId> ids;
   private final InstantSource clock;
-  private final SpaceGuard space;
+  private final Room room;
   private final MessageDigest digest;
 
   private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
@@ -48,17 +47,28 @@ public final class ValueWriter extends OutputStream {
   private long nextSpaceCheck;
   private boolean finished;
 
+  /** The space on the disk. */
+  @FunctionalInterface
+  public interface Room {
+    /**
+     * Returns when there is room for this many more bytes.
+     *
+     * @throws KittenException DISK_FULL otherwise
+     */
+    void require(long bytes);
+  }
+
   /**
    * @param inlineMax the maximum number of bytes that are kept in memory
    * @param ids provides the name of the file, if one is needed
    */
   public ValueWriter(
-      int inlineMax, BlobFiles files, Supplier<BlobId> ids, InstantSource clock, SpaceGuard space) {
+      int inlineMax, BlobFiles files, Supplier<BlobId> ids, InstantSource clock, Room room) {
     this.inlineMax = inlineMax;
     this.files = files;
     this.ids = ids;
     this.clock = clock;
-    this.space = space;
+    this.room = room;
 
     this.digest = Digests.of("SHA-256");
   }
@@ -79,6 +89,18 @@ public final class ValueWriter extends OutputStream {
     write(new byte[] {(byte) value}, 0, 1);
   }
 
+  /**
+   * Refuses a large value that cannot fit, before its bytes are requested.
+   *
+   * @param length of the value; negative if unknown
+   * @throws KittenException DISK_FULL
+   */
+  public void expect(long length) {
+    if (length > inlineMax) {
+      room.require(length);
+    }
+  }
+
   private void keep(byte[] bytes, int offset, int length) {
     if (size > buffer.length) {
       buffer = Arrays.copyOf(buffer, (int) Math.min(inlineMax, Math.max(size, 2L * buffer.length)));
@@ -90,7 +112,7 @@ public final class ValueWriter extends OutputStream {
   private void spill(byte[] bytes, int offset, int length) {
     try {
       if (size >= nextSpaceCheck) {
-        space.check(length);
+        room.require(length);
         nextSpaceCheck = size + SPACE_CHECK_BYTES;
       }
       if (channel == null) {
@@ -151,7 +173,7 @@ public final class ValueWriter extends OutputStream {
   }
 
   private KittenException failed(IOException cause) {
-    space.check(0);
+    room.require(0);
     return new KittenException(
         ErrorCode.INTERNAL,
         "This node could not write the value to its disk; nothing was stored.",
