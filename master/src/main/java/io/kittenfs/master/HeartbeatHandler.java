@@ -97,7 +97,7 @@ final class HeartbeatHandler {
   private HeartbeatOutcome withoutIndex(ClusterView view, String session) {
     return new HeartbeatOutcome.Reply(
         new HeartbeatReply(
-            null, view, null, session, null, null, null, null, null, clock(null), null));
+            null, view, null, session, null, null, null, null, null, clock(null), null, null));
   }
 
   private HeartbeatReply.Clock clock(Long median) {
@@ -122,7 +122,8 @@ final class HeartbeatHandler {
         directory.down(),
         groupOrders(now, index, whole, clocks),
         clock(clocks.median()),
-        directory.keepDeleted() ? keepDeleted.toMillis() : null);
+        directory.keepDeleted() ? keepDeleted.toMillis() : null,
+        directory.commonFormat().orElse(null));
   }
 
   /** Elections come last, because the leader steps down for them. */

@@ -107,6 +107,9 @@ final class FakeWorker implements AutoCloseable {
   /** Whether its stores can keep deleted values; null in earlier versions. */
   Boolean keepsDeleted = true;
 
+  /** As {@link Heartbeat#format}. */
+  Integer format = 2;
+
   /** When its certificate ends; null when that is not soon. */
   Instant certificateEndsAt;
 
@@ -222,7 +225,8 @@ final class FakeWorker implements AutoCloseable {
             traffic,
             keepsDeleted,
             certificateEndsAt,
-            null);
+            null,
+            format);
     // A new client each time, because a stopping master would wait for open connections.
     try (NodeClient client = TestClients.of(Optional::empty)) {
       return client.heartbeat(

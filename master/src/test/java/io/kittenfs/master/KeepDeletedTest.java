@@ -45,4 +45,17 @@ class KeepDeletedTest {
     assertThat(told(old)).isEqualTo(Duration.ofDays(1).toMillis());
     assertThat(told(upgraded)).isEqualTo(Duration.ofDays(1).toMillis());
   }
+
+  @Test
+  void newCommandsWaitForTheLastWorkerToo() {
+    FakeWorker old = cluster.workers.get(0);
+    FakeWorker upgraded = cluster.workers.get(1);
+    old.format = null;
+    cluster.heartbeat();
+    assertThat(upgraded.register(master.server()).commonFormat()).isEqualTo(1);
+
+    old.format = 2;
+    cluster.heartbeat();
+    assertThat(upgraded.register(master.server()).commonFormat()).isEqualTo(2);
+  }
 }

@@ -121,6 +121,7 @@ public final class WorkerServer implements Closeable {
             clock,
             new SpaceGuard(() -> machine.usableBytes().applyAsLong(data), settings.minFree()),
             identity::keepDeleted,
+            identity::areAllUpgraded,
             new LogMetrics(),
             scheduler,
             machine.base().random());

@@ -141,7 +141,8 @@ final class SmallMaster implements AutoCloseable {
             null,
             null,
             null,
-            Duration.ofDays(1).toMillis()));
+            Duration.ofDays(1).toMillis(),
+            null));
   }
 
   private synchronized void worker(Exchange exchange) throws IOException {

@@ -50,6 +50,8 @@ import java.util.function.Predicate;
  *     written
  * @param starts the last starts of the data directory; null, and not written, once this one was
  *     accepted, and from workers that do not report them
+ * @param format the newest format of data and commands that the worker reads; null, and not
+ *     written, for format 1
  */
 public record Heartbeat(
     UUID uuid,
@@ -71,7 +73,8 @@ public record Heartbeat(
     @JsonInclude(JsonInclude.Include.NON_NULL) Traffic traffic,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean keepsDeleted,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant certificateEndsAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format) {
 
   /**
    * The view that a worker last received from its master.
@@ -155,6 +158,7 @@ public record Heartbeat(
         traffic,
         keepsDeleted,
         certificateEndsAt,
-        starts);
+        starts,
+        format);
   }
 }

@@ -31,6 +31,8 @@ import java.util.Map;
  * @param keepDeletedMs how long stores keep deleted and replaced values, in milliseconds; null, and
  *     not written, as long as there may be a worker that cannot. A worker keeps the last time that
  *     it received
+ * @param commonFormat the lowest {@link Heartbeat#format} of all workers; null, and not written,
+ *     until all have reported. A worker keeps the last one that it received
  */
 public record HeartbeatReply(
     Integer index,
@@ -43,7 +45,8 @@ public record HeartbeatReply(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, Instant> down,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<GroupOrder> groups,
     @JsonInclude(JsonInclude.Include.NON_NULL) Clock clock,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
   /**
    * The maximum number of orders in a reply: what a new cluster of two workers moves when the
    * second one joins.

@@ -1,11 +1,13 @@
 package io.kittenfs.api;
 
+import io.kittenfs.client.KvRequest;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.PercentEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.jetty.http.HttpFields;
 
 /**
@@ -46,21 +49,27 @@ final class BatchExchange extends InternalExchange {
    *
    * @param credentials the values of its Authorization fields
    */
-  record Sender(String requestId, List<String> credentials, String address) {
+  record Sender(
+      String requestId, List<String> credentials, String address, Optional<IdempotencyKey> once) {
     static Sender of(Exchange batch) {
-      return new Sender(batch.requestId(), batch.headers(AUTHORIZATION), batch.remoteAddress());
+      return new Sender(
+          batch.requestId(),
+          batch.headers(AUTHORIZATION),
+          batch.remoteAddress(),
+          RepeatedWrites.key(batch));
     }
   }
 
-  BatchExchange(BatchLine line, Sender sender) {
-    super(head(line, sender), new Output());
+  BatchExchange(BatchLine line, int number, Sender sender) {
+    super(head(line, number, sender), new Output());
     this.line = line;
   }
 
-  private static Head head(BatchLine line, Sender sender) {
+  private static Head head(BatchLine line, int number, Sender sender) {
     HttpFields.Mutable fields = HttpFields.build();
     line.headers().forEach(fields::add);
     sender.credentials().forEach(value -> fields.add(AUTHORIZATION, value));
+    sender.once().ifPresent(key -> fields.add(KvRequest.ONCE, RepeatedWrites.ofLine(key, number)));
     return new Head(
         line.method(),
         "/kv/" + PercentEncoding.encodePath(line.key().text()),

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Copies the value of one key to another within the cluster: {@code PUT /kv/{key}} with {@code
@@ -59,27 +60,48 @@ final class KeyCopy {
     Optional<Duration> unused = TimeToLive.of(exchange);
     Map<String, String> parameters =
         exchange.query().get("ttl").map(ttl -> Map.of("ttl", ttl)).orElse(Map.of());
+    List<Map.Entry<String, String>> once =
+        RepeatedWrites.ofCopy(
+            RepeatedWrites.headers(exchange),
+            List.of(from, exchange.headers(IF_MATCH), headers, new TreeMap<>(parameters)));
+    headers.addAll(once);
     bulkhead.run(
         () -> {
-          try (NodeStream source =
-              open("HEAD", from, exchange.headers(IF_MATCH), exchange.requestId())) {
-            for (String name :
-                Iterables.concat(RepresentationFields.NAMES, List.of("Repr-Digest"))) {
-              Optional.ofNullable(source.header(name))
-                  // This is the default that is sent with values stored without the field.
-                  .filter(value -> !(name.equals("Cache-Control") && value.equals("no-cache")))
-                  .ifPresent(value -> headers.add(Map.entry(name, value)));
+          try {
+            copy(exchange, from, KvRequest.of("PUT", to, parameters, headers));
+          } catch (KittenException e) {
+            if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.PRECONDITION_FAILED) {
+              throw e;
             }
-            headers.add(Map.entry(KvRequest.RAW_BODY, "raw"));
-            Value value =
-                new Value(
-                    from,
-                    source.header("ETag"),
-                    Long.parseLong(source.header("Content-Length")),
-                    exchange.requestId());
-            proxy.send(exchange, KvRequest.of("PUT", to, parameters, headers).withBody(value));
+            // The source may have changed since an earlier attempt copied it.
+            try (NodeStream earlier =
+                RepeatedWrites.earlierAnswer(client, to, once).orElseThrow(() -> e)) {
+              RequestProxy.answer(exchange, earlier);
+            }
           }
         });
+  }
+
+  /** Sends a PUT with the value and the fields of another key. */
+  private void copy(Exchange exchange, Key from, KvRequest put) throws IOException {
+    try (NodeStream source = open("HEAD", from, exchange.headers(IF_MATCH), exchange.requestId())) {
+      List<Map.Entry<String, String>> headers = new ArrayList<>(put.headers());
+      for (String name : Iterables.concat(RepresentationFields.NAMES, List.of("Repr-Digest"))) {
+        Optional.ofNullable(source.header(name))
+            // This is the default that is sent with values stored without the field.
+            .filter(value -> !(name.equals("Cache-Control") && value.equals("no-cache")))
+            .ifPresent(value -> headers.add(Map.entry(name, value)));
+      }
+      headers.add(Map.entry(KvRequest.RAW_BODY, "raw"));
+      Value value =
+          new Value(
+              from,
+              source.header("ETag"),
+              Long.parseLong(source.header("Content-Length")),
+              exchange.requestId());
+      proxy.send(
+          exchange, KvRequest.of("PUT", put.key(), put.parameters(), headers).withBody(value));
+    }
   }
 
   private static void requireOnlyCopy(Exchange exchange) {
@@ -92,8 +114,8 @@ final class KeyCopy {
       throw invalid(
           "A request with "
               + FROM
-              + " takes one key, no body and no content headers: the copy keeps those of the source."
-              + " Nothing was stored.");
+              + " takes one key, no body and no content headers: the copy keeps those of the"
+              + " source. Nothing was stored.");
     }
   }
 

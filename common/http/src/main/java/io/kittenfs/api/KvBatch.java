@@ -152,13 +152,16 @@ final class KvBatch {
     }
 
     void answer(List<BatchLine> lines) throws IOException {
-      for (BatchLine line : lines) {
+      for (int i = 0; i < lines.size(); i++) {
+        int number = i;
+        BatchLine line = lines.get(i);
         if (pending.size() == AT_ONCE) {
           writeNext();
         }
         CompletableFuture<byte[]> answer =
             last.getOrDefault(line.key(), CompletableFuture.completedFuture(null))
-                .handleAsync((before, failed) -> KvBatch.this.answer(line, sender), threads);
+                .handleAsync(
+                    (before, failed) -> KvBatch.this.answer(line, number, sender), threads);
         last.put(line.key(), answer);
         pending.add(new Pending(line.key(), answer));
       }
@@ -175,8 +178,8 @@ final class KvBatch {
     }
   }
 
-  private byte[] answer(BatchLine line, BatchExchange.Sender sender) {
-    BatchExchange exchange = new BatchExchange(line, sender);
+  private byte[] answer(BatchLine line, int number, BatchExchange.Sender sender) {
+    BatchExchange exchange = new BatchExchange(line, number, sender);
     try {
       routes.get(line.method()).handle(exchange, line.key());
     } catch (IOException | RuntimeException | Error e) {

@@ -20,6 +20,7 @@ import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +206,9 @@ public final class KvRoutes {
 
   /** Brings back the value that a key had before it was last deleted or replaced. */
   private void undo(Exchange exchange, Key key) throws IOException {
-    KvRequest request = KvRequest.undo(key, Conditions.headers(exchange));
+    List<Map.Entry<String, String>> headers = new ArrayList<>(Conditions.headers(exchange));
+    headers.addAll(RepeatedWrites.headers(exchange));
+    KvRequest request = KvRequest.undo(key, headers);
     forwarding.run(() -> proxy.send(exchange, request));
   }
 

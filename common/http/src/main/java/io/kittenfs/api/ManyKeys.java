@@ -16,6 +16,7 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
+import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,8 +76,8 @@ final class ManyKeys {
     ListScope scope =
         scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
     Map<String, String> parameters = forever ? Map.of(KvRequest.FOREVER, "true") : Map.of();
-    Change change =
-        new Change("deleted", key -> KvRequest.of("DELETE", key, parameters, List.of()));
+    List<Map.Entry<String, String>> once = RepeatedWrites.headers(exchange);
+    Change change = new Change("deleted", key -> KvRequest.of("DELETE", key, parameters, once));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
     answer(exchange, change, scopes, entry -> true);
   }
@@ -89,7 +90,8 @@ final class ManyKeys {
         TimeToLive.parse(exchange, "since")
             .map(time -> clock.instant().minus(time))
             .orElse(Instant.MIN);
-    List<Map.Entry<String, String>> onlyNew = List.of(Map.entry("If-None-Match", "*"));
+    List<Map.Entry<String, String>> onlyNew = new ArrayList<>(RepeatedWrites.headers(exchange));
+    onlyNew.add(Map.entry("If-None-Match", "*"));
     answer(
         exchange,
         new Change("restored", key -> KvRequest.undo(key, onlyNew)),
@@ -141,8 +143,13 @@ final class ManyKeys {
         return false;
       }
       throw new KittenException(
-          ErrorCode.BAD_GATEWAY,
-          "The key " + key + " cannot be " + change.done() + ": status " + answer.status() + ".");
+          ErrorCode.ofAnswer(answer.status(), null),
+          "The key "
+              + key
+              + " failed with status "
+              + answer.status()
+              + ". "
+              + ProblemDocument.parse(answer.body().readAllBytes()).detail());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,6 +5,7 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import java.time.Duration;
@@ -30,7 +31,7 @@ public record PutHead(
     Precondition condition,
     Optional<Duration> ttl,
     RepresentationFields fields,
-    Optional<String> once,
+    Optional<IdempotencyKey> once,
     boolean wantsMd5,
     DigestClaims digests,
     boolean isRaw) {
@@ -66,7 +67,7 @@ public record PutHead(
         Conditions.ofPut(exchange),
         TimeToLive.of(exchange),
         fields(exchange),
-        once(exchange),
+        RepeatedWrites.key(exchange),
         exchange.header(RepresentationFields.MD5).isPresent(),
         DigestClaims.of(exchange),
         isRaw);
@@ -101,20 +102,5 @@ public record PutHead(
     }
     fields.remove(RepresentationFields.MD5);
     return RepresentationFields.checked(fields);
-  }
-
-  private static Optional<String> once(Exchange exchange) {
-    List<String> lines = exchange.headers(KvRequest.ONCE);
-    if (lines.isEmpty()) {
-      return Optional.empty();
-    }
-    if (lines.size() > 1 || !lines.get(0).matches("[!-~]{1,255}")) {
-      throw invalid(
-          "The "
-              + KvRequest.ONCE
-              + " must have 1 to 255 visible ASCII characters. Nothing was"
-              + " stored.");
-    }
-    return Optional.of(lines.get(0));
   }
 }

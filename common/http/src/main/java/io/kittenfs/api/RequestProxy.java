@@ -184,7 +184,8 @@ final class RequestProxy {
     }
   }
 
-  private static void answer(Exchange exchange, NodeStream answer) throws IOException {
+  /** Gives a client the response of an owner. */
+  static void answer(Exchange exchange, NodeStream answer) throws IOException {
     describe(exchange, answer.status(), answer.fields());
     if (!exchange.method().equals("HEAD") && !HttpStatus.hasNoBody(answer.status())) {
       answer.copyTo(exchange.output(), cause -> brokenOff(exchange, cause));

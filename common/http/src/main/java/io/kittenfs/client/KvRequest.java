@@ -49,7 +49,7 @@ public record KvRequest(
   /** Header field of the response to such a read: how old it is at most, in milliseconds. */
   public static final String STALENESS = "Kitten-Staleness-Ms";
 
-  /** Header field of a PUT by which a repeated request is recognised. */
+  /** Header field of a write by which a repeated request is recognised. */
   public static final String ONCE = "Idempotency-Key";
 
   /**
@@ -90,8 +90,8 @@ public record KvRequest(
   }
 
   /** The request that brings back the value that a key had before it was deleted or replaced. */
-  public static KvRequest undo(Key key, List<Map.Entry<String, String>> conditions) {
-    return of("PATCH", key, Map.of(UNDO, "true"), conditions);
+  public static KvRequest undo(Key key, List<Map.Entry<String, String>> headers) {
+    return of("PATCH", key, Map.of(UNDO, "true"), headers);
   }
 
   /** This request with a body. */

@@ -86,7 +86,7 @@ paths:
         - {$ref: "#/components/parameters/Ttl"}
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
-        - {name: Idempotency-Key, in: header, description: "with the same one, a repeated request gets the same answer for ten minutes", schema: {type: string, maxLength: 255}}
+        - {$ref: "#/components/parameters/IdempotencyKey"}
         - {name: Kitten-MD5, in: header, description: "with any content, the MD5 of the value is stored with it", schema: {type: string}}
         - {name: Kitten-Copy-From, in: header, description: "copy this key instead of sending a body; percent-encoded", schema: {type: string}}
         - {name: Kitten-Copy-If-Match, in: header, description: the ETag that the copied value must have, schema: {type: string}}
@@ -101,6 +101,7 @@ paths:
       parameters:
         - {name: ttl, in: query, required: true, schema: {$ref: "#/components/schemas/Time"}}
         - {$ref: "#/components/parameters/IfMatch"}
+        - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "200": {$ref: "#/components/responses/Stored"}
         default: {$ref: "#/components/responses/Problem"}
@@ -111,6 +112,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/Forever"}
+        - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "204": {description: it is gone}
         default: {$ref: "#/components/responses/Problem"}
@@ -123,6 +125,7 @@ paths:
         - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
         - {name: since, in: query, description: only keys that were deleted in this time, schema: {$ref: "#/components/schemas/Time"}}
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+        - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "200":
           description: the count, or lines of progress
@@ -139,6 +142,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
+        - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "200": {$ref: "#/components/responses/Stored"}
         default: {$ref: "#/components/responses/Problem"}
@@ -653,6 +657,7 @@ components:
     Group: {name: group, in: path, required: true, description: the id of a replicated group, schema: {type: integer}}
     Ttl: {name: ttl, in: query, description: time to live, schema: {$ref: "#/components/schemas/Time"}}
     Forever: {name: forever, in: query, description: "delete at once, also what was deleted before; nothing can be brought back", schema: {type: boolean}}
+    IdempotencyKey: {name: Idempotency-Key, in: header, description: "with the same one, a repeated request gets the same answer for ten minutes", schema: {type: string, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: the ETag the key must have, schema: {type: string}}
     IfNoneMatch: {name: If-None-Match, in: header, description: "*, for a key that must not exist; to read, the ETag that you have", schema: {type: string}}
   requestBodies:

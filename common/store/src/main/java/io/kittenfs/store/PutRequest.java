@@ -1,8 +1,7 @@
 package io.kittenfs.store;
 
 import com.google.common.hash.Hashing;
-import io.kittenfs.model.Key;
-import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.record.StagedValue;
@@ -25,7 +24,7 @@ public record PutRequest(
     RepresentationFields fields,
     Precondition condition,
     Optional<Duration> ttl,
-    Optional<String> once) {
+    Optional<IdempotencyKey> once) {
   /** A value whose request is not recognised when it is repeated. */
   public PutRequest(
       StagedValue value,
@@ -35,17 +34,12 @@ public record PutRequest(
     this(value, fields, condition, ttl, Optional.empty());
   }
 
-  /**
-   * The key under which the result is stored.
-   *
-   * @param hash that of the key of the value
-   */
-  Key id(KeyHash hash) {
-    return Key.of(hash + " " + once.orElseThrow());
-  }
-
   /** The digest of everything in this request. */
   byte[] digest() {
+    Optional<String> fingerprint = once.flatMap(IdempotencyKey::fingerprint);
+    if (fingerprint.isPresent()) {
+      return Hashing.sha256().hashUnencodedChars(fingerprint.get()).asBytes();
+    }
     return Hashing.sha256()
         .newHasher()
         .putBytes(value.digest())

@@ -8,6 +8,7 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
@@ -202,7 +203,13 @@ public final class Store implements Closeable {
    * @throws SlotFrozenException when the key's slot currently refuses writes; nothing changed
    */
   public Optional<Metadata> delete(Key key, Precondition condition, boolean forever) {
-    return parts.writer.delete(key, condition, forever);
+    return delete(key, condition, forever, Optional.empty());
+  }
+
+  /** The same for a request that gets the same result when it is repeated. */
+  public Optional<Metadata> delete(
+      Key key, Precondition condition, boolean forever, Optional<IdempotencyKey> once) {
+    return parts.writer.delete(key, condition, forever, once);
   }
 
   /**
@@ -213,7 +220,12 @@ public final class Store implements Closeable {
    * @throws KittenException as {@link #delete}
    */
   public Optional<Metadata> undo(Key key, Precondition condition) {
-    return parts.writer.undo(key, condition);
+    return undo(key, condition, Optional.empty());
+  }
+
+  /** The same for a request that gets the same result when it is repeated. */
+  public Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
+    return parts.writer.undo(key, condition, once);
   }
 
   /**
@@ -225,7 +237,13 @@ public final class Store implements Closeable {
    * @throws KittenException as {@link #delete}
    */
   public Optional<Metadata> touch(Key key, Precondition condition, Optional<Duration> ttl) {
-    return parts.writer.touch(key, condition, ttl);
+    return touch(key, condition, ttl, Optional.empty());
+  }
+
+  /** The same for a request that gets the same result when it is repeated. */
+  public Optional<Metadata> touch(
+      Key key, Precondition condition, Optional<Duration> ttl, Optional<IdempotencyKey> once) {
+    return parts.writer.touch(key, condition, ttl, once);
   }
 
   /**

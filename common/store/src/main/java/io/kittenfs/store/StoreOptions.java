@@ -3,6 +3,7 @@ package io.kittenfs.store;
 import io.kittenfs.model.SlotTable;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * @param pause the time after which the store looks for background work again
  * @param keepDeleted how long deleted and replaced values are kept, asked for each; zero if they
  *     are not; empty while it is unknown: then new ones are not kept, and the others stay
+ * @param areAllUpgraded whether all copies of the store know the newest commands
  */
 public record StoreOptions(
     int slots,
@@ -24,28 +26,43 @@ public record StoreOptions(
     int inlineMax,
     long verifyRate,
     Duration pause,
-    Supplier<Optional<Duration>> keepDeleted) {
+    Supplier<Optional<Duration>> keepDeleted,
+    BooleanSupplier areAllUpgraded) {
   /** See the measurements in docs/design/storage.md. */
   static final int DEFAULT_INLINE_MAX = 64 << 10;
 
   /** Options with a pause of one second, and without verification of the disk. */
   public StoreOptions(int slots, boolean owned, int inlineMax) {
-    this(slots, owned, inlineMax, 0, Duration.ofSeconds(1), () -> Optional.of(Duration.ZERO));
+    this(
+        slots,
+        owned,
+        inlineMax,
+        0,
+        Duration.ofSeconds(1),
+        () -> Optional.of(Duration.ZERO),
+        () -> true);
   }
 
   /** These options with verification of the disk. */
   public StoreOptions verifying(long bytesPerSecond) {
-    return new StoreOptions(slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted);
+    return new StoreOptions(
+        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, areAllUpgraded);
   }
 
   /** These options with another pause. */
   public StoreOptions withPause(Duration other) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, other, keepDeleted);
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, other, keepDeleted, areAllUpgraded);
   }
 
   /** These options with deleted and replaced values that are kept. */
   public StoreOptions keepingDeleted(Supplier<Optional<Duration>> time) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time);
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time, areAllUpgraded);
+  }
+
+  /** These options for a store whose other copies may run an earlier release. */
+  public StoreOptions upgradedWhen(BooleanSupplier condition) {
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, keepDeleted, condition);
   }
 
   /** The options of a worker's store of node-local keys. */

@@ -2,11 +2,13 @@ package io.kittenfs.store;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
@@ -14,6 +16,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.DeleteCommand;
 import io.kittenfs.store.command.KeepingCommand;
+import io.kittenfs.store.command.OnceChangeCommand;
 import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;
@@ -24,8 +27,10 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -41,6 +46,7 @@ final class StoreWriter {
   private final Submitter submitter;
   private final SpaceGuard space;
   private final Supplier<Optional<Duration>> keepDeleted;
+  private final BooleanSupplier areAllUpgraded;
 
   StoreWriter(
       StoreOptions options,
@@ -52,6 +58,7 @@ final class StoreWriter {
     this.space = space;
     this.slots = options.slots();
     this.keepDeleted = options.keepDeleted();
+    this.areAllUpgraded = options.areAllUpgraded();
     this.view = view;
     this.reader = reader;
     this.values = values;
@@ -141,7 +148,7 @@ final class StoreWriter {
                 now));
     // Without a time, other copies may not know the command yet.
     return request.once().isPresent() && keepDeleted.get().isPresent()
-        ? new OnceCommand(slot, request.id(hash), request.digest(), now, put)
+        ? new OnceCommand(slot, request.once().get().id(hash), request.digest(), now, put)
         : put;
   }
 
@@ -160,19 +167,21 @@ final class StoreWriter {
   }
 
   /** As {@link Store#delete}. */
-  Optional<Metadata> delete(Key key, Precondition condition, boolean forever) {
+  Optional<Metadata> delete(
+      Key key, Precondition condition, boolean forever, Optional<IdempotencyKey> once) {
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
     int slot = hash.slot(slots);
+    Change change = new Change(hash, now, once, List.of("delete", condition, forever));
     if (forever) {
-      return submit(hash, now, new DeleteCommand(slot, hash, condition, now));
+      return submit(change, new DeleteCommand(slot, hash, condition, now));
     }
     if (keeps()) {
-      return submit(hash, now, new KeepingCommand<>(new DeleteCommand(slot, hash, condition, now)));
+      return submit(change, new KeepingCommand<>(new DeleteCommand(slot, hash, condition, now)));
     }
     // For a key without a value, this command would delete and report the value that is kept.
     try {
-      return submit(hash, now, new DeleteCommand(slot, hash, condition.andPresent(), now));
+      return submit(change, new DeleteCommand(slot, hash, condition.andPresent(), now));
     } catch (PreconditionFailedException e) {
       if (e.currentEtag().isEmpty() && condition.holds(Optional.empty())) {
         return Optional.empty();
@@ -182,32 +191,57 @@ final class StoreWriter {
   }
 
   /** As {@link Store#undo}. */
-  Optional<Metadata> undo(Key key, Precondition condition) {
+  Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
     // Making room could remove the very value that is wanted.
     space.check(0);
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
-    return submit(hash, now, new UndoCommand(hash.slot(slots), hash, condition, now));
+    return submit(
+        new Change(hash, now, once, List.of("undo", condition)),
+        new UndoCommand(hash.slot(slots), hash, condition, now));
   }
 
+  /**
+   * A request that changes an existing key.
+   *
+   * @param content everything that distinguishes it from another request with the same key
+   */
+  private record Change(KeyHash hash, long now, Optional<IdempotencyKey> once, List<?> content) {}
+
   /** Submits a change, and removes the value if the condition failed because it has expired. */
-  private <T> T submit(KeyHash hash, long now, StoreCommand<T> change) {
+  private Optional<Metadata> submit(Change change, StoreCommand<Optional<Metadata>> command) {
     try {
-      return submitter.submit(change);
+      return submitter.submit(remembered(change, command));
     } catch (PreconditionFailedException e) {
-      reader.expire(hash, now);
+      reader.expire(change.hash(), change.now());
       throw e;
     }
   }
 
+  private StoreCommand<Optional<Metadata>> remembered(
+      Change change, StoreCommand<Optional<Metadata>> command) {
+    if (change.once().isEmpty() || keepDeleted.get().isEmpty() || !areAllUpgraded.getAsBoolean()) {
+      return command;
+    }
+    return new OnceChangeCommand(
+        change.hash().slot(slots),
+        change.once().get().id(change.hash()),
+        Hashing.sha256().hashUnencodedChars(change.content().toString()).asBytes(),
+        change.now(),
+        command);
+  }
+
   /** As {@link Store#touch}. */
-  Optional<Metadata> touch(Key key, Precondition condition, Optional<Duration> ttl) {
+  Optional<Metadata> touch(
+      Key key, Precondition condition, Optional<Duration> ttl, Optional<IdempotencyKey> once) {
     ttl.ifPresent(StoreWriter::checkTtl);
     values.checkSpace();
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
     Optional<Metadata> touched =
-        submit(hash, now, new TouchCommand(hash.slot(slots), hash, condition, ttl, now));
+        submit(
+            new Change(hash, now, once, List.of("touch", condition, ttl)),
+            new TouchCommand(hash.slot(slots), hash, condition, ttl, now));
     if (touched.isEmpty()) {
       reader.expire(hash, now);
     }

@@ -23,6 +23,7 @@ import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
+import io.kittenfs.store.command.OnceChangeCommand;
 import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RevokeCommand;
@@ -64,6 +65,15 @@ public final class RandomCommands {
     add(
         OnceCommand.class,
         () -> new OnceCommand(anyInt(), key(), choices.bytes(32), anyLong(), put()));
+    add(
+        OnceChangeCommand.class,
+        () ->
+            new OnceChangeCommand(
+                anyInt(),
+                key(),
+                choices.bytes(32),
+                anyLong(),
+                new UndoCommand(anyInt(), hash(), condition(), anyLong())));
     add(UndoCommand.class, () -> new UndoCommand(anyInt(), hash(), condition(), anyLong()));
     add(
         ForgetCommand.class,

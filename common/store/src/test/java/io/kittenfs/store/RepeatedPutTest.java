@@ -9,6 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -71,7 +72,7 @@ class RepeatedPutTest {
               RepresentationFields.ofType("text/x"),
               condition,
               Optional.empty(),
-              Optional.of(once)));
+              Optional.of(new IdempotencyKey(once))));
     }
   }
 

@@ -21,6 +21,7 @@ import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
+import io.kittenfs.store.command.OnceChangeCommand;
 import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RevokeCommand;
@@ -186,7 +187,14 @@ final class ScriptedCommands {
       case 33, 34, 35 -> new TouchCommand(slotOf(key), hash(key), condition(), ttl(), now);
       case 36, 37, 38, 39, 40 -> new UndoCommand(slotOf(key), hash(key), condition(), now);
       case 41 -> new ForgetCommand(slotOf(key), Layer.KEPT, List.of(hash(key)), now - 1_000);
-      case 42, 43, 44, 45, 46 ->
+      case 42 ->
+          new OnceChangeCommand(
+              slotOf(key),
+              Key.of("change" + random.nextInt(3)),
+              new byte[32],
+              now,
+              new DeleteCommand(slotOf(key), hash(key), condition(), now));
+      case 43, 44, 45, 46 ->
           new KeepingCommand<>(new DeleteCommand(slotOf(key), hash(key), condition(), now));
       case 47, 48, 49, 50, 51, 52 -> new KeepingCommand<>(put(key));
       case 53, 54, 55, 56, 57 -> {

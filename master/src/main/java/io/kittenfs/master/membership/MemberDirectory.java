@@ -32,6 +32,7 @@ public final class MemberDirectory {
   private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);
   private volatile Clocks recentClocks;
   private volatile boolean keepDeleted;
+  private volatile int commonFormat;
   private volatile String session;
 
   /**
@@ -137,6 +138,7 @@ public final class MemberDirectory {
       List<MemberFacts> members = members().toList();
       recentClocks = Clocks.of(members);
       keepDeleted = members.stream().allMatch(MemberFacts::keepsDeleted);
+      commonFormat = members.stream().mapToInt(MemberFacts::format).min().orElse(0);
       repliesSinceClocks.set(1);
     }
     return recentClocks;
@@ -147,6 +149,14 @@ public final class MemberDirectory {
    */
   public boolean keepDeleted() {
     return keepDeleted;
+  }
+
+  /**
+   * The newest format that all workers read; empty while unknown. As old as the {@link
+   * #recentClocks}.
+   */
+  public Optional<Integer> commonFormat() {
+    return Optional.of(commonFormat).filter(format -> format > 0);
   }
 
   /** The workers that are down, by index, each with the time of its last heartbeat. */

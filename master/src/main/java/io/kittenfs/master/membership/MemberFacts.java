@@ -160,6 +160,11 @@ public record MemberFacts(
     return told(Heartbeat::disk).filter(DiskSpace::full).isPresent();
   }
 
+  /** The newest format that it reads; 0 before its first heartbeat to this master. */
+  int format() {
+    return last == null ? 0 : told(Heartbeat::format).orElse(1);
+  }
+
   /** When its certificate ends, if that is soon; else empty. */
   public Optional<Instant> certificateEndsAt() {
     return told(Heartbeat::certificateEndsAt);

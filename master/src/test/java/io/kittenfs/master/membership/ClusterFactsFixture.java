@@ -237,6 +237,7 @@ public final class ClusterFactsFixture {
         null,
         null,
         null,
+        null,
         null);
   }
 }

@@ -89,6 +89,7 @@ public final class FakeMember {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -28,6 +29,7 @@ import java.util.random.RandomGenerator;
  * @param verifyRate as {@link StoreOptions#verifyRate}
  * @param keepDeleted how long stores of cluster keys keep deleted and replaced values; empty while
  *     it is unknown
+ * @param areAllUpgraded whether all workers know the commands of this release
  * @param commits counts the commits of the stores' logs
  */
 public record StoreOpener(
@@ -38,6 +40,7 @@ public record StoreOpener(
     WorkerClock clock,
     SpaceGuard space,
     Supplier<Optional<Duration>> keepDeleted,
+    BooleanSupplier areAllUpgraded,
     LogMetrics commits,
     Scheduler scheduler,
     RandomGenerator random) {
@@ -61,7 +64,8 @@ public record StoreOpener(
    * those of the others.
    */
   Store copy(int group, LogFactory logs, BlobPeers peers) throws IOException {
-    return open(place(group), ofCluster(), logs, clock::objection, peers);
+    return open(
+        place(group), ofCluster().upgradedWhen(areAllUpgraded), logs, clock::objection, peers);
   }
 
   private StoreOptions ofCluster() {

@@ -23,6 +23,7 @@ import java.util.UUID;
  *     did
  * @param starts the starts since a master last accepted one; null, and omitted, if there are none
  * @param keepDeletedMs as in the last {@link HeartbeatReply} that had it; null, and omitted, before
+ * @param commonFormat likewise
  */
 record Identity(
     int formatVersion,
@@ -34,7 +35,8 @@ record Identity(
     ClusterView view,
     @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
     @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
   /**
    * Rises whenever earlier releases would misread something in the directory. Format 2 adds fields
    * and commands to format 1, so a start migrates by writing the number, before any store opens.
@@ -50,7 +52,7 @@ record Identity(
 
   static Identity fresh(UUID uuid, Instant now) {
     return new Identity(
-        FORMAT_VERSION, uuid, 0, null, null, now, ClusterView.EMPTY, null, null, null);
+        FORMAT_VERSION, uuid, 0, null, null, now, ClusterView.EMPTY, null, null, null, null);
   }
 
   Identity started(String withEngine, String process) {
@@ -65,15 +67,17 @@ record Identity(
         view,
         vote,
         before.and(process),
-        keepDeletedMs);
+        keepDeletedMs,
+        commonFormat);
   }
 
   /** This identity after a master has accepted its last start with this reply. */
   Identity accepted(HeartbeatReply reply) {
-    // A master that has just started omits the time until all workers have reported.
+    // A master that has just started omits both until all workers have reported.
     Long keep = reply.keepDeletedMs() == null ? keepDeletedMs : reply.keepDeletedMs();
+    Integer common = reply.commonFormat() == null ? commonFormat : reply.commonFormat();
     return new Identity(
-        formatVersion, uuid, incarnation, index, engine, createdAt, view, vote, null, keep);
+        formatVersion, uuid, incarnation, index, engine, createdAt, view, vote, null, keep, common);
   }
 
   Identity withIndex(int taken) {
@@ -87,7 +91,8 @@ record Identity(
         view,
         vote,
         starts,
-        keepDeletedMs);
+        keepDeletedMs,
+        commonFormat);
   }
 
   Identity withVote(Member.Vote cast) {
@@ -101,7 +106,8 @@ record Identity(
         view,
         cast,
         starts,
-        keepDeletedMs);
+        keepDeletedMs,
+        commonFormat);
   }
 
   Identity withView(ClusterView seen) {
@@ -115,6 +121,7 @@ record Identity(
         seen,
         vote,
         starts,
-        keepDeletedMs);
+        keepDeletedMs,
+        commonFormat);
   }
 }

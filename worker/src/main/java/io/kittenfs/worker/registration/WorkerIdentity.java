@@ -169,6 +169,12 @@ public final class WorkerIdentity {
     return Optional.ofNullable(identity.keepDeletedMs()).map(Duration::ofMillis);
   }
 
+  /** Whether all workers are known to read the format of this release. */
+  public boolean areAllUpgraded() {
+    Integer common = identity.commonFormat();
+    return common != null && common >= Identity.FORMAT_VERSION;
+  }
+
   /** The tokens of the cluster, as last received. */
   public List<AccessToken> tokens() {
     return tokens;
@@ -247,7 +253,8 @@ public final class WorkerIdentity {
         report.traffic(),
         true,
         report.certificateEndsAt(),
-        now.starts());
+        now.starts(),
+        Identity.FORMAT_VERSION);
   }
 
   /** Whether the reply is from a master that does not have the earlier reports of this process. */

@@ -4,6 +4,7 @@ import com.google.common.math.LongMath;
 import io.kittenfs.api.Conditions;
 import io.kittenfs.api.MediaTypes;
 import io.kittenfs.api.PutHead;
+import io.kittenfs.api.RepeatedWrites;
 import io.kittenfs.api.TimeToLive;
 import io.kittenfs.api.Values;
 import io.kittenfs.client.KvRequest;
@@ -243,7 +244,9 @@ public final class ValueRoutes implements Values {
     stores.with(
         store -> {
           Optional<Metadata> deleted =
-              frozen.write(store.slots(), () -> store.delete(key, condition, forever));
+              frozen.write(
+                  store.slots(),
+                  () -> store.delete(key, condition, forever, RepeatedWrites.key(exchange)));
           if (deleted.isEmpty()) {
             throw missing();
           }
@@ -263,7 +266,9 @@ public final class ValueRoutes implements Values {
         store -> {
           Metadata touched =
               frozen
-                  .write(store.slots(), () -> store.touch(key, condition, ttl))
+                  .write(
+                      store.slots(),
+                      () -> store.touch(key, condition, ttl, RepeatedWrites.key(exchange)))
                   .orElseThrow(ValueRoutes::missing);
           answerStored(exchange, new Stored(touched, false));
         });
@@ -279,7 +284,8 @@ public final class ValueRoutes implements Values {
         store -> {
           Metadata restored =
               frozen
-                  .write(store.slots(), () -> store.undo(key, condition))
+                  .write(
+                      store.slots(), () -> store.undo(key, condition, RepeatedWrites.key(exchange)))
                   .orElseThrow(
                       () ->
                           new KittenException(

@@ -33,7 +33,17 @@ class CopiesBeyondLoopbackTest {
         ConsensusLibrary.RATIS,
         inClear,
         new StoreOpener(
-            null, null, Fsync.OFF, 0, null, null, null, null, new SystemScheduler(), new Random()),
+            null,
+            null,
+            Fsync.OFF,
+            0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new SystemScheduler(),
+            new Random()),
         group -> BlobPeers.NONE,
         () -> {});
   }

@@ -24,7 +24,7 @@ import java.util.Objects;
  * <p>Logs contain these bytes and nodes exchange them, so a tag is never reused for another
  * command. The version rises with every change of the format, including a new command. Commands
  * that have not changed keep their version, so that nodes of the previous release can read them.
- * Those that use a {@link Layer} are only submitted when all workers know them.
+ * Those from version 4 on are only submitted when all workers know them.
  */
 public final class StoreCodec implements CommandCodec {
   /** Does not know {@link CheckpointCommand} and {@link DissolveCommand}. */
@@ -36,7 +36,10 @@ public final class StoreCodec implements CommandCodec {
   /** Does not know the commands that use a {@link Layer}. */
   private static final byte WITHOUT_UNDO = 3;
 
-  private static final byte NEWEST_VERSION = 4;
+  /** The last version in directories of format 1. */
+  private static final byte WITH_LAYERS = 4;
+
+  private static final byte NEWEST_VERSION = 5;
   private static final int HEADER_BYTES = 2;
 
   private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
@@ -67,16 +70,17 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_TOUCH, 14, MoveOutCommand.Release.class),
           format(WITHOUT_TOUCH, 15, MoveOutCommand.Confirm.class),
           format(WITHOUT_TOUCH, 16, MoveOutCommand.Reclaim.class),
-          format(NEWEST_VERSION, 17, KeepingCommand.class),
-          format(NEWEST_VERSION, 18, UndoCommand.class),
-          format(NEWEST_VERSION, 19, ForgetCommand.class),
+          format(WITH_LAYERS, 17, KeepingCommand.class),
+          format(WITH_LAYERS, 18, UndoCommand.class),
+          format(WITH_LAYERS, 19, ForgetCommand.class),
           format(WITHOUT_TOUCH, 20, MoveInCommand.Begin.class),
           format(WITHOUT_TOUCH, 21, MoveInCommand.BeginEmpty.class),
           format(WITHOUT_TOUCH, 22, MoveInCommand.Write.class),
           format(WITHOUT_TOUCH, 23, MoveInCommand.Seal.class),
           format(WITHOUT_TOUCH, 24, MoveInCommand.Own.class),
           format(WITHOUT_TOUCH, 25, MoveInCommand.Abandon.class),
-          format(NEWEST_VERSION, 26, OnceCommand.class),
+          format(WITH_LAYERS, 26, OnceCommand.class),
+          format(NEWEST_VERSION, 27, OnceChangeCommand.class),
           format(WITHOUT_TOUCH, 30, ImportCommand.Begin.class),
           format(WITHOUT_TOUCH, 31, ImportCommand.Write.class),
           format(WITHOUT_TOUCH, 32, ImportCommand.Commit.class),

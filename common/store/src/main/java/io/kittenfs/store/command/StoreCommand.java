@@ -13,6 +13,7 @@ public sealed interface StoreCommand<R> extends Command<R>
         ExpireCommand,
         KeepingCommand,
         OnceCommand,
+        OnceChangeCommand,
         UndoCommand,
         ForgetCommand,
         ClearCommand,

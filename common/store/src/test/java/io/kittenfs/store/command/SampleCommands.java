@@ -145,6 +145,14 @@ final class SampleCommands {
             List.of(RowKeys.change(513, move, 99, hash), RowKeys.change(513, move, 100, other))));
     all.put("SweepCommand.Blobs", new SweepCommand.Blobs(List.of(blob, otherBlob)));
     all.put("CheckpointCommand", new CheckpointCommand(move, true));
+    all.put(
+        "OnceChangeCommand",
+        new OnceChangeCommand(
+            513,
+            Key.of("id"),
+            DIGEST,
+            now,
+            new UndoCommand(513, hash, new Precondition.Absent(), now)));
     return all;
   }
 

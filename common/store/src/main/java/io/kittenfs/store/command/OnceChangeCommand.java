@@ -1,0 +1,45 @@
+package io.kittenfs.store.command;
+
+import com.google.common.base.Preconditions;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.store.record.Stored;
+import java.util.Optional;
+
+/**
+ * As {@link OnceCommand}, for a deletion, an undo or a change of the time to live. A request that
+ * finds nothing to change is not remembered.
+ */
+public record OnceChangeCommand(
+    int slot, Key request, byte[] digest, long nowMillis, StoreCommand<Optional<Metadata>> change)
+    implements StoreCommand<Optional<Metadata>> {
+  /** Checks what is read from a log. */
+  public OnceChangeCommand {
+    StoreCommand<?> inner = change instanceof KeepingCommand<?> keeping ? keeping.change() : change;
+    Preconditions.checkArgument(
+        inner instanceof DeleteCommand
+            || inner instanceof UndoCommand
+            || inner instanceof TouchCommand,
+        "not a change of one key");
+  }
+
+  @Override
+  public Optional<Metadata> apply(StoreTransaction transaction) {
+    RememberedResult result = new RememberedResult(slot, request, digest, nowMillis);
+    Optional<Stored> earlier = result.find(transaction);
+    if (earlier.isPresent()) {
+      return earlier.map(Stored::metadata);
+    }
+    Optional<Metadata> changed = change.apply(transaction);
+    changed.ifPresent(
+        metadata ->
+            result.save(
+                transaction, new Stored(metadata, false), transaction.nextVersion(nowMillis)));
+    return changed;
+  }
+
+  @Override
+  public int weight() {
+    return StoreCommand.super.weight() + RememberedResult.MAX_BYTES;
+  }
+}

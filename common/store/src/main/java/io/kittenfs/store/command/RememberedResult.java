@@ -1,0 +1,102 @@
+package io.kittenfs.store.command;
+
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.InlineValue;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.StoredRecord;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The result of a request in {@link Layer#ANSWERS}.
+ *
+ * @param slot the slot of the key
+ * @param request identifies the request together with its key; the result is stored under it
+ * @param digest of everything that the request contains, 32 bytes
+ * @param nowMillis the leader's clock, in milliseconds since 1970
+ */
+record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
+  /** The maximum size of a result without the fields of its value. */
+  static final int MAX_BYTES = 2 * Key.MAX_BYTES + 512;
+
+  private static final int DIGEST_BYTES = 32;
+
+  /** In place of a value, which the result does not contain. */
+  private static final BlobId NO_VALUE = new BlobId("0".repeat(BlobId.BYTES));
+
+  /**
+   * The result of an earlier attempt, if there was one.
+   *
+   * @throws Refusal KEY_REUSED when that was another request
+   */
+  Optional<Stored> find(StoreTransaction transaction) {
+    int generation = transaction.view().writable(slot).generation();
+    return transaction
+        .view()
+        .record(Layer.ANSWERS, slot, generation, request.hash())
+        .filter(
+            it -> it.metadata().written().plus(OnceCommand.REMEMBERED).toEpochMilli() > nowMillis)
+        .map(it -> (InlineValue) it.value())
+        .map(result -> decode(ByteBuffer.wrap(result.array(), result.offset(), result.length())));
+  }
+
+  /** Stores the result under a version that shows the time of the request. */
+  void save(StoreTransaction transaction, Stored result, long version) {
+    SlotState state = transaction.view().writable(slot);
+    transaction.put(
+        Layer.ANSWERS, slot, state.generation(), request.hash(), record(result, version));
+    transaction.logChange(slot, state, request.hash());
+  }
+
+  private StoredRecord record(Stored stored, long version) {
+    Metadata of = stored.metadata();
+    byte[] metadata =
+        new StoredRecord(of, new BlobValue(NO_VALUE, of.size(), of.digest().asBytes(), 0)).encode();
+    byte[] bytes =
+        ByteBuffer.allocate(DIGEST_BYTES + 1 + metadata.length)
+            .put(digest)
+            .put((byte) (stored.created() ? 1 : 0))
+            .put(metadata)
+            .array();
+    HashCode sha256 = Hashing.sha256().hashBytes(bytes);
+    Instant now = Instant.ofEpochMilli(nowMillis);
+    return new StoredRecord(
+        new Metadata(
+            request,
+            version,
+            now,
+            now,
+            RepresentationFields.ofType("application/octet-stream"),
+            bytes.length,
+            sha256,
+            Optional.empty()),
+        new InlineValue(bytes, 0, bytes.length, sha256.asBytes()));
+  }
+
+  private Stored decode(ByteBuffer in) {
+    byte[] before = new byte[DIGEST_BYTES];
+    in.get(before);
+    if (!Arrays.equals(before, digest)) {
+      throw new Refusal(
+          ErrorCode.KEY_REUSED,
+          "Another request for this key had the same Idempotency-Key. Send a new one with each"
+              + " request, and the same only to repeat it. Nothing was stored.");
+    }
+    boolean created = in.get() == 1;
+    byte[] metadata = new byte[in.remaining()];
+    in.get(metadata);
+    return new Stored(StoredRecord.decode(metadata).metadata(), created, true);
+  }
+}
