@@ -5,6 +5,7 @@ import io.kittenfs.api.ListQuery;
 import io.kittenfs.api.NamedIds;
 import io.kittenfs.api.PutHead;
 import io.kittenfs.api.ReadConsistency;
+import io.kittenfs.api.TimeParameters;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.routed.MapCache;
 import io.kittenfs.client.routed.SlotRoute;
@@ -68,7 +69,14 @@ final class PeerRoutes {
         .getValue("/local/kv", this::getNow, answering(this::get))
         .readValue("/local/kv", this::getNow)
         .getList("/local/kv", exchange -> answer(exchange, this::list))
-        .putKey("/local/kv", this::putNow, answering(this::put), "ttl", KvRequest.JOINED)
+        .putKey(
+            "/local/kv",
+            this::putNow,
+            answering(this::put),
+            "ttl",
+            TimeParameters.MODIFIED,
+            TimeParameters.EXPIRES,
+            KvRequest.JOINED)
         .patchKey("/local/kv", answering(this::change), "ttl", KvRequest.UNDO)
         .deleteKey(
             "/local/kv",
@@ -152,7 +160,7 @@ final class PeerRoutes {
       return QuickRoute.NEEDS_THREAD;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).putNow(exchange, key, PutHead.ofNode(exchange), body);
+    return values(key).putNow(exchange, key, PutHead.of(exchange), body);
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
@@ -168,7 +176,7 @@ final class PeerRoutes {
     if (exchange.query().flag(KvRequest.JOINED)) {
       values(key).putJoined(exchange, key);
     } else {
-      values(key).put(exchange, key, PutHead.ofNode(exchange), exchange::body);
+      values(key).put(exchange, key, PutHead.of(exchange), exchange::body);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.api.NamedIds;
+import io.kittenfs.api.TimeParameters;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
@@ -65,7 +66,13 @@ final class WorkerRoutes {
         .post("/heartbeat", this::refuseHeartbeat);
     routes
         .openTo(Access.PER_KEY)
-        .putKey("/put", values::putNow, values::put, "ttl")
+        .putKey(
+            "/put",
+            values::putNow,
+            values::put,
+            "ttl",
+            TimeParameters.MODIFIED,
+            TimeParameters.EXPIRES)
         .getValue("/get", (exchange, key, none) -> values.getNow(exchange, key), values::get)
         .deleteKey("/delete", values::delete);
     routes

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Copies the value of one key to another within the cluster: {@code PUT /kv/{key}} with {@code
@@ -58,12 +57,11 @@ final class KeyCopy {
     Key from = KeyPath.ofCopy(exchange.header(FROM).orElseThrow());
     List<Map.Entry<String, String>> headers = new ArrayList<>(Conditions.headers(exchange));
     Optional<Duration> unused = TimeToLive.of(exchange);
-    Map<String, String> parameters =
-        exchange.query().get("ttl").map(ttl -> Map.of("ttl", ttl)).orElse(Map.of());
+    Map<String, String> parameters = TimeParameters.sent(exchange);
     List<Map.Entry<String, String>> once =
         RepeatedWrites.ofCopy(
             RepeatedWrites.headers(exchange),
-            List.of(from, exchange.headers(IF_MATCH), headers, new TreeMap<>(parameters)));
+            List.of(from, exchange.headers(IF_MATCH), headers, parameters));
     headers.addAll(once);
     bulkhead.run(
         () -> {

@@ -83,7 +83,14 @@ public final class KvRoutes {
         .openTo(Access.PER_KEY_OR_SIGNED)
         .getValue("/kv", this::getNow, this::get)
         .readValue("/kv", this::getPlain)
-        .putKey("/kv", this::putNow, this::put, "ttl", KeyLocks.ID)
+        .putKey(
+            "/kv",
+            this::putNow,
+            this::put,
+            "ttl",
+            TimeParameters.MODIFIED,
+            TimeParameters.EXPIRES,
+            KeyLocks.ID)
         .deleteKey("/kv", this::delete, KvRequest.FOREVER);
     perKey
         .getList("/kv", this::list)

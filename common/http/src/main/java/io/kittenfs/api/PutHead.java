@@ -5,6 +5,7 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -21,6 +22,7 @@ import java.util.Set;
  *
  * @param condition under which the value is stored
  * @param ttl the time after which the key expires; empty for never
+ * @param times those that the client gives
  * @param fields the header fields stored with the value; without a type when the client names none
  * @param once the Idempotency-Key, by which a repeated request is recognised
  * @param wantsMd5 whether to store the MD5 of the value with it
@@ -30,6 +32,7 @@ import java.util.Set;
 public record PutHead(
     Precondition condition,
     Optional<Duration> ttl,
+    GivenTimes times,
     RepresentationFields fields,
     Optional<IdempotencyKey> once,
     boolean wantsMd5,
@@ -46,6 +49,13 @@ public record PutHead(
    *     contains
    */
   public static PutHead of(Exchange exchange) {
+    Optional<String> body = exchange.header(KvRequest.RAW_BODY);
+    if (body.isPresent()) {
+      if (!body.get().equalsIgnoreCase("raw")) {
+        throw invalid("The only value of " + KvRequest.RAW_BODY + " is raw. Nothing was stored.");
+      }
+      return ofRaw(exchange);
+    }
     PutHead head = of(exchange, false);
     head.fields.contentType().ifPresent(MultipartValue::checkType);
     return head;
@@ -56,16 +66,12 @@ public record PutHead(
     return of(exchange, true);
   }
 
-  /** The same for a request of another node, which says whether the body is the value. */
-  public static PutHead ofNode(Exchange exchange) {
-    return exchange.header(KvRequest.RAW_BODY).isPresent() ? ofRaw(exchange) : of(exchange);
-  }
-
   private static PutHead of(Exchange exchange, boolean isRaw) {
     requireWholeBody(exchange);
     return new PutHead(
         Conditions.ofPut(exchange),
         TimeToLive.of(exchange),
+        TimeParameters.of(exchange),
         fields(exchange),
         RepeatedWrites.key(exchange),
         exchange.header(RepresentationFields.MD5).isPresent(),

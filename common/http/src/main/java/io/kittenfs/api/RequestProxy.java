@@ -44,7 +44,8 @@ final class RequestProxy {
           "If-Unmodified-Since",
           "If-Range",
           "Range",
-          KvRequest.ONCE);
+          KvRequest.ONCE,
+          KvRequest.RAW_BODY);
 
   /** Header fields that are forwarded to the client. */
   private static final Set<String> OF_ANSWERS =
@@ -139,7 +140,7 @@ final class RequestProxy {
   private static Map<String, String> parameters(Exchange exchange) {
     Map<String, String> parameters = new HashMap<>();
     if (exchange.method().equals("PUT") || exchange.method().equals("PATCH")) {
-      exchange.query().get("ttl").ifPresent(time -> parameters.put("ttl", time));
+      parameters.putAll(TimeParameters.sent(exchange));
     } else if (exchange.method().equals("DELETE")) {
       if (exchange.query().flag(KvRequest.FOREVER)) {
         parameters.put(KvRequest.FOREVER, "true");

@@ -87,6 +87,9 @@ paths:
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
         - {$ref: "#/components/parameters/IdempotencyKey"}
+        - {name: Kitten-Body, in: header, description: "the body is the value, whatever its type", schema: {enum: [raw]}}
+        - {name: modified_at, in: query, description: when the value was last changed; now by default, schema: {type: string, format: date-time}}
+        - {name: expires_at, in: query, description: when the key expires; instead of ttl, schema: {type: string, format: date-time}}
         - {name: Kitten-MD5, in: header, description: "with any content, the MD5 of the value is stored with it", schema: {type: string}}
         - {name: Kitten-Copy-From, in: header, description: "copy this key instead of sending a body; percent-encoded", schema: {type: string}}
         - {name: Kitten-Copy-If-Match, in: header, description: the ETag that the copied value must have, schema: {type: string}}

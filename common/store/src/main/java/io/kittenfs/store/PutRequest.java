@@ -1,6 +1,7 @@
 package io.kittenfs.store;
 
 import com.google.common.hash.Hashing;
+import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -18,20 +19,22 @@ import java.util.Optional;
  *     never
  * @param once distinguishes this request from others for the same key; if it is repeated, it
  *     returns the same result again. Empty if that does not matter
+ * @param times those that the client gives
  */
 public record PutRequest(
     StagedValue value,
     RepresentationFields fields,
     Precondition condition,
     Optional<Duration> ttl,
-    Optional<IdempotencyKey> once) {
+    Optional<IdempotencyKey> once,
+    GivenTimes times) {
   /** A value whose request is not recognised when it is repeated. */
   public PutRequest(
       StagedValue value,
       RepresentationFields fields,
       Precondition condition,
       Optional<Duration> ttl) {
-    this(value, fields, condition, ttl, Optional.empty());
+    this(value, fields, condition, ttl, Optional.empty(), GivenTimes.NONE);
   }
 
   /** The digest of everything in this request. */
@@ -46,6 +49,7 @@ public record PutRequest(
         .putUnencodedChars(fields.values().toString())
         .putUnencodedChars(condition.toString())
         .putUnencodedChars(ttl.toString())
+        .putUnencodedChars(times.isEmpty() ? "" : times.toString())
         .hash()
         .asBytes();
   }

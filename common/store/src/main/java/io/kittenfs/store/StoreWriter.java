@@ -8,12 +8,14 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.command.ClearCommand;
+import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DeleteCommand;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.OnceChangeCommand;
@@ -27,6 +29,7 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -137,19 +140,42 @@ final class StoreWriter {
     int slot = hash.slot(slots);
     StoreCommand<Stored> put =
         keeping(
-            new PutCommand(
-                slot,
-                key,
-                hash,
-                request.value(),
-                request.fields(),
-                request.condition(),
-                request.ttl(),
-                now));
+            dated(
+                request.times(),
+                new PutCommand(
+                    slot,
+                    key,
+                    hash,
+                    request.value(),
+                    request.fields(),
+                    request.condition(),
+                    request.ttl(),
+                    now)));
     // Without a time, other copies may not know the command yet.
     return request.once().isPresent() && keepDeleted.get().isPresent()
         ? new OnceCommand(slot, request.once().get().id(hash), request.digest(), now, put)
         : put;
+  }
+
+  private StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
+    if (times.isEmpty()) {
+      return put;
+    }
+    Optional<Long> expires = times.expires().map(Instant::toEpochMilli);
+    if (expires.isPresent() && expires.get() <= put.nowMillis()) {
+      throw new KittenException(
+          ErrorCode.GONE, "This value has expired already. Nothing was stored.");
+    }
+    if (!areAllUpgraded.getAsBoolean()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "Times can be set only when all workers run this version. Nothing was stored; upgrade and"
+              + " start the other workers, or remove them.");
+    }
+    return new DatedPutCommand(
+        times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
+        expires.orElse(0L),
+        put);
   }
 
   private <R> StoreCommand<R> keeping(StoreCommand<R> command) {

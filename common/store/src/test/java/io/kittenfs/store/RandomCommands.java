@@ -13,6 +13,7 @@ import io.kittenfs.model.SlotRange;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
+import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DeleteCommand;
 import io.kittenfs.store.command.DissolveCommand;
 import io.kittenfs.store.command.ExpireCommand;
@@ -74,6 +75,7 @@ public final class RandomCommands {
                 choices.bytes(32),
                 anyLong(),
                 new UndoCommand(anyInt(), hash(), condition(), anyLong())));
+    add(DatedPutCommand.class, () -> new DatedPutCommand(anyLong(), anyLong(), put()));
     add(UndoCommand.class, () -> new UndoCommand(anyInt(), hash(), condition(), anyLong()));
     add(
         ForgetCommand.class,

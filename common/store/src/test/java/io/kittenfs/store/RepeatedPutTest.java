@@ -9,6 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
@@ -72,7 +73,8 @@ class RepeatedPutTest {
               RepresentationFields.ofType("text/x"),
               condition,
               Optional.empty(),
-              Optional.of(new IdempotencyKey(once))));
+              Optional.of(new IdempotencyKey(once)),
+              GivenTimes.NONE));
     }
   }
 

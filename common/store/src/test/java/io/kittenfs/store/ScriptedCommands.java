@@ -12,6 +12,7 @@ import io.kittenfs.model.SlotRange;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
+import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DeleteCommand;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
@@ -201,6 +202,7 @@ final class ScriptedCommands {
         Key request = Key.of("request" + random.nextInt(3));
         yield new OnceCommand(slotOf(key), request, new byte[32], now, put(key));
       }
+      case 58 -> new DatedPutCommand(now - 5_000, now + 5_000, put(key));
       default -> put(key);
     };
   }

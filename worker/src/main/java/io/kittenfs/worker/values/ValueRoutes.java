@@ -134,7 +134,7 @@ public final class ValueRoutes implements Values {
   }
 
   private static PutRequest request(StagedValue value, RepresentationFields fields, PutHead head) {
-    return new PutRequest(value, fields, head.condition(), head.ttl(), head.once());
+    return new PutRequest(value, fields, head.condition(), head.ttl(), head.once(), head.times());
   }
 
   private static boolean answerNow(Exchange exchange, Stored stored) {

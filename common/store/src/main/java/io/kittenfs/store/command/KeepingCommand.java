@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * Does what another command does, and keeps the value that it deletes or replaces, so that {@link
  * UndoCommand} can bring it back.
  *
- * @param change a {@link PutCommand} or a {@link DeleteCommand}
+ * @param change a {@link PutCommand}, a {@link DatedPutCommand} or a {@link DeleteCommand}
  */
 public record KeepingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
   @Override

@@ -27,7 +27,8 @@ public record OnceCommand(
   /** Checks what is read from a log. */
   public OnceCommand {
     StoreCommand<?> put = change instanceof KeepingCommand<?> keeping ? keeping.change() : change;
-    Preconditions.checkArgument(put instanceof PutCommand, "only a put is remembered");
+    Preconditions.checkArgument(
+        put instanceof PutCommand || put instanceof DatedPutCommand, "only a put is remembered");
   }
 
   @Override

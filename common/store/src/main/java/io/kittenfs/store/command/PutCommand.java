@@ -43,18 +43,24 @@ public record PutCommand(
 
   @Override
   public Stored apply(StoreTransaction transaction) {
+    return apply(transaction, Instant.ofEpochMilli(nowMillis), Optional.empty());
+  }
+
+  /** Stores the value with these times. */
+  Stored apply(StoreTransaction transaction, Instant modified, Optional<Instant> expires) {
     SlotState state = transaction.view().writable(slot);
     ExpiryTime time = transaction.view().time(nowMillis);
     Optional<StoredRecord> before = transaction.view().record(slot, state.generation(), hash);
     Optional<StoredRecord> replaced = before.filter(record -> !time.isOver(record));
     Optional<Metadata> present = replaced.map(StoredRecord::metadata);
     condition.require(present);
-    Instant now = Instant.ofEpochMilli(nowMillis);
+
     StoredRecord record =
         record(
             transaction.nextVersion(nowMillis),
-            present.map(Metadata::created).orElse(now),
-            ttl.map(time::after));
+            present.map(Metadata::created).orElse(modified),
+            modified,
+            expires.or(() -> ttl.map(time::after)));
     transaction.write(slot, state.generation(), hash, before, record);
     if (transaction.keeps() && replaced.isPresent()) {
       transaction.keep(slot, state.generation(), hash, replaced.get(), record.metadata().version());
@@ -63,13 +69,14 @@ public record PutCommand(
     return new Stored(record.metadata(), present.isEmpty());
   }
 
-  private StoredRecord record(long version, Instant created, Optional<Instant> expires) {
+  private StoredRecord record(
+      long version, Instant created, Instant modified, Optional<Instant> expires) {
     return new StoredRecord(
         new Metadata(
             key,
             version,
             created,
-            Instant.ofEpochMilli(nowMillis),
+            modified,
             fields,
             value.size(),
             HashCode.fromBytes(value.digest()),
@@ -115,6 +122,7 @@ public record PutCommand(
 
   /** The content of this command as a record, so that both have the same format. */
   private StoredRecord unversioned() {
-    return record(0, Instant.ofEpochMilli(nowMillis), Optional.empty());
+    Instant now = Instant.ofEpochMilli(nowMillis);
+    return record(0, now, now, Optional.empty());
   }
 }

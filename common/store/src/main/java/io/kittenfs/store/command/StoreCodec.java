@@ -81,6 +81,7 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_TOUCH, 25, MoveInCommand.Abandon.class),
           format(WITH_LAYERS, 26, OnceCommand.class),
           format(NEWEST_VERSION, 27, OnceChangeCommand.class),
+          format(NEWEST_VERSION, 28, DatedPutCommand.class),
           format(WITHOUT_TOUCH, 30, ImportCommand.Begin.class),
           format(WITHOUT_TOUCH, 31, ImportCommand.Write.class),
           format(WITHOUT_TOUCH, 32, ImportCommand.Commit.class),

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 public sealed interface StoreCommand<R> extends Command<R>
     permits FormatCommand,
         PutCommand,
+        DatedPutCommand,
         DeleteCommand,
         TouchCommand,
         ExpireCommand,

@@ -153,6 +153,7 @@ final class SampleCommands {
             DIGEST,
             now,
             new UndoCommand(513, hash, new Precondition.Absent(), now)));
+    all.put("DatedPutCommand", new DatedPutCommand(epoch, move, put));
     return all;
   }
 
