@@ -32,7 +32,8 @@ final class OtherSites {
       throw S3Error.denied("Pages of other sites can use only a cluster with a secret.");
     }
     exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, "*");
-    exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, "*");
+    // The star does not cover Authorization.
+    exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, "*, Authorization");
     exchange.status(200);
   }
 }

@@ -73,4 +73,25 @@ class S3SignedUrlsTest {
     assertThat(open.send("DELETE", any, ORIGIN).status()).isEqualTo(403);
     assertThat(open.send("GET", any, ORIGIN).header(ALLOWED)).isNull();
   }
+
+  @Test
+  void aBrowserMayAskWithoutASignature() {
+    String post = "Access-Control-Request-Method: POST";
+    Reply ofForm = client().send("OPTIONS", "/urls", ORIGIN, post);
+    Reply ofSdk =
+        client()
+            .send(
+                "OPTIONS",
+                "/stats/cat",
+                ORIGIN,
+                post,
+                "Access-Control-Request-Headers: authorization,x-amz-date");
+
+    assertThat(ofForm.status()).isEqualTo(200);
+    assertThat(ofForm.header(ALLOWED)).isEqualTo("*");
+    assertThat(ofSdk.header("Access-Control-Allow-Headers")).contains("Authorization");
+    assertThat(client().send("OPTIONS", "/kv/cat", ORIGIN, post).header(ALLOWED)).isNull();
+    assertThat(OPEN.get().master().client().send("OPTIONS", "/urls", ORIGIN, post).status())
+        .isEqualTo(403);
+  }
 }

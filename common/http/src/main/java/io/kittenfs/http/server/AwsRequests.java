@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.MimeTypes;
@@ -40,7 +41,28 @@ final class AwsRequests extends Handler.Wrapper {
 
   /** Whether a request is from an S3 client. */
   static boolean isOfS3(Request request, Predicate<String> hasRoutes) {
-    return isSigned(request) || isForm(request, hasRoutes);
+    return isSigned(request) || isForm(request, hasRoutes) || isPreflight(request, hasRoutes);
+  }
+
+  /**
+   * A browser asks without a signature whether it may send a request. That is one for S3 if it will
+   * have fields of AWS, or if its path has no other route.
+   */
+  private static boolean isPreflight(Request request, Predicate<String> hasRoutes) {
+    HttpFields fields = request.getHeaders();
+    if (!request.getMethod().equals("OPTIONS")
+        || !fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
+      return false;
+    }
+    String path = request.getHttpURI().getPath();
+    return path != null
+        && path.startsWith("/")
+        && (fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_HEADERS, "x-amz-date")
+            || isBucket(KeyRouter.firstSegments(path, 1), hasRoutes));
+  }
+
+  private static boolean isBucket(String path, Predicate<String> hasRoutes) {
+    return path.matches("/[a-z0-9.-]{3,63}/?") && !hasRoutes.test(KeyRouter.firstSegments(path, 1));
   }
 
   /**
@@ -54,8 +76,7 @@ final class AwsRequests extends Handler.Wrapper {
     String path = request.getHttpURI().getPath();
     return MimeTypes.getBaseType(type) == MimeTypes.Type.MULTIPART_FORM_DATA
         && path != null
-        && path.matches("/[a-z0-9.-]{3,63}/?")
-        && !hasRoutes.test(KeyRouter.firstSegments(path, 1));
+        && isBucket(path, hasRoutes);
   }
 
   private static boolean isSigned(Request request) {
