@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The parameters of a request, decoded as AWS does: a plus is a plus.
+ * The parameters of a request, decoded as AWS does: a plus is a space.
  *
  * @param values by name; without {@code =} they are empty
  */
@@ -35,10 +35,16 @@ record Parameters(Map<String, String> values) {
     for (String parameter : Splitter.on('&').omitEmptyStrings().split(exchange.query().raw())) {
       int equals = parameter.indexOf('=');
       values.put(
-          PercentDecoding.decode(equals < 0 ? parameter : parameter.substring(0, equals), "query"),
-          equals < 0 ? "" : PercentDecoding.decode(parameter.substring(equals + 1), "query"));
+          decode(equals < 0 ? parameter : parameter.substring(0, equals)),
+          equals < 0 ? "" : decode(parameter.substring(equals + 1)));
     }
+    // Base64 has no space, and some signers leave its plus unescaped.
+    values.computeIfPresent(SignatureV2.NAME, (name, signature) -> signature.replace(' ', '+'));
     return new Parameters(values);
+  }
+
+  private static String decode(String raw) {
+    return PercentDecoding.decode(raw.replace("+", "%20"), "query");
   }
 
   /** Whether a parameter or a header field is one of {@code x-amz-…}. */
