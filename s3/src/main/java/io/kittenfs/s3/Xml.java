@@ -1,18 +1,31 @@
 package io.kittenfs.s3;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.escape.Escaper;
-import com.google.common.xml.XmlEscapers;
+import com.google.common.escape.Escapers;
 import io.kittenfs.http.Exchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** Writes a document of elements and texts. Used by one thread. */
 final class Xml {
   private static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
   private static final String SCHEMA = "http://www.w3.org/2001/XMLSchema-instance";
 
-  /** Keeps line ends, which readers would change. */
-  private static final Escaper ESCAPER = XmlEscapers.xmlAttributeEscaper();
+  /** Written as references: readers change line ends, and a replacement would name another key. */
+  private static final CharMatcher UNPRINTABLE =
+      CharMatcher.inRange('\0', '\037').or(CharMatcher.inRange((char) 0xfffe, (char) 0xffff));
+
+  private static final Escaper ESCAPER = escaper();
+
+  /** Clients expect exactly three digits after the seconds. */
+  private static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
   static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
 
@@ -24,6 +37,20 @@ final class Xml {
     text.append('<').append(root).append(attributes).append('>');
   }
 
+  private static Escaper escaper() {
+    Escapers.Builder escapes =
+        Escapers.builder()
+            .addEscape('&', "&amp;")
+            .addEscape('<', "&lt;")
+            .addEscape('>', "&gt;")
+            .addEscape('"', "&quot;")
+            .addEscape('\'', "&apos;");
+    IntStream.rangeClosed(0, Character.MAX_VALUE)
+        .filter(c -> UNPRINTABLE.matches((char) c))
+        .forEach(c -> escapes.addEscape((char) c, "&#x%X;".formatted(c)));
+    return escapes.build();
+  }
+
   /** A document of S3. */
   static Xml of(String root) {
     return new Xml(root, " xmlns=\"" + NAMESPACE + "\"");
@@ -33,7 +60,7 @@ final class Xml {
   static Xml ofError(S3Error error, String requestId) {
     return new Xml("Error", "")
         .add("Code", error.code())
-        .add("Message", error.getMessage())
+        .add("Message", UNPRINTABLE.replaceFrom(error.getMessage(), '?'))
         .add("RequestId", requestId);
   }
 
@@ -55,7 +82,8 @@ final class Xml {
   /** An element with a text. */
   Xml add(String element, Object value) {
     begin(element);
-    text.append(ESCAPER.escape(value.toString()));
+    text.append(
+        ESCAPER.escape(value instanceof Instant time ? TIME.format(time) : value.toString()));
     return end(element);
   }
 
