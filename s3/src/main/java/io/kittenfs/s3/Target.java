@@ -4,6 +4,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PercentEncoding;
 import java.util.regex.Pattern;
 
 /**
@@ -13,6 +14,10 @@ import java.util.regex.Pattern;
  * @param object the key in the bucket; empty for the bucket itself
  */
 record Target(String bucket, String object) {
+  /** For a request that makes sense only with its bucket in the host name. */
+  static final String USE_PATH_STYLE =
+      "Use path style: the bucket is the first segment of the path. Nothing was changed.";
+
   private static final Pattern BUCKET = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
 
   /** Two dots, a dot beside a hyphen, or an IP address. */
@@ -75,6 +80,11 @@ record Target(String bucket, String object) {
   /** The key of an object in the cluster, or the prefix of all keys of a bucket. */
   String text() {
     return bucket + "/" + object;
+  }
+
+  /** The URL of an object on the node that a client has asked. */
+  String url(Exchange exchange) {
+    return exchange.origin() + "/" + PercentEncoding.encodePath(text());
   }
 
   Key key() {

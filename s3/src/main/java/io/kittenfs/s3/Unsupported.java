@@ -44,9 +44,12 @@ final class Unsupported {
   /** Header fields that a client relies on. */
   private static final List<String> DEMANDS =
       List.of(
+          "x-amz-server-side-encryption",
           "x-amz-server-side-encryption-customer-algorithm",
+          "x-amz-copy-source-server-side-encryption-customer-algorithm",
           "x-amz-server-side-encryption-aws-kms-key-id",
           "x-amz-object-lock-mode",
+          "x-amz-object-lock-retain-until-date",
           "x-amz-object-lock-legal-hold",
           "x-amz-write-offset-bytes");
 
@@ -63,8 +66,17 @@ final class Unsupported {
    */
   static void refuse(Exchange exchange, Parameters parameters, Target target) {
     refuseDemands(name -> exchange.header(name).isPresent() || parameters.has(name));
+    if (exchange
+        .header("x-amz-bucket-object-lock-enabled")
+        .filter("true"::equalsIgnoreCase)
+        .isPresent()) {
+      throw S3Error.notImplemented("object lock");
+    }
     String method = exchange.method();
     boolean isChange = !method.equals("GET") && !method.equals("HEAD");
+    if (isChange && target.bucket().isEmpty()) {
+      throw new S3Error(405, "MethodNotAllowed", Target.USE_PATH_STYLE);
+    }
     boolean isDescription = Descriptions.areAskedFor(method, parameters, target);
     for (String name : parameters.values().keySet()) {
       if (UNKNOWN.contains(name)

@@ -62,6 +62,11 @@ public interface Exchange {
   /** The IP address from which the request came: that of a client, or of a proxy in front. */
   String remoteAddress();
 
+  /** The scheme, host and port that the client used; empty for a request inside this node. */
+  default String origin() {
+    return "";
+  }
+
   /**
    * The id of this request in logs, in problems and on other nodes: that of the client, see {@link
    * io.kittenfs.model.RequestId}, or one that is made on first use.

@@ -78,8 +78,9 @@ final class Guards {
       if (!isAllowed(host.strip())) {
         throw new KittenException(
             ErrorCode.FORBIDDEN,
-            "This node does not answer to the host name of this request. Use its IP address, or start it"
-                + " with --allowed-host NAME.");
+            "This node does not answer to the host name of this request. Use its IP address, or"
+                + " start it with --allowed-host NAME. S3 clients must use path style: the bucket"
+                + " in the path.");
       }
     }
   }

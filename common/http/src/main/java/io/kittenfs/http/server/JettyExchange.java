@@ -111,6 +111,13 @@ final class JettyExchange implements ServedExchange {
   }
 
   @Override
+  public String origin() {
+    boolean isSecure =
+        request.isSecure() || request.getHeaders().contains(HttpHeader.X_FORWARDED_PROTO, "https");
+    return (isSecure ? "https://" : "http://") + request.getHttpURI().getAuthority();
+  }
+
+  @Override
   public String remoteAddress() {
     return Request.getRemoteAddr(request);
   }
