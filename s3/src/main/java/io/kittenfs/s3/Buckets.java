@@ -45,6 +45,7 @@ final class Buckets {
   /** Creates a bucket, or leaves it as it is. */
   void create(Exchange exchange, Signer signer, Target bucket) throws IOException {
     bucket.requireNewBucket();
+    refuseObject(exchange, signer);
     // Programs create the bucket before they upload, also those that may use only a part of it.
     if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
       try {
@@ -61,6 +62,21 @@ final class Buckets {
     }
     exchange.header("Location", "/" + bucket.bucket());
     exchange.status(200);
+  }
+
+  /** With its bucket in the host name, the upload of an object has the path of a bucket. */
+  private static void refuseObject(Exchange exchange, Signer signer) throws IOException {
+    boolean hasBody =
+        exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent();
+    byte[] body = hasBody ? CheckedBody.document(exchange, signer) : new byte[0];
+    if (ObjectRoutes.isCopy(exchange)
+        || Parameters.of(exchange).text("x-id").equals("PutObject")
+        || (body.length > 0 && !XmlBody.hasRoot(body, "CreateBucketConfiguration"))) {
+      throw new S3Error(
+          400,
+          "MalformedXML",
+          "This request has an object, but the path of a bucket. " + Target.USE_PATH_STYLE);
+    }
   }
 
   private static boolean isFor(AccessToken token, Target bucket) {

@@ -54,12 +54,20 @@ final class CheckedBody extends ReplayableBody implements BodySource {
    * @throws S3Error when it is too long, or damaged
    */
   static byte[] document(Exchange exchange, Signer signer) throws IOException {
-    CheckedBody body = new CheckedBody(exchange, signer, Checks.ofBody(exchange));
-    if (body.length < 0 || body.length > LONGEST_DOCUMENT) {
-      throw new S3Error(
-          400, "MalformedXML", "The list has more than " + LONGEST_DOCUMENT + " bytes.");
+    return document(exchange, signer, Checks.ofValue(exchange));
+  }
+
+  /** The same with these checks. */
+  static byte[] document(Exchange exchange, Signer signer, Checks checks) throws IOException {
+    CheckedBody body = new CheckedBody(exchange, signer, checks);
+    if (body.length <= LONGEST_DOCUMENT) {
+      byte[] document = body.open().readNBytes(LONGEST_DOCUMENT + 1);
+      if (document.length <= LONGEST_DOCUMENT) {
+        return document;
+      }
     }
-    return body.read();
+    throw new S3Error(
+        400, "MalformedXML", "The body must be XML of at most " + LONGEST_DOCUMENT + " bytes.");
   }
 
   private byte[] read() throws IOException {

@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares a body with all checksums that the request has for it, in header fields or after the
@@ -20,6 +22,9 @@ final class Checks {
   static final String STREAMING = "STREAMING-";
   private static final String PREFIX = "x-amz-checksum-";
 
+  /** Fields with that prefix that hold no checksum. */
+  private static final Set<String> SETTINGS = Set.of("type", "algorithm", "mode");
+
   /** By algorithm. */
   private final Map<String, Checksum> sums = new HashMap<>();
 
@@ -31,7 +36,7 @@ final class Checks {
 
   private Checks() {}
 
-  /** Checks a body that is a value. */
+  /** Checks a body to which all checksums of the request belong. */
   static Checks ofValue(Exchange exchange) {
     Checks checks = ofBody(exchange);
     checks.addOfValue(exchange);
@@ -77,19 +82,25 @@ final class Checks {
   }
 
   private void begin(String field) {
-    String name = field.toLowerCase(Locale.ROOT);
-    if (name.startsWith(PREFIX)) {
-      sums.computeIfAbsent(name.substring(PREFIX.length()), Checksum::of);
-    }
+    algorithm(field).ifPresent(algorithm -> sums.computeIfAbsent(algorithm, Checksum::of));
   }
 
   /** Adds a field of the request, or one after the body, if it has a checksum. */
   void add(String field, String value) {
-    String name = field.toLowerCase(Locale.ROOT);
-    if (name.startsWith(PREFIX) && !name.equals(PREFIX + "type")) {
-      expect(name.substring(PREFIX.length()), base64(value));
-      repeated.put(name, value.strip());
-    }
+    algorithm(field)
+        .ifPresent(
+            algorithm -> {
+              expect(algorithm, base64(value));
+              repeated.put(PREFIX + algorithm, value.strip());
+            });
+  }
+
+  /** The algorithm of the checksum in a field with this name; empty if it holds none. */
+  static Optional<String> algorithm(String field) {
+    return Optional.of(field.toLowerCase(Locale.ROOT))
+        .filter(name -> name.startsWith(PREFIX))
+        .map(name -> name.substring(PREFIX.length()))
+        .filter(rest -> !SETTINGS.contains(rest));
   }
 
   private static byte[] base64(String text) {

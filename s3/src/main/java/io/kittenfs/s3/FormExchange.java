@@ -20,7 +20,7 @@ final class FormExchange extends InternalExchange {
   private static final Pattern OF_OBJECTS =
       Pattern.compile(
           String.join("|", RepresentationFields.NAMES)
-              + "|Content-MD5|x-amz-meta-.+|x-amz-checksum-(?!algorithm$).+",
+              + "|Content-MD5|x-amz-meta-.+|x-amz-checksum-.+",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
   /** RFC 9110, section 5.6.2. */

@@ -70,6 +70,7 @@ final class FormUploads {
     Optional<String> next =
         form.field("success_action_redirect").filter(url -> url.matches("https?://[!-~]+"));
     String status = form.field("success_action_status").orElse("");
+    exchange.header("Location", target.url(exchange));
     if (next.isPresent()) {
       String query =
           "bucket=%s&key=%s&etag=%s"
@@ -81,7 +82,7 @@ final class FormUploads {
       exchange.status(303);
     } else if (status.equals("201")) {
       Xml.of("PostResponse")
-          .add("Location", "/" + PercentEncoding.encodePath(target.text()))
+          .add("Location", target.url(exchange))
           .add("Bucket", target.bucket())
           .add("Key", target.object())
           .add("ETag", etag)

@@ -111,13 +111,9 @@ final class MultipartUploads {
   private List<Map.Entry<String, String>> fields(String id, Target target) throws IOException {
     if (id.matches("[0-9a-f]{32}")) {
       try (NodeStream upload = client.send(KvRequest.of("GET", Key.of(PLACE + id)))) {
-        String text = new String(upload.body().readAllBytes(), StandardCharsets.UTF_8);
-        if (upload.status() == 200 && text.equals(target.text())) {
+        if (text(upload).filter(target.text()::equals).isPresent()) {
           return ObjectFields.stored(
               name -> name.equals(RepresentationFields.MD5) ? null : upload.header(name));
-        }
-        if (upload.status() != 200 && upload.status() != 404) {
-          throw S3Error.of(upload.status(), text);
         }
       }
     }
@@ -137,22 +133,18 @@ final class MultipartUploads {
       return;
     }
     Target source = objects.source(exchange, signer);
-    String etag;
+    SlowAnswer answer = new SlowAnswer(exchange);
     try (NodeStream value = objects.open(source.key(), ObjectFields.conditionsOnSource(exchange))) {
       Optional<String> range = exchange.header("x-amz-copy-source-range");
       long whole = ObjectRoutes.length(value);
       long length = range.isPresent() ? length(range.get(), whole) : whole;
-      etag =
-          objects.store(
-              part(id, number, target),
-              raw,
-              A_WEEK,
-              new JoinedValues(client).add(source.key(), value.header("ETag"), range, length));
+      JoinedValues body =
+          new JoinedValues(client).add(source.key(), value.header("ETag"), range, length);
+      String etag = answer.await(() -> objects.store(part(id, number, target), raw, A_WEEK, body));
+      answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
+    } catch (S3Error | KittenException error) {
+      answer.refuse(S3Error.ofEither(error));
     }
-    Xml.of("CopyPartResult")
-        .add("LastModified", clock.instant())
-        .add("ETag", etag)
-        .write(exchange, 200);
   }
 
   private static long length(String range, long whole) {
@@ -172,20 +164,23 @@ final class MultipartUploads {
   void complete(Exchange exchange, Signer signer, Target target, String id) throws IOException {
     List<Map<String, String>> wanted =
         XmlBody.read(
-            CheckedBody.document(exchange, signer),
+            CheckedBody.document(exchange, signer, Checks.ofBody(exchange)),
             "Part",
             List.of("PartNumber", "ETag"),
             MOST_PARTS);
     List<Map.Entry<String, String>> headers = new ArrayList<>(ObjectFields.conditions(exchange));
     Optional<String> done = etagOfComplete(id, target);
     if (done.isPresent()) {
-      completed(target, done.get()).write(exchange, 200);
+      completed(exchange, target, done.get()).write(exchange, 200);
       return;
     }
     headers.addAll(fields(id, target));
+    headers.addAll(ObjectFields.once(exchange));
+    List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
     SlowAnswer answer = new SlowAnswer(exchange);
     try {
-      List<Part> parts = chosen(parts(id), wanted);
+      List<Part> uploaded = parts(id);
+      List<Part> parts = chosen(uploaded, wanted);
       long bytes = parts.stream().mapToLong(part -> part.entry().size()).sum();
       Optional<String> size = exchange.header("x-amz-mp-object-size");
       if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
@@ -194,23 +189,27 @@ final class MultipartUploads {
       String etag =
           answer.await(
               () -> {
+                for (ObjectChecksum checksum : checksums) {
+                  checksum.verify(parts.stream().map(part -> read(List.of(part))).toList());
+                }
                 String stored = join(parts, bytes, target.key(), headers);
                 objects.store(
                     Key.of(PLACE + id + DONE),
                     List.of(Map.entry(KvRequest.RAW_BODY, "raw")),
                     A_WEEK,
                     ReplayableBody.of((stored + target.text()).getBytes(StandardCharsets.UTF_8)));
-                forget(id, parts);
+                forget(id, uploaded);
                 return stored;
               });
-      answer.end(completed(target, etag));
+      answer.end(completed(exchange, target, etag));
     } catch (S3Error | KittenException error) {
       answer.refuse(S3Error.ofEither(error));
     }
   }
 
-  private static Xml completed(Target target, String etag) {
+  private static Xml completed(Exchange exchange, Target target, String etag) {
     return Xml.of("CompleteMultipartUploadResult")
+        .add("Location", target.url(exchange))
         .add("Bucket", target.bucket())
         .add("Key", target.object())
         .add("ETag", etag);
@@ -222,10 +221,9 @@ final class MultipartUploads {
       return Optional.empty();
     }
     try (NodeStream done = client.send(KvRequest.of("GET", Key.of(PLACE + id + DONE)))) {
-      String text = new String(done.body().readAllBytes(), StandardCharsets.UTF_8);
-      return done.status() == 200 && text.endsWith('"' + target.text())
-          ? Optional.of(text.substring(0, text.length() - target.text().length()))
-          : Optional.empty();
+      return text(done)
+          .filter(text -> text.endsWith('"' + target.text()))
+          .map(text -> text.substring(0, text.length() - target.text().length()));
     }
   }
 
@@ -264,10 +262,14 @@ final class MultipartUploads {
           new PartList(parts.stream().map(Part::listed).toList(), bytes));
     }
     // An upload that an earlier release began: its parts are anywhere.
+    return objects.store(key, headers, Map.of(), read(parts));
+  }
+
+  private JoinedValues read(List<Part> parts) {
     JoinedValues value = new JoinedValues(client);
     parts.forEach(
         part -> value.add(part.key(), part.entry().etag(), Optional.empty(), part.entry().size()));
-    return objects.store(key, headers, Map.of(), value);
+    return value;
   }
 
   private static int number(String text) {
@@ -280,20 +282,36 @@ final class MultipartUploads {
   /** Ends an upload without a value. */
   void abort(Exchange exchange, Target target, String id) throws IOException {
     var unused = fields(id, target);
-    forget(id, parts(id));
+    delete(id, parts(id));
     exchange.status(204);
   }
 
   /** Deletes an upload, as far as that is possible now. Parts that stay expire. */
   private void forget(String id, List<Part> parts) throws IOException {
     try {
-      objects.delete(Key.of(PLACE + id), FOREVER, List.of());
-      for (Part part : parts) {
-        objects.delete(part.key(), FOREVER, List.of());
-      }
+      delete(id, parts);
     } catch (KittenException | S3Error e) {
       LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());
     }
+  }
+
+  /** The upload itself goes last, so that an abort can be repeated after a failure. */
+  private void delete(String id, List<Part> parts) throws IOException {
+    for (Part part : parts) {
+      objects.delete(part.key(), FOREVER, List.of());
+    }
+    objects.delete(Key.of(PLACE + id), FOREVER, List.of());
+  }
+
+  /** The text of a key that describes an upload; empty if there is no such key. */
+  private static Optional<String> text(NodeStream answer) throws IOException {
+    if (answer.status() == 404) {
+      return Optional.empty();
+    }
+    if (answer.status() != 200) {
+      throw S3Error.of(answer);
+    }
+    return Optional.of(new String(answer.body().readAllBytes(), StandardCharsets.UTF_8));
   }
 
   private List<Part> parts(String id) throws IOException {
@@ -342,8 +360,8 @@ final class MultipartUploads {
         continue;
       }
       try (NodeStream upload = client.send(KvRequest.of("GET", entry.get().key()))) {
-        String text = new String(upload.body().readAllBytes(), StandardCharsets.UTF_8);
-        if (upload.status() == 200 && text.startsWith(start)) {
+        String text = text(upload).orElse("");
+        if (text.startsWith(start)) {
           answer
               .begin("Upload")
               .add("Key", text.substring(bucket.text().length()))

@@ -2,6 +2,7 @@ package io.kittenfs.s3;
 
 import io.kittenfs.api.KvRoutes;
 import io.kittenfs.api.PutHead;
+import io.kittenfs.api.RepeatedWrites;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.ReplayableBody;
@@ -14,6 +15,7 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,8 +185,23 @@ final class ObjectRoutes {
   void copy(Exchange exchange, Signer signer, Target target) throws IOException {
     Target source = source(exchange, signer);
     SlowAnswer answer = new SlowAnswer(exchange);
+    try {
+      String etag = copyOnce(exchange, source, target, answer);
+      answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
+    } catch (S3Error | KittenException error) {
+      answer.refuse(S3Error.ofEither(error));
+    }
+  }
+
+  /** Returns the ETag of the copy, which an earlier attempt may have made. */
+  private String copyOnce(Exchange exchange, Target source, Target target, SlowAnswer answer)
+      throws IOException {
+    List<Map.Entry<String, String>> once =
+        RepeatedWrites.ofCopy(
+            ObjectFields.once(exchange), List.of(source.text(), ObjectFields.stored(exchange)));
     try (NodeStream value = open(source.key(), ObjectFields.conditionsOnSource(exchange))) {
       List<Map.Entry<String, String>> headers = ObjectFields.conditions(exchange);
+      headers.addAll(once);
       if (source.equals(target) && exchange.header("If-Match").isEmpty()) {
         // An upload that arrives meanwhile stays.
         headers.add(Map.entry("If-Match", value.header("ETag")));
@@ -196,10 +213,14 @@ final class ObjectRoutes {
       JoinedValues body =
           new JoinedValues(client)
               .add(source.key(), value.header("ETag"), Optional.empty(), length(value));
-      String etag = answer.await(() -> store(target.key(), headers, Map.of(), body));
-      answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
-    } catch (S3Error | KittenException error) {
-      answer.refuse(S3Error.ofEither(error));
+      return answer.await(() -> store(target.key(), headers, Map.of(), body));
+    } catch (S3Error e) {
+      if (e.status() != 404 && e.status() != 412) {
+        throw e;
+      }
+      NodeStream earlier =
+          RepeatedWrites.earlierAnswer(client, target.key(), once).orElseThrow(() -> e);
+      return etag(earlier, KvRequest.of("PUT", target.key()));
     }
   }
 
@@ -222,9 +243,11 @@ final class ObjectRoutes {
 
   /** DELETE, also of an object that does not exist. */
   void delete(Exchange exchange, Target target) throws IOException {
+    List<Map.Entry<String, String>> headers = ObjectFields.conditions(exchange);
+    headers.addAll(ObjectFields.once(exchange));
     delete(
         target.key(),
-        ObjectFields.conditions(exchange),
+        headers,
         exchange.header("x-amz-if-match-size"),
         exchange.header("x-amz-if-match-last-modified-time"));
     exchange.status(204);
@@ -269,9 +292,11 @@ final class ObjectRoutes {
 
   /** Deletes the objects that the body lists. */
   void deleteListed(Exchange exchange, Signer signer, Target bucket) throws IOException {
+    byte[] document = CheckedBody.document(exchange, signer);
+    boolean isQuiet = XmlBody.isTrue(document, "Quiet");
     List<Map<String, String>> wanted =
         XmlBody.read(
-            CheckedBody.document(exchange, signer),
+            document,
             "Object",
             List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
             MOST_DELETED);
@@ -279,36 +304,38 @@ final class ObjectRoutes {
     Xml answer = Xml.of("DeleteResult");
     for (Map<String, String> object : wanted) {
       String key = object.get("Key");
-      Optional<S3Error> refusal = tryDelete(signer, new Target(bucket.bucket(), key), object);
-      if (refusal.isEmpty()) {
-        answer.begin("Deleted").add("Key", key).end("Deleted");
-      } else {
+      Optional<S3Error> refusal =
+          tryDelete(exchange, signer, new Target(bucket.bucket(), key), object);
+      if (refusal.isPresent()) {
         answer
             .begin("Error")
             .add("Key", key)
             .add("Code", refusal.get().code())
             .add("Message", refusal.get().getMessage())
             .end("Error");
+      } else if (!isQuiet) {
+        answer.begin("Deleted").add("Key", key).end("Deleted");
       }
       slow.keepAlive();
     }
     slow.end(answer);
   }
 
-  private Optional<S3Error> tryDelete(Signer signer, Target target, Map<String, String> object)
+  private Optional<S3Error> tryDelete(
+      Exchange exchange, Signer signer, Target target, Map<String, String> object)
       throws IOException {
     try {
       if (!object.getOrDefault("VersionId", "null").equals("null")) {
         throw S3Error.notImplemented("versions");
       }
       signer.token().ifPresent(token -> control.require(token, "DELETE", target.text()));
-      List<Map.Entry<String, String>> conditions =
-          object.containsKey("ETag")
-              ? List.of(Map.entry("If-Match", ObjectFields.ofCluster(object.get("ETag"))))
-              : List.of();
+      List<Map.Entry<String, String>> headers = new ArrayList<>(ObjectFields.once(exchange));
+      if (object.containsKey("ETag")) {
+        headers.add(Map.entry("If-Match", ObjectFields.ofCluster(object.get("ETag"))));
+      }
       delete(
           target.key(),
-          conditions,
+          headers,
           Optional.ofNullable(object.get("Size")),
           Optional.ofNullable(object.get("LastModifiedTime")));
       return Optional.empty();

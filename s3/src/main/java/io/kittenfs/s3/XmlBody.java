@@ -22,19 +22,12 @@ final class XmlBody {
    */
   static List<Map<String, String>> read(
       byte[] document, String element, List<String> children, int most) {
-    XMLInputFactory factory = XMLInputFactory.newFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+
     List<Map<String, String>> found;
     try {
-      found =
-          read(
-              factory.createXMLStreamReader(new ByteArrayInputStream(document)),
-              element,
-              children,
-              most);
+      found = read(open(document), element, children, most);
     } catch (XMLStreamException e) {
-      throw new S3Error(400, "MalformedXML", "The body is not the expected list.");
+      throw malformed();
     }
     if (found.isEmpty()
         || found.size() > most
@@ -61,5 +54,42 @@ final class XmlBody {
       }
     }
     return found;
+  }
+
+  /** Whether a body is a document with this outermost element. */
+  static boolean hasRoot(byte[] document, String element) {
+    try {
+      XMLStreamReader xml = open(document);
+      xml.nextTag();
+      return xml.getLocalName().equals(element);
+    } catch (XMLStreamException e) {
+      return false;
+    }
+  }
+
+  /** Whether a document has this element with the text {@code true}. */
+  static boolean isTrue(byte[] document, String element) {
+    try {
+      XMLStreamReader xml = open(document);
+      while (xml.hasNext()) {
+        if (xml.next() == XMLStreamConstants.START_ELEMENT && xml.getLocalName().equals(element)) {
+          return Boolean.parseBoolean(xml.getElementText().strip());
+        }
+      }
+      return false;
+    } catch (XMLStreamException e) {
+      throw malformed();
+    }
+  }
+
+  private static XMLStreamReader open(byte[] document) throws XMLStreamException {
+    XMLInputFactory factory = XMLInputFactory.newFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    return factory.createXMLStreamReader(new ByteArrayInputStream(document));
+  }
+
+  private static S3Error malformed() {
+    return new S3Error(400, "MalformedXML", "The body is not the expected list.");
   }
 }

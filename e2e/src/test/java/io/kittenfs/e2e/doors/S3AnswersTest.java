@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -153,5 +154,147 @@ class S3AnswersTest {
     Reply part = send("GET", "/answers/sum", "", "x-amz-checksum-mode: ENABLED", "Range: bytes=1-");
     assertThat(part.header("x-amz-checksum-sha256")).isNull();
     assertRefused(put("/answers/sum", "Content-MD5: AAAA"), 400, "InvalidDigest");
+  }
+
+  @Test
+  void aPlusInAQueryIsASpace() {
+    put("/answers/my%20dir/x");
+    put("/answers/my+dir/y");
+    assertThat(send("GET", "/answers?list-type=2&prefix=my+dir/", "").text())
+        .contains("<Key>my dir/x</Key>", "<KeyCount>1<");
+    assertThat(send("GET", "/answers?list-type=2&prefix=my%2Bdir/", "").text())
+        .contains("<Key>my+dir/y</Key>");
+  }
+
+  @Test
+  void aListNeverNamesAnotherKey() {
+    put("/control/a%01b");
+    assertThat(send("GET", "/control", "").text()).contains("<Key>a&#x1;b</Key>");
+  }
+
+  @Test
+  void timesHaveThreeDigits() {
+    put("/times/a");
+    assertThat(send("PUT", "/times/b", "", "x-amz-copy-source: times/a").text())
+        .containsPattern(":\\d\\d\\.\\d{3}Z<");
+    assertThat(send("GET", "/?prefix=times", "").text()).contains("1970-01-01T00:00:00.000Z");
+  }
+
+  @Test
+  void anObjectWithThePathOfABucketIsRefused() {
+    assertRefused(put("/backup.sql"), 400, "MalformedXML");
+    assertRefused(
+        send("PUT", "/backup.sql", "", "x-amz-copy-source: answers/a"), 400, "MalformedXML");
+    assertThat(send("GET", "/", "").text()).doesNotContain("backup.sql");
+    assertThat(send("PUT", "/configured", "<CreateBucketConfiguration/>").status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DELETE, /", "PUT, /", "POST, /?delete"})
+  void aChangeNeedsABucket(String method, String target) {
+    assertRefused(send(method, target, ""), 405, "MethodNotAllowed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/vault, x-amz-bucket-object-lock-enabled: true",
+    "/vault/x, x-amz-server-side-encryption: AES256",
+    "/vault/x, x-amz-server-side-encryption: aws:kms"
+  })
+  void protectionThatIsNotGivenIsRefused(String target, String field) {
+    assertRefused(send("PUT", target, "", field), 501, "NotImplemented");
+  }
+
+  @Test
+  void theNameOfAnAlgorithmIsNoChecksum() {
+    assertThat(
+            put(
+                    "/answers/named",
+                    "x-amz-checksum-algorithm: CRC32",
+                    "x-amz-checksum-crc32: NhCmhg==")
+                .status())
+        .isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NhCmhg==, FULL_OBJECT", "FKTmaw==-1, COMPOSITE"})
+  void completingChecksTheWholeObjectAndLeavesNoPart(String crc32, String type) {
+    String id =
+        send("POST", "/answers/in%20parts?uploads", "")
+            .text()
+            .replaceAll("(?s).*<UploadId>|</UploadId>.*", "");
+    String upload = "/answers/in%20parts?uploadId=" + id;
+    put(upload + "&partNumber=1");
+    put(upload + "&partNumber=2");
+    String first =
+        "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>"
+            + HELLO_MD5
+            + "</ETag></Part></CompleteMultipartUpload>";
+    String typed = "x-amz-checksum-type: " + type;
+
+    assertRefused(
+        send("POST", upload, first, typed, "x-amz-checksum-crc32: AAAAAA=="), 400, "BadDigest");
+    assertThat(send("POST", upload, first, typed, "x-amz-checksum-crc32: " + crc32).text())
+        .containsPattern("<Location>http://[^/]+/answers/in%20parts</Location>");
+    assertThat(
+            CLUSTER
+                .get()
+                .master()
+                .send("GET", "/kv?prefix=.s3/" + id)
+                .json()
+                .findValuesAsText("key"))
+        .containsExactly(".s3/" + id + "/done");
+  }
+
+  @Test
+  void aListOfDeletionsIsCheckedAndMayBeQuietAndInChunks() {
+    put("/answers/quiet");
+    String list = "<Delete><Quiet>true</Quiet><Object><Key>quiet</Key></Object></Delete>";
+    assertRefused(
+        send("POST", "/answers?delete", list, "x-amz-checksum-crc32: AAAAAA=="), 400, "BadDigest");
+    assertThat(send("HEAD", "/answers/quiet", "").status()).isEqualTo(200);
+
+    byte[] chunks =
+        "%x\r\n%s\r\n0\r\n\r\n".formatted(list.length(), list).getBytes(StandardCharsets.UTF_8);
+    Reply deleted =
+        CLUSTER
+            .get()
+            .master()
+            .client()
+            .sendBytes(
+                "POST",
+                "/answers?delete",
+                chunks,
+                "Transfer-Encoding: chunked",
+                "Authorization: AWS any");
+    assertThat(deleted.text()).contains("DeleteResult").doesNotContain("<Key>");
+    assertThat(send("HEAD", "/answers/quiet", "").status()).isEqualTo(404);
+  }
+
+  @Test
+  void aRepeatedCopyOrDeletionHappensOnce() {
+    put("/answers/once/from");
+    String[] copy = {
+      "x-amz-copy-source: answers/once/from", "If-None-Match: *", "amz-sdk-invocation-id: copy"
+    };
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(send("PUT", "/answers/once/to", "", copy).status()).isEqualTo(200);
+    }
+    assertThat(send("DELETE", "/answers/once/from", "", "amz-sdk-invocation-id: delete").status())
+        .isEqualTo(204);
+    assertThat(send("PUT", "/answers/once/to", "", copy).status()).isEqualTo(200);
+    assertRefused(put("/answers/once/to", "amz-sdk-invocation-id: copy"), 400, "InvalidRequest");
+
+    put("/answers/once/from");
+    assertThat(send("DELETE", "/answers/once/from", "", "amz-sdk-invocation-id: delete").status())
+        .isEqualTo(204);
+    assertThat(send("HEAD", "/answers/once/from", "").status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"AWSAccessKeyId", "X-Amz-Signature"})
+  void aKeyThatLooksLikeASignedUrlIsAKey(String name) {
+    assertThat(CLUSTER.get().master().send("PUT", "/kv?key=cache/x?" + name + "=1", "x").status())
+        .isEqualTo(201);
   }
 }
