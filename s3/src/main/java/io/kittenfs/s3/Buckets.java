@@ -27,7 +27,7 @@ final class Buckets {
   private static final String PLACE = ".s3/buckets/";
   private static final int MOST = 10_000;
 
-  /** That of a bucket that nobody created. Clients need one. */
+  /** That of a bucket that nobody created. Clients need one, and may compare its text. */
   private static final Instant NO_DATE = Instant.EPOCH;
 
   private final ClusterClient client;
@@ -127,7 +127,9 @@ final class Buckets {
         answer
             .begin("Bucket")
             .add("Name", name)
-            .add("CreationDate", bucket.getValue())
+            .add(
+                "CreationDate",
+                bucket.getValue().equals(NO_DATE) ? NO_DATE.toString() : bucket.getValue())
             .end("Bucket");
       }
     }

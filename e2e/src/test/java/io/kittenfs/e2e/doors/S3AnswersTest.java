@@ -177,7 +177,8 @@ class S3AnswersTest {
     put("/times/a");
     assertThat(send("PUT", "/times/b", "", "x-amz-copy-source: times/a").text())
         .containsPattern(":\\d\\d\\.\\d{3}Z<");
-    assertThat(send("GET", "/?prefix=times", "").text()).contains("1970-01-01T00:00:00.000Z");
+    CLUSTER.get().master().send("PUT", "/kv/times/c?modified_at=2001-01-01T00:00:00Z", "x");
+    assertThat(send("GET", "/times", "").text()).contains("2001-01-01T00:00:00.000Z");
   }
 
   @Test
