@@ -3,6 +3,7 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.base.Joiner;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
 import io.kittenfs.fixture.Effort;
@@ -40,11 +41,11 @@ class UploadsTest {
   }
 
   /** Opens the page of all keys, and uploads a file or a folder there. */
-  private void upload(SmallCluster cluster, String input, Path source) {
+  private void upload(SmallCluster cluster, String input, Path... sources) {
     browser.get("about:blank");
     browser.get("http://127.0.0.1:" + cluster.master().port() + "/ui#/keys/");
     await().until(() -> !browser.findElements(By.id(input)).isEmpty());
-    browser.findElement(By.id(input)).sendKeys(source.toString());
+    browser.findElement(By.id(input)).sendKeys(Joiner.on('\n').join(sources));
   }
 
   private void awaitText(String text) {
@@ -129,5 +130,23 @@ class UploadsTest {
   /** The size of all files in a directory, some of which may be deleted meanwhile. */
   private static long bytes(Path data) {
     return FilesBelow.list(data).stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  @Test
+  void theSecondOfTwoFilesWithOneNameIsNamed() throws IOException {
+    Path first = write("a/same.bin", 100, 1);
+    upload(SETUP.cluster(), "files", first, write("b/same.bin", 100, 1));
+
+    awaitText("same.bin: another file of this upload has the same name");
+    assertStored(SETUP.cluster(), first, "same.bin");
+  }
+
+  @Test
+  void textInUtf8IsShownAsItWasWritten() throws IOException {
+    upload(SETUP.cluster(), "files", Files.writeString(directory.resolve("gruss.txt"), "Grüße"));
+    awaitText("1 file is stored.");
+
+    browser.get("http://127.0.0.1:" + SETUP.cluster().master().port() + "/kv/gruss.txt");
+    assertThat(browser.findElement(By.tagName("body")).getText()).isEqualTo("Grüße");
   }
 }

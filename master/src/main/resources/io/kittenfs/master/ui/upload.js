@@ -45,15 +45,30 @@ async function exists(key) {
   return keys[0]?.key === key;
 }
 
-async function store({file, path, replace}, prefix, progress) {
-  if (!replace && await exists(prefix + path)) {
-    throw Object.assign(new Error('exists already'), {exists: true});
+/** The type that the browser gives a file. It names no charset, and would read UTF-8 as something else. */
+async function typeOf(file) {
+  if (!file.type.startsWith('text/') || file.type.includes(';')) return file.type;
+  const start = await file.slice(0, 512).arrayBuffer();
+  try {
+    new TextDecoder('utf-8', {fatal: true}).decode(start, {stream: true});
+    return `${file.type}; charset=utf-8`;
+  } catch {
+    return file.type;
   }
+}
+
+const existsAlready = () => Object.assign(new Error('exists already'), {exists: true});
+
+async function store({file, path, replace}, prefix, progress) {
+  // Asking first saves sending the file; only the condition below is safe from other uploads.
+  if (!replace && await exists(prefix + path)) throw existsAlready();
   const hash = await digest(file);
+  const type = await typeOf(file);
   await new Promise((done, failed) => {
     const request = new XMLHttpRequest();
     request.open('PUT', valueOf(prefix + path));
-    if (file.type) request.setRequestHeader('Content-Type', file.type);
+    if (!replace) request.setRequestHeader('If-None-Match', '*');
+    if (type) request.setRequestHeader('Content-Type', type);
     if (hash) request.setRequestHeader('Repr-Digest', hash);
     request.upload.onprogress = event => progress(event.loaded);
     request.onerror = () => failed(new Error('The node did not answer.'));
@@ -69,7 +84,7 @@ async function store({file, path, replace}, prefix, progress) {
       } catch {
         // The answer did not come from KittenFS.
       }
-      failed(new Error(detail));
+      failed(request.status === 412 ? existsAlready() : new Error(detail));
     };
     request.send(file);
   });
@@ -78,26 +93,33 @@ async function store({file, path, replace}, prefix, progress) {
 /** Uploads files below a prefix, several at a time, and shows the progress. */
 async function upload(files, prefix, place) {
   const all = files.reduce((sum, {file}) => sum + file.size, 0);
-  const sent = new Map();
+  const paths = new Set();
   const failures = [];
   const bar = h('progress', {max: all || 1, value: 0});
   const text = h('p', {role: 'status'});
   let done = 0;
+  let bytes = 0;
   const draw = () => {
-    const bytes = [...sent.values()].reduce((sum, one) => sum + one, 0);
     bar.value = all ? bytes : 1;
     text.textContent = `${done} of ${files.length} files, ${size(bytes)} of ${size(all)}`;
   };
   show(place, bar, text);
   const warn = event => event.preventDefault();
   window.addEventListener('beforeunload', warn);
-  const queue = [...files];
+  const queue = files.values();
   const work = async () => {
-    for (let next = queue.shift(); next; next = queue.shift()) {
-      const current = next;
+    for (const current of queue) {
+      let sent = 0;
       try {
-        await store(current, prefix, bytes => {
-          sent.set(current, Math.min(bytes, current.file.size));
+        if (paths.has(current.path)) {
+          current.replace = false;
+          throw new Error('another file of this upload has the same name');
+        }
+        paths.add(current.path);
+        await store(current, prefix, loaded => {
+          const now = Math.min(loaded, current.file.size);
+          bytes += now - sent;
+          sent = now;
           draw();
         });
         done++;
