@@ -1,22 +1,23 @@
 package io.kittenfs.app;
 
-import com.google.common.hash.Hashing;
-import com.google.common.hash.HashingInputStream;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.Directories;
+import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Metadata;
-import io.kittenfs.model.RepresentationFields;
 import java.io.BufferedOutputStream;
-import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import okhttp3.Response;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "A key that changes meanwhile is saved with one of its values. Restore: kittenfs restore."
     })
 final class Backup extends ClientCommand {
-  @Parameters(paramLabel = "FILE", description = "File to create.")
+  @Parameters(paramLabel = "FILE", description = "File to create; a dash for standard output.")
   private Path file;
 
   @Option(
@@ -49,88 +50,97 @@ final class Backup extends ClientCommand {
 
   @Override
   int run(RemoteKeys keys) throws IOException {
-    if (Files.exists(file)) {
+    FailureLog failures = new FailureLog(messages());
+    if (file.toString().equals(StandardOutput.NAME)) {
+      write(keys, new StandardOutput(), failures);
+    } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw wrong(file + " exists.");
-    }
-    Path list = Files.createTempFile("kittenfs-", ".keys");
-    try (Archive.Keys before = since == null ? null : new Archive.Keys(since);
-        TarArchiveOutputStream tar =
-            new TarArchiveOutputStream(
-                new BufferedOutputStream(Files.newOutputStream(file)), "UTF-8")) {
-      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-      tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-      tar.setAddPaxHeadersForNonAsciiNames(true);
-      try (BufferedWriter lines = Files.newBufferedWriter(list)) {
-        keys.list("", entry -> add(keys, entry, before, tar, lines));
-      }
-      TarArchiveEntry last = new TarArchiveEntry(Archive.LIST);
-      last.setSize(Files.size(list));
-      tar.putArchiveEntry(last);
-      Files.copy(list, tar);
-      tar.closeArchiveEntry();
-    } finally {
-      Files.delete(list);
+    } else {
+      create(keys, failures);
     }
     messages()
         .printf(
-            "%,d keys saved (%,d bytes), %,d unchanged (earlier backup: %s)%n",
-            copied, bytes, unchanged, since == null ? "none" : since);
-    return ExitCode.OK;
+            "%,d keys saved (%,d bytes), %,d unchanged (earlier backup: %s)%s%n",
+            copied,
+            bytes,
+            unchanged,
+            since == null ? "none" : since,
+            failures.count() == 0 ? "" : ", %,d failed".formatted(failures.count()));
+    return failures.exitCode();
   }
 
-  private void add(
-      RemoteKeys keys,
-      RemoteKeys.Entry entry,
-      Archive.Keys before,
-      TarArchiveOutputStream tar,
-      BufferedWriter lines)
+  /** The file gets its name only when it is complete and on the disk. */
+  private void create(RemoteKeys keys, FailureLog failures) throws IOException {
+    Path directory = file.toAbsolutePath().getParent().toRealPath();
+    // Only its owner can read a temporary file.
+    Path part = Files.createTempFile(directory, ".kittenfs-backup-", ".part");
+    part.toFile().deleteOnExit();
+    try {
+      try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
+        write(keys, Channels.newOutputStream(channel), failures);
+        channel.force(true);
+      }
+      Files.move(part, file);
+      Directories.sync(directory);
+    } catch (FileAlreadyExistsException e) {
+      throw new Refusal(file + " was created by another program meanwhile.");
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
+  private void write(RemoteKeys keys, OutputStream out, FailureLog failures) throws IOException {
+    OutputStream buffered = new BufferedOutputStream(out, 64 << 10);
+    try (Archive.Keys before = since == null ? null : Archive.read(since).keys();
+        ArchiveWriter archive = new ArchiveWriter(buffered)) {
+      keys.list(
+          "",
+          entry -> {
+            Archive.Line line =
+                new Archive.Line(
+                    Key.of(entry.key()),
+                    entry.etag(),
+                    new GivenTimes(Optional.of(entry.modified()), entry.expires()));
+            if (before != null && before.has(line)) {
+              archive.list(line);
+              unchanged++;
+            } else {
+              save(keys, line, archive, failures);
+            }
+          });
+      archive.finish();
+    }
+    buffered.flush();
+  }
+
+  private void save(
+      RemoteKeys keys, Archive.Line listed, ArchiveWriter archive, FailureLog failures)
       throws IOException {
-    Key key = Key.of(entry.key());
-    String etag = entry.etag();
-    Optional<String> known = before == null ? Optional.empty() : before.etag(key);
-    if (known.filter(etag::equals).isPresent()) {
-      unchanged++;
-    } else {
-      try (Response value = keys.send("GET", entry.key())) {
-        etag = value.header("ETag");
-        write(entry.key(), value, tar);
-      } catch (Refusal refusal) {
-        if (refusal.exitCode() == Refusal.NOT_FOUND) {
-          // Deleted since it was listed.
-          return;
-        }
-        throw refusal;
+    Key key = listed.key();
+    try (Response value = keys.send("GET", key.text())) {
+      archive.add(key.text(), value);
+      // The list has milliseconds, but the key may have changed since.
+      archive.list(listed.etag().equals(value.header("ETag")) ? listed : line(key, value));
+      copied++;
+      bytes += value.body().contentLength();
+    } catch (Refusal e) {
+      if (e.concernsAllKeys()) {
+        throw e;
+      }
+      // A missing key was deleted since it was listed.
+      if (!e.is(ErrorCode.NOT_FOUND)) {
+        failures.add("kv:" + key.text(), e);
+        archive.list(Archive.Line.ofUnsaved(key));
       }
     }
-    lines.write(new Archive.Line(key, etag).json());
-    lines.newLine();
   }
 
-  private void write(String key, Response value, TarArchiveOutputStream tar) throws IOException {
-    long size = value.body().contentLength();
-    // In a tar file, a name that ends in a slash is a folder.
-    TarArchiveEntry entry = new TarArchiveEntry(key.endsWith("/") ? key + "value" : key);
-    entry.setSize(size);
-    entry.addPaxHeader(Archive.KEY, key);
-    entry.addPaxHeader(Archive.ETAG, value.header("ETag"));
-    entry.addPaxHeader(Archive.DIGEST, value.header("Repr-Digest"));
-    if (value.header("Expires") != null) {
-      entry.addPaxHeader(Archive.EXPIRES, value.header("Expires"));
-    }
-    for (String name : RepresentationFields.NAMES) {
-      if (value.header(name) != null) {
-        entry.addPaxHeader(Archive.FIELD + name, value.header(name));
-      }
-    }
-    tar.putArchiveEntry(entry);
-    HashingInputStream hashing =
-        new HashingInputStream(Hashing.sha256(), value.body().byteStream());
-    hashing.transferTo(tar);
-    tar.closeArchiveEntry();
-    if (!Metadata.reprDigestOf(hashing.hash()).equals(value.header("Repr-Digest"))) {
-      throw new Refusal("kv:" + key + " was damaged in transit; back up again.");
-    }
-    copied++;
-    bytes += size;
+  private static Archive.Line line(Key key, Response value) {
+    return new Archive.Line(
+        key,
+        value.header("ETag"),
+        new GivenTimes(
+            Archive.httpDate(value.header("Last-Modified")),
+            Archive.httpDate(value.header("Expires"))));
   }
 }

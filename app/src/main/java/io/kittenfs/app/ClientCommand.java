@@ -2,6 +2,7 @@ package io.kittenfs.app;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,10 +44,14 @@ abstract class ClientCommand implements Callable<Integer> {
   @Spec private CommandSpec command;
 
   @Override
-  public final Integer call() throws IOException {
+  public final Integer call() {
     try {
-      return run(new RemoteKeys(UserConfig.with(environment)));
-    } catch (Refusal refusal) {
+      int exitCode = run(new RemoteKeys(UserConfig.with(environment, messages()::println)));
+      out().flush();
+      StandardOutput.check();
+      return exitCode;
+    } catch (IOException | UncheckedIOException e) {
+      Refusal refusal = Refusal.of(e);
       messages().println(refusal.getMessage());
       return refusal.exitCode();
     }

@@ -42,9 +42,19 @@ public final class Main {
         if (!isNode && System.getProperty(LOG_LEVEL) == null) {
           System.setProperty(LOG_LEVEL, "warn");
         }
-        NodeProcess.run(() -> commandLine(System.getenv()), arguments);
+        NodeProcess.run(() -> commandLine(System.getenv(), command), arguments);
       }
     }
+  }
+
+  /**
+   * Clients take names of files, which may begin with {@code @}. For others it names a file of
+   * flags.
+   */
+  private static CommandLine commandLine(Map<String, String> environment, String command) {
+    CommandLine all = commandLine(environment);
+    CommandLine named = all.getSubcommands().get(command);
+    return all.setExpandAtFiles(named == null || !(named.getCommand() instanceof ClientCommand));
   }
 
   static CommandLine commandLine(Map<String, String> environment) {

@@ -2,71 +2,51 @@ package io.kittenfs.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.kittenfs.cli.EnvironmentDefaults;
-import io.kittenfs.error.KittenException;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
-import io.kittenfs.tls.NodeTls;
-import io.kittenfs.tls.TlsFiles;
+import io.kittenfs.model.Metadata;
 import java.io.IOException;
-import java.net.ConnectException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.SSLHandshakeException;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /** A client for the keys of a cluster, which works with any of its nodes. Thread-safe. */
 final class RemoteKeys {
-  private static final String USUAL_URL = "http://localhost:3000";
 
   /** Attempts for a request that is refused as unavailable, and so has no effect. */
   private static final int ATTEMPTS = 10;
 
   private static final int PAGE = 1_000;
+  private static final int BUFFER_BYTES = 8 << 10;
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final OkHttpClient http;
-  private final HttpUrl node;
-  private final Optional<String> token;
+  private final Endpoint node;
+
+  /**
+   * Set once a request has used all its attempts. The command has failed then, and waits no more.
+   */
+  private volatile boolean hasGivenUp;
 
   /**
    * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
    * name.
    */
   RemoteKeys(Map<String, String> environment) throws IOException {
-    http = client(EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of));
-    String url = EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(USUAL_URL);
-    node = HttpUrl.parse(url);
-    if (node == null) {
-      throw new Refusal("KITTEN_URL is not a URL such as " + USUAL_URL + ": " + url, Refusal.USAGE);
-    }
-    token = EnvironmentDefaults.read(environment, "KITTEN_TOKEN");
-  }
-
-  private static OkHttpClient client(Optional<Path> authorities) throws IOException {
-    OkHttpClient.Builder client =
-        new OkHttpClient.Builder()
-            .readTimeout(Duration.ofMinutes(1))
-            .writeTimeout(Duration.ofMinutes(1));
-    if (authorities.isPresent()) {
-      // Nothing needs to watch the file: commands end before it changes.
-      try (NodeTls tls = new NodeTls(new TlsFiles(Optional.empty(), authorities))) {
-        client.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted());
-      } catch (KittenException e) {
-        throw new Refusal("KITTEN_TLS_CA: " + e.getMessage(), Refusal.USAGE);
-      }
-    }
-    return client.build();
+    node = new Endpoint(environment);
   }
 
   /**
@@ -90,7 +70,13 @@ final class RemoteKeys {
    *
    * @param digest SHA-256 of the value as hex digits
    */
-  record Entry(String key, long size, String etag, String digest) {}
+  record Entry(
+      String key,
+      long size,
+      String etag,
+      String digest,
+      Instant modified,
+      Optional<Instant> expires) {}
 
   /** Receives the keys of a list one by one. */
   interface Reader {
@@ -98,12 +84,12 @@ final class RemoteKeys {
   }
 
   boolean hasToken() {
-    return token.isPresent();
+    return node.hasCredentials();
   }
 
   /** The URL of a route, to which parameters can be added. */
   HttpUrl.Builder url(String path) {
-    return node.newBuilder().encodedPath(path);
+    return node.url(path).newBuilder();
   }
 
   /**
@@ -120,7 +106,9 @@ final class RemoteKeys {
                 entry.path("key").asText(),
                 entry.path("size").asLong(),
                 entry.path("etag").asText(),
-                entry.path("digest").asText().replaceFirst("^sha-256:", "")));
+                entry.path("digest").asText().replaceFirst("^sha-256:", ""),
+                Instant.parse(entry.path("modified_at").asText()),
+                Optional.ofNullable(entry.path("expires_at").asText(null)).map(Instant::parse)));
       }
       after = Optional.ofNullable(page.path("next").asText(null));
     } while (after.isPresent());
@@ -141,7 +129,12 @@ final class RemoteKeys {
     after.ifPresent(key -> url.addQueryParameter("after", key));
     parameters.forEach(url::addQueryParameter);
     try (Response answer = sendPatiently(request("GET", url))) {
-      return JSON.readTree(answer.body().byteStream());
+      JsonNode page = JSON.readTree(answer.body().byteStream());
+      if (!page.path("keys").isArray()) {
+        throw new Refusal(
+            node.url("/") + " does not answer with a list of keys. Check KITTEN_URL.");
+      }
+      return page;
     }
   }
 
@@ -165,6 +158,31 @@ final class RemoteKeys {
     return sendPatiently(request(method, url("/kv").addQueryParameter("key", key)));
   }
 
+  /** Copies the value in a response, and compares its digest at the end. */
+  static void copy(Response value, OutputStream out) throws IOException {
+    HashingOutputStream hashing = new HashingOutputStream(Hashing.sha256(), out);
+    InputStream in = value.body().byteStream();
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (int count = read(in, buffer); count >= 0; count = read(in, buffer)) {
+      hashing.write(buffer, 0, count);
+    }
+    if (!Metadata.reprDigestOf(hashing.hash()).equals(value.header("Repr-Digest"))) {
+      throw new Refusal("damaged in transit; try again");
+    }
+  }
+
+  /** A failure of the node is a {@link Refusal}, unlike one of the receiver. */
+  private static int read(InputStream value, byte[] buffer) throws Refusal {
+    try {
+      return value.read(buffer);
+    } catch (IOException e) {
+      throw new Refusal(
+          "the value broke off ("
+              + e.getMessage()
+              + "). kittenfs status shows whether it is damaged.");
+    }
+  }
+
   /** Returns the JSON at a path. */
   JsonNode ask(String path) throws IOException {
     return ask("GET", url(path));
@@ -183,7 +201,7 @@ final class RemoteKeys {
   }
 
   private JsonNode ask(Request request) throws IOException {
-    try (Response answer = send(request)) {
+    try (Response answer = node.send(request)) {
       return JSON.readTree(answer.body().string());
     }
   }
@@ -203,86 +221,46 @@ final class RemoteKeys {
    * @param done what that line calls the keys that were changed
    */
   long changeMany(String method, HttpUrl.Builder url, String done) throws IOException {
-    try (Response answer = send(request(method, url))) {
-      String last = answer.body().string().lines().reduce("", (before, line) -> line);
-      JsonNode tally = JSON.readTree(last);
-      if (!tally.has(done)) {
-        throw new Refusal(detail(last));
+    String last = "";
+    Response answer = node.send(request(method, url));
+    try (answer) {
+      while (!answer.body().source().exhausted()) {
+        last = answer.body().source().readUtf8LineStrict();
       }
-      return tally.path(done).asLong();
+    } catch (IOException e) {
+      throw failure(JSON.readTree(last));
     }
+    JsonNode tally = JSON.readTree(last);
+    if (!tally.has(done)) {
+      throw failure(tally);
+    }
+    return tally.path(done).asLong();
+  }
+
+  /** The failure after some keys were changed, by the last line that arrived. */
+  private static Refusal failure(JsonNode last) {
+    boolean isKnown =
+        last.has("detail") && last.path("status").asInt() != ErrorCode.OUTCOME_UNKNOWN.status();
+    return new Refusal(
+        last.path("detail")
+            .asText("The answer broke off. Repeat the command for the remaining keys."),
+        isKnown ? Refusal.FAILED : Refusal.UNKNOWN);
   }
 
   private Response sendPatiently(Request request) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return send(request);
-      } catch (Refusal refusal) {
-        if (refusal.exitCode() != Refusal.UNAVAILABLE || attempt == ATTEMPTS) {
-          throw refusal;
+        return node.send(request);
+      } catch (Refusal e) {
+        if (e.exitCode() != Refusal.UNAVAILABLE || e.is(ErrorCode.DISK_FULL)) {
+          throw e;
+        }
+        if (hasGivenUp || attempt == ATTEMPTS) {
+          hasGivenUp = true;
+          throw e;
         }
       }
       Uninterruptibles.sleepUninterruptibly(PAUSE);
-    }
-  }
-
-  private Response send(Request request) throws IOException {
-    Request.Builder known = request.newBuilder();
-    token.ifPresent(it -> known.header("Authorization", "Bearer " + it));
-    Response answer = answer(known.build());
-    if (answer.isSuccessful()) {
-      return answer;
-    }
-    try (answer) {
-      String problem = answer.body().string();
-      throw new Refusal(message(answer, problem), Refusal.exitCode(answer.code()));
-    }
-  }
-
-  private Response answer(Request request) throws IOException {
-    try {
-      return http.newCall(request).execute();
-    } catch (IOException e) {
-      boolean mayBeStored = !request.method().equals("GET") && !(e instanceof ConnectException);
-      throw new Refusal(
-          "No answer from " + node + ": " + reason(e),
-          mayBeStored ? Refusal.UNKNOWN : Refusal.UNAVAILABLE);
-    }
-  }
-
-  /** Why there is no answer, and what to do. */
-  private String reason(IOException e) {
-    if (e instanceof ConnectException) {
-      return "nothing runs there. Start a cluster with kittenfs serve, or set KITTEN_URL to the URL"
-          + " of one.";
-    }
-    if (e instanceof SSLHandshakeException) {
-      return "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the cluster.";
-    }
-    return e.getMessage()
-        + (node.isHttps()
-            ? "."
-            : ". If the cluster uses TLS, set KITTEN_URL to a URL with https://.");
-  }
-
-  /** What a refusal means, and what to do. */
-  private String message(Response answer, String problem) {
-    if (answer.code() == 401 && token.isEmpty()) {
-      return "This cluster requires a token. Set KITTEN_TOKEN.";
-    }
-    if (!problem.isEmpty()) {
-      return detail(problem);
-    }
-    return answer.code() == 404
-        ? "There is no value under this key."
-        : answer.request().url() + ": status " + answer.code();
-  }
-
-  private static String detail(String problem) {
-    try {
-      return JSON.readTree(problem).path("detail").asText(problem.strip());
-    } catch (IOException noJson) {
-      return problem.strip();
     }
   }
 }

@@ -2,6 +2,7 @@ package io.kittenfs.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.cli.TimeSpan;
+import io.kittenfs.http.request.KeyPath;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class Share extends ClientCommand {
     keys.send("HEAD", key(place)).close();
     if (!keys.hasToken()) {
       // The key can be read without a token, so anyone can read it.
-      out().println(keys.url("/kv/").addPathSegments(key(place)).build());
+      out().println(keys.url(KeyPath.target(key(place))).build());
       messages()
           .println(
               "This cluster has no secret: the URL never expires, and works wherever the cluster"
@@ -50,7 +51,7 @@ final class Share extends ClientCommand {
     JsonNode signed =
         keys.post(
             "/kv:sign", Map.of("key", key(place), "method", "GET", "ttl", time.toSeconds() + "s"));
-    out().println(keys.url("/").build().resolve(signed.path("url").asText()));
+    out().println(keys.url(signed.path("url").asText()).build());
     return ExitCode.OK;
   }
 }

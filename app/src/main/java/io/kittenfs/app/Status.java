@@ -37,6 +37,7 @@ final class Status extends ClientCommand {
       ObjectNode now = read(keys);
       out().print(isJson ? "" : CLEAR_SCREEN);
       print(keys, now);
+      StandardOutput.check();
       Uninterruptibles.sleepUninterruptibly(PAUSE);
     }
     ObjectNode now = read(keys);

@@ -8,11 +8,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Help.Ansi;
 
 /** Copies files in parallel and shows the progress. For a single use. */
@@ -22,10 +20,10 @@ final class Transfers {
   private final PrintWriter messages;
   private final AtomicInteger copied = new AtomicInteger();
   private final AtomicInteger there = new AtomicInteger();
-  private final AtomicLong failed = new AtomicLong();
-  private final AtomicInteger exitCode = new AtomicInteger(ExitCode.OK);
+  private final FailureLog failures;
 
-  Transfers(PrintWriter messages) {
+  Transfers(PrintWriter messages, FailureLog failures) {
+    this.failures = failures;
     this.messages = messages;
   }
 
@@ -41,17 +39,6 @@ final class Transfers {
     boolean run() throws IOException;
   }
 
-  /** Reports something that is not copied, and why. */
-  void leaveOut(String name, String why) {
-    fail(name, why, Refusal.FAILED);
-  }
-
-  private void fail(String name, String why, int code) {
-    failed.incrementAndGet();
-    exitCode.compareAndSet(ExitCode.OK, code);
-    messages.println(name + ": " + why);
-  }
-
   /** Runs all transfers, even if some fail, and returns the exit code. */
   int run(List<? extends Transfer> transfers) {
     long bytes = transfers.stream().mapToLong(Transfer::size).sum();
@@ -64,8 +51,8 @@ final class Transfers {
       Uninterruptibles.awaitTerminationUninterruptibly(threads);
     }
     messages.printf(
-        "%,d copied, %,d there already, %,d failed%n", copied.get(), there.get(), failed.get());
-    return exitCode.get();
+        "%,d copied, %,d there already, %,d failed%n", copied.get(), there.get(), failures.count());
+    return failures.exitCode();
   }
 
   /** The bar is visible only on a terminal. */
@@ -84,10 +71,9 @@ final class Transfers {
   private void run(Transfer transfer, ProgressBar progress) {
     try {
       (transfer.run() ? copied : there).incrementAndGet();
-    } catch (Refusal refusal) {
-      fail(transfer.name(), refusal.getMessage(), refusal.exitCode());
-    } catch (IOException | RuntimeException e) {
-      fail(transfer.name(), e.toString(), Refusal.FAILED);
+    } catch (IOException | RuntimeException | Error e) {
+      // Errors, too: the file must not be missing unnoticed.
+      failures.add(transfer.name(), e);
     } finally {
       progress.stepBy(transfer.size());
     }

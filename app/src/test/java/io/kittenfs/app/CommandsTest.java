@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The client commands for files, keys and the state of a cluster. */
 class CommandsTest {
@@ -94,7 +96,7 @@ class CommandsTest {
 
   @Test
   void keysThatAreNoFilesAreNamedAndLeftOut() throws IOException {
-    for (String key : List.of("odd/../../out", "odd//x", "odd/fine", "odd/link/x")) {
+    for (String key : List.of("odd/../../out", "odd//x", "odd/fine", "odd/link/new/x")) {
       cluster.put(key, "x");
     }
     Path outside = Files.createDirectory(directory.resolve("outside"));
@@ -104,7 +106,7 @@ class CommandsTest {
     assertThat(run("cp", "kv:odd", target.toString())).isEqualTo(Refusal.FAILED);
 
     assertThat(cluster.messages())
-        .contains("kv:odd/../../out: ", "kv:odd//x: ", "kv:odd/link/x: ", "1 copied");
+        .contains("kv:odd/../../out: ", "kv:odd//x: ", "kv:odd/link/new/x: ", "1 copied");
     assertThat(target.resolve("fine")).hasContent("x");
     assertThat(outside).isEmptyDirectory();
   }
@@ -150,5 +152,13 @@ class CommandsTest {
       assertThat(cluster.client().send("POST", "/").status()).isEqualTo(200);
       await().until(() -> cluster.client().send("GET", "/ready").status() == 200);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a\\b, /kv/a%5Cb", "s/../f, /kv?key=s%2F..%2Ff"})
+  void aSharedUrlNamesNoOtherKey(String key, String target) {
+    cluster.put(key, "x");
+    assertThat(run("share", "kv:" + key)).isZero();
+    assertThat(cluster.out().strip()).endsWith(target);
   }
 }

@@ -34,7 +34,9 @@ class EmptyOrPaddedVariablesTest {
     Path place = Files.createDirectories(directory.resolve(".config/kittenfs"));
     Files.writeString(place.resolve("config"), "KITTEN_URL=https://a:1");
 
-    assertThat(UserConfig.with(Map.of("HOME", directory.toString(), "XDG_CONFIG_HOME", "")))
+    assertThat(
+            UserConfig.with(
+                Map.of("HOME", directory.toString(), "XDG_CONFIG_HOME", ""), warning -> {}))
         .containsEntry("KITTEN_URL", "https://a:1");
   }
 }

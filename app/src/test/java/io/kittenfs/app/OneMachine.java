@@ -79,6 +79,11 @@ final class OneMachine implements Closeable {
     return client.send("GET", "/kv?key=" + encoded(key)).text();
   }
 
+  /** Deletes all keys for good. */
+  void clear() {
+    assertThat(client.send("DELETE", "/kv?prefix=&exact&forever").status()).isEqualTo(200);
+  }
+
   @Override
   public void close() throws IOException {
     worker.close();

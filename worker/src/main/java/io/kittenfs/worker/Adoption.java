@@ -12,6 +12,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
@@ -19,8 +20,6 @@ import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpDateTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,8 +49,6 @@ final class Adoption {
 
   /** How far apart two expiry times may be and still count as the same. */
   private static final Duration SAME_TIME = Duration.ofSeconds(10);
-
-  private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7f]+");
 
   /** The status reported for a value that cannot be read on this worker. */
   private static final int UNREADABLE = ErrorCode.INTERNAL.status();
@@ -202,21 +198,15 @@ final class Adoption {
 
   private static List<Map.Entry<String, String>> headers(Metadata metadata) {
     List<Map.Entry<String, String>> headers = new ArrayList<>();
-    metadata.fields().values().forEach((name, value) -> headers.add(Map.entry(name, ascii(value))));
+    metadata
+        .fields()
+        .values()
+        .forEach(
+            (name, value) -> headers.add(Map.entry(name, RepresentationFields.inAscii(value))));
     headers.add(Map.entry("Repr-Digest", metadata.reprDigest()));
     headers.add(Map.entry("If-None-Match", "*"));
     headers.add(Map.entry(KvRequest.RAW_BODY, "raw"));
     return headers;
-  }
-
-  /**
-   * Percent-encodes characters beyond ASCII. The cluster refuses them in fields, but stores written
-   * by releases of November 2026 may have them.
-   */
-  private static String ascii(String value) {
-    return BEYOND_ASCII
-        .matcher(value)
-        .replaceAll(part -> URLEncoder.encode(part.group(), StandardCharsets.UTF_8));
   }
 
   private Map<String, String> ttl(Instant end) {

@@ -1,5 +1,6 @@
 package io.kittenfs.files;
 
+import com.google.common.base.Utf8;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +17,18 @@ public final class TextFile {
    * editors add: a byte order mark, and the zero bytes of UTF-16.
    */
   public static String read(Path file) throws IOException {
+    return decode(Files.readAllBytes(file));
+  }
+
+  /** As {@link #read}, but decodes a file that is valid UTF-8. */
+  public static String readUtf8(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
+    return Utf8.isWellFormed(bytes)
+        ? new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\ufeff", "")
+        : decode(bytes);
+  }
+
+  private static String decode(byte[] bytes) {
     if (startsWith(bytes, 0xff, 0xfe) || startsWith(bytes, 0xfe, 0xff)) {
       return new String(bytes, StandardCharsets.UTF_16);
     }

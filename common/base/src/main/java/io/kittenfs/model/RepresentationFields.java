@@ -6,11 +6,14 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Utf8;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The header fields that a client sent with a value, and that every reader gets back: the
@@ -54,6 +57,8 @@ public record RepresentationFields(Map<String, String> values) {
 
   private static final CharMatcher VISIBLE = CharMatcher.inRange(' ', '~').or(CharMatcher.is('\t'));
 
+  private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7f]+");
+
   /** Copies the map. */
   public RepresentationFields {
     // Most values have only a type, and Map.copyOf keeps such a map if it is immutable.
@@ -90,6 +95,13 @@ public record RepresentationFields(Map<String, String> values) {
     return fields;
   }
 
+  /** Percent-encodes characters beyond ASCII, which only the fields of the oldest stores have. */
+  public static String inAscii(String value) {
+    return BEYOND_ASCII
+        .matcher(value)
+        .replaceAll(part -> URLEncoder.encode(part.group(), StandardCharsets.UTF_8));
+  }
+
   /** Fields with only a type. */
   public static RepresentationFields ofType(String contentType) {
     return new RepresentationFields(Map.of(CONTENT_TYPE, contentType));
@@ -100,8 +112,8 @@ public record RepresentationFields(Map<String, String> values) {
       throw invalid(
           "The "
               + name
-              + " has a byte that is not a visible ASCII character, space or tab. In a file name, write"
-              + " it as filename*=UTF-8''%C3%A9; nothing was stored.");
+              + " has a byte that is not a visible ASCII character, space or tab. In a file name,"
+              + " write it as filename*=UTF-8''%C3%A9; nothing was stored.");
     }
     int most = name.equals(METADATA) ? METADATA_BYTES_MAX : FIELD_BYTES_MAX;
     if (value.length() > most) {

@@ -9,7 +9,6 @@ import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.DurationText;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PercentEncoding;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,8 +58,6 @@ final class KvSign {
   }
 
   private static String url(String key, UrlSignature signature) {
-    return KeyPath.isSafeFor(key)
-        ? "/kv/" + PercentEncoding.encodePath(key) + "?" + signature.query()
-        : "/kv?key=" + PercentEncoding.encode(key) + "&" + signature.query();
+    return KeyPath.target(key) + (KeyPath.isSafeFor(key) ? "?" : "&") + signature.query();
   }
 }

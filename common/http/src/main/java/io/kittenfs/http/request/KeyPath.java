@@ -8,6 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PercentEncoding;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -82,5 +83,12 @@ public final class KeyPath {
     return rawKey.indexOf('.') < 0 && rawKey.indexOf('%') < 0
         ? rawKey
         : DOT_SEGMENT.matcher(rawKey).replaceAll("");
+  }
+
+  /** The path, or path and query, with which any client reaches a cluster key. */
+  public static String target(String key) {
+    return isSafeFor(key)
+        ? "/kv/" + PercentEncoding.encodePath(key)
+        : "/kv?key=" + PercentEncoding.encode(key);
   }
 }

@@ -1,0 +1,68 @@
+package io.kittenfs.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.e2e.dev.SharedCluster;
+import io.kittenfs.http.access.GuardedRoutes;
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What only a process of {@code kittenfs} shows: its arguments, its output and its rights. */
+@Tag("full")
+class ClientCommandsIT {
+  @RegisterExtension static final SharedCluster CLUSTER = SharedCluster.guarded();
+
+  @TempDir private Path directory;
+
+  private ProcessBuilder command(String token, String... arguments) {
+    return AppJar.command(
+            Map.of("KITTEN_URL", CLUSTER.get().master().url(), "KITTEN_TOKEN", token), arguments)
+        .directory(directory.toFile());
+  }
+
+  private static String token(String right) {
+    String wanted =
+        "{\"name\": \"%s\", \"rights\": [\"%1$s\"], \"prefixes\": [\"inbox/\"]}".formatted(right);
+    return CLUSTER.get().master().send("POST", "/tokens", wanted).json().path("token").asText();
+  }
+
+  @Test
+  void tokensForOneFolderCopyAFileWithAnAtSign() throws Exception {
+    Files.writeString(directory.resolve("@list"), "meant");
+    Files.writeString(directory.resolve("list"), "other");
+
+    EndedProcess up = EndedProcess.of(command(token("write"), "cp", "@list", "kv:inbox/"));
+    EndedProcess down = EndedProcess.of(command(token("read"), "cp", "kv:inbox", "back"));
+
+    assertThat(up.exitCode()).as(up.output()).isZero();
+    assertThat(down.exitCode()).as(down.output()).isZero();
+    assertThat(directory.resolve("back/@list")).hasContent("meant");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cp kv:printed -", "ls", "backup -"})
+  @EnabledOnOs(OS.LINUX)
+  void outputThatCannotBeWrittenIsAFailure(String line) throws Exception {
+    CLUSTER.get().master().send("PUT", "/kv/printed", "x");
+    Process process =
+        command(GuardedRoutes.SECRET, line.split(" "))
+            .redirectOutput(new File("/dev/full"))
+            .start();
+
+    assertThat(process.getErrorStream())
+        .asString(StandardCharsets.UTF_8)
+        .contains("Standard output cannot be written");
+    assertThat(process.waitFor()).isEqualTo(1);
+  }
+}
