@@ -49,7 +49,9 @@ class ClustersOfThePastTest {
     "28a0042, moving",
     "3694abe5, one",
     "3694abe5, moving",
-    "3694abe5, three"
+    "3694abe5, three",
+    "61637424, one",
+    "61637424, three"
   })
   void openWhole(String release, String name) throws Exception {
     Path data = unpack("data-" + release, name);
@@ -77,10 +79,24 @@ class ClustersOfThePastTest {
       assertThat(listed(cluster)).isEqualTo(expected(manifest.at("/there/kv")).keySet());
       assertThat(cluster.master().send("GET", "/").json().path("next_index").asInt())
           .isGreaterThanOrEqualTo(manifest.path("next_index").asInt());
+      Map<String, JsonNode> former = expected(manifest.path("former"));
+      if (Instant.now().getEpochSecond() < manifest.path("kept_until").asLong()) {
+        former.forEach((key, value) -> assertComesBack(cluster, key, value));
+      }
       for (DevNode node : cluster.nodes()) {
         assertThat(node.send("PUT", "/kv/new-" + node.port(), "value=new").status()).isEqualTo(201);
       }
     }
+  }
+
+  private static void assertComesBack(DevCluster cluster, String key, JsonNode value) {
+    Reply undo =
+        cluster
+            .master()
+            .send("POST", "/kv:undo?key=" + URLEncoder.encode(key, StandardCharsets.UTF_8));
+    assertThat(undo.status()).as(undo.text()).isEqualTo(200);
+    assertThat(Hashing.sha256().hashBytes(read(cluster, CLUSTER, key, 0).body()))
+        .hasToString(value.path("sha256").asText());
   }
 
   /** Unpacks a cluster, and names its directories as a {@link DevCluster} does. */

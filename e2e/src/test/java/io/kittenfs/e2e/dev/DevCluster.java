@@ -69,6 +69,9 @@ public final class DevCluster implements AutoCloseable {
   /** Between two checks of the slots by the master. */
   private static final Duration PAUSE = Duration.ofMillis(50);
 
+  /** So long that the archives of earlier releases still have their deleted values. */
+  private static final Duration KEEP_DELETED = Duration.ofDays(3650);
+
   private static final int USUAL_WORKERS = 3;
   private static final int USUAL_PORT = 3000;
 
@@ -301,7 +304,7 @@ public final class DevCluster implements AutoCloseable {
             replaceAfter,
             replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
             MasterServer.Settings.MAX_GROUPS,
-            MasterServer.Settings.KEEP_DELETED);
+            KEEP_DELETED);
     return new DevNode(
         port,
         mustStop ->
