@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The faults that users of a cluster meet. {@code GET /} of the master and {@code kittenfs status}
- * name each of them with its remedy; the console shows the same sentences. {@code
+ * name each of them with its remedy, which ends it; the console shows the same sentences. {@code
  * ClusterProblemsTest} has quick tests for the faults that are tested here only at night.
  */
 @Tag("full")
@@ -61,6 +62,12 @@ class HealthSentenceIT {
     return found.get();
   }
 
+  private static void awaitNoProblem(DevCluster cluster) {
+    await()
+        .untilAsserted(
+            () -> assertThat(cluster.master().send("GET", "/").json().get("problems")).isEmpty());
+  }
+
   @Test
   void aWorkerIsDown() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 2)) {
@@ -70,26 +77,39 @@ class HealthSentenceIT {
           .startsWith("Worker 1 at " + cluster.worker(1).url() + " is down since ")
           .contains("Start it again.");
       assertThat(sentence(cluster, "not-ready")).endsWith("Start the workers that are down.");
+
+      cluster.worker(1).start();
+      awaitNoProblem(cluster);
     }
   }
 
   @Test
   void aDiskIsNearlyFull() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
-      cluster.addWorker(worker -> worker.onDisk(GIBIBYTE, () -> GIBIBYTE + GIBIBYTE / 2));
+      AtomicLong free = new AtomicLong(GIBIBYTE + GIBIBYTE / 2);
+      cluster.addWorker(worker -> worker.onDisk(GIBIBYTE, free::get));
+
       assertThat(sentence(cluster, "disk-nearly-full"))
-          .isEqualTo("The disk of worker 1 has 1536 MiB left. Delete keys, or add a worker.");
+          .startsWith("The disk of worker 1 has 1536 MiB left.")
+          .contains("until three times --min-free is free");
+
+      free.set(3 * GIBIBYTE);
+      awaitNoProblem(cluster);
     }
   }
 
   @Test
   void aClockIsAhead() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 2)) {
-      cluster.addWorker(worker -> worker.clockedBy(() -> Instant.now().plusSeconds(60)));
+      AtomicLong ahead = new AtomicLong(60);
+      cluster.addWorker(worker -> worker.clockedBy(() -> Instant.now().plusSeconds(ahead.get())));
       assertThat(sentence(cluster, "clock-apart"))
           .startsWith("The clock of worker 2 is ")
           .contains(" ahead of ")
           .endsWith("Set it, for example with NTP.");
+
+      ahead.set(0);
+      awaitNoProblem(cluster);
     }
   }
 
@@ -110,7 +130,10 @@ class HealthSentenceIT {
       // The next comparison of all values with their digests.
       ahead.set(Duration.ofMinutes(61));
       assertThat(sentence(cluster, "values-damaged"))
-          .contains("on the disk of worker 0", "Store them again, and replace the disk soon.");
+          .contains("on the disk of worker 0", "Delete them and store them again");
+
+      assertThat(cluster.master().send("DELETE", "/kv/cat").status()).isEqualTo(204);
+      awaitNoProblem(cluster);
     }
   }
 
@@ -205,10 +228,12 @@ class HealthSentenceIT {
       }
       assertThat(sentence(cluster, "disk-failed"))
           .startsWith("The disk of worker 0 failed")
-          .endsWith("Repair the disk, then restart the worker.");
+          .contains("Repair the disk, then restart the worker.");
       assertThat(sentence(cluster, "not-ready"))
           .endsWith("Restart the workers whose disks failed.");
       Files.move(unmounted, mounted);
+      worker.restart();
+      awaitNoProblem(cluster);
     }
   }
 
@@ -217,6 +242,9 @@ class HealthSentenceIT {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       assertThat(cluster.master().send("POST", "/close").status()).isEqualTo(200);
       assertThat(sentence(cluster, "master-closed")).endsWith("POST / on the master opens it.");
+
+      assertThat(cluster.master().send("POST", "/").status()).isEqualTo(200);
+      awaitNoProblem(cluster);
     }
   }
 }

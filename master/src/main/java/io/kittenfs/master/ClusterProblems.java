@@ -56,7 +56,14 @@ final class ClusterProblems {
     MissingCopies.of(facts)
         .ifPresent(
             missing ->
-                problems.add("copies-missing", missing, "GET /rebalance shows the progress."));
+                problems.add(
+                    "copies-missing",
+                    missing,
+                    "GET /rebalance shows the progress."
+                        + (facts.members().values().stream().anyMatch(ClusterProblems::isDown)
+                            ? " A lost worker is replaced after --replace-after, or at once if you"
+                                  + " drain it."
+                            : "")));
     facts.snapshot().view().groups().forEach(problems::compare);
     connections
         .certificateEnd()
@@ -80,9 +87,8 @@ final class ClusterProblems {
     if (!broken.isEmpty()) {
       return "A group works while most of its workers run. Start "
           + workers(worker -> broken.stream().anyMatch(it -> it.involves(worker.index())), " or ")
-          + " again. If their disks are lost, POST /groups/"
-          + broken.get(0).id()
-          + "/recover continues the group with the copy that is left.";
+          + " again."
+          + recovery(broken);
     }
     if (facts.members().values().stream().anyMatch(ClusterProblems::isDown)) {
       return "Start the workers that are down.";
@@ -95,8 +101,36 @@ final class ClusterProblems {
       return "Restart the workers whose disks failed.";
     }
     return disks.stream().anyMatch(DiskSpace::full)
-        ? "Delete keys, or add a worker."
-        : "Wait a few seconds, while a worker restarts or a group elects its leader.";
+        ? "Make room on the disks that are full."
+        : "Wait a few seconds, while a worker restarts or a group elects its leader. If it lasts,"
+            + " solve the other problems first.";
+  }
+
+  /** How to continue the first of these groups that has a copy left; empty text if none has. */
+  private String recovery(List<Group> broken) {
+    return broken.stream()
+        .flatMap(
+            group ->
+                group.members().stream()
+                    .filter(worker -> !facts.isDown(worker))
+                    .map(worker -> "/groups/" + group.id() + "/recover?worker=" + worker))
+        .findFirst()
+        .map(
+            target ->
+                " If their disks are lost, POST "
+                    + target
+                    + " shows what is left, and continues with it if you add &accept_loss=true."
+                    + " Repeat that for each group.")
+        .orElse("");
+  }
+
+  private String remedyOfLoss(int worker) {
+    return facts.groupsWith(worker).isEmpty()
+        ? "start a new worker, and give up its keys with DELETE /workers/%d?discard=true."
+            .formatted(worker)
+        : ("start a new worker, POST /workers/%d/drain, and when its copies are replaced,"
+                + " DELETE /workers/%1$d?discard=true.")
+            .formatted(worker);
   }
 
   private static boolean isDown(MemberFacts worker) {
@@ -126,11 +160,18 @@ final class ClusterProblems {
                   index,
                   worker.url(),
                   worker.lastSeen() == null ? "" : " since " + seconds(worker.lastSeen())),
-          "Start it again. If its disk is lost, drain it, or remove it with ?discard=true.");
+          "Start it again. If it runs, check that it has this master's address. If its disk is"
+              + " lost, "
+              + remedyOfLoss(index));
     } else {
       lookAtRunning(worker, known);
     }
-    if (known.disk() != null) {
+    boolean isDrained =
+        worker.draining()
+            && worker.slots() == 0
+            && worker.keys() == 0
+            && facts.groupsWith(index).isEmpty();
+    if (known.disk() != null && !isDrained) {
       look(index, known.disk());
     }
   }
@@ -214,7 +255,8 @@ final class ClusterProblems {
       add(
           "disk-failed",
           "The disk of worker " + index + " failed, so the worker refuses writes.",
-          "Its log shows the cause. Repair the disk, then restart the worker.");
+          "Its log shows the cause. Repair the disk, then restart the worker. If the log names"
+              + " corruption, replace the disk.");
     }
     if (disk.nearlyFull()) {
       add(
@@ -225,7 +267,10 @@ final class ClusterProblems {
               + disk.free() / MEBIBYTE
               + " MiB left"
               + (disk.full() ? ", and refuses writes." : "."),
-          "Delete keys, or add a worker.");
+          "Delete keys or other files until three times --min-free is free, or start a worker on"
+              + " another disk and POST /workers/"
+              + index
+              + "/drain.");
     }
     if (disk.corrupt() > 0) {
       add(
@@ -234,7 +279,8 @@ final class ClusterProblems {
               + " values on the disk of worker "
               + index
               + " are damaged, and have no other copy.",
-          "Its log names their keys. Store them again, and replace the disk soon.");
+          "Its log names their keys. Delete them and store them again, or restore a backup. If"
+              + " that fails, replace the disk.");
     }
   }
 

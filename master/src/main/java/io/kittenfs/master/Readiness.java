@@ -39,8 +39,7 @@ final class Readiness {
             () ->
                 about(
                     facts::lacksSpace,
-                    "take no writes: the disk is full where %s is led. Delete keys or add disk"
-                        + " space; reads still work."))
+                    "take no writes: the disk is full where %s is led. Reads still work."))
         .or(
             () ->
                 about(

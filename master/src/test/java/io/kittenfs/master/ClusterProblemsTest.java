@@ -75,7 +75,8 @@ class ClusterProblemsTest {
     assertThat(sentences("disk-failed"))
         .containsExactly(
             "The disk of worker 1 failed, so the worker refuses writes. Its log shows the cause."
-                + " Repair the disk, then restart the worker.");
+                + " Repair the disk, then restart the worker. If the log names corruption, replace"
+                + " the disk.");
     assertThat(sentences("not-ready"))
         .singleElement()
         .asString()

@@ -1,0 +1,117 @@
+package io.kittenfs.e2e.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.fixture.MemoryScratch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The requests that a remedy names, sent as they are written, end the problem. */
+class RemediesTest {
+  private static final Pattern REQUEST = Pattern.compile("(POST|DELETE) (/[^ ,.]+)");
+
+  @TempDir(factory = MemoryScratch.class)
+  private Path directory;
+
+  /** The requests in the remedy of the first problem of a type. */
+  private static List<MatchResult> requests(Scenario test, String type) {
+    return test.ask("GET", "/problems").json().findParents("type").stream()
+        .filter(problem -> problem.path("type").asText().equals(type))
+        .limit(1)
+        .flatMap(problem -> REQUEST.matcher(problem.path("remedy").asText()).results())
+        .toList();
+  }
+
+  private static void follow(Scenario test, String type) {
+    test.await(type, () -> !requests(test, type).isEmpty());
+    requests(test, type).forEach(request -> test.order(request.group(1), request.group(2)));
+  }
+
+  private static void awaitNoProblem(Scenario test) {
+    test.await("the end of all problems", () -> test.problems().isEmpty());
+    test.fill("afterwards");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aLostWorker(int copies) throws IOException {
+    Scenario.play(
+        directory,
+        copies,
+        copies,
+        test -> {
+          test.fill("first");
+          test.kill(0);
+          test.awaitDown(0);
+          test.addWorker();
+          follow(test, "worker-down");
+          awaitNoProblem(test);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aFullDisk(int copies) throws IOException {
+    Scenario.play(
+        directory,
+        copies,
+        copies,
+        test -> {
+          test.put("kept", Scenario.LARGE);
+          test.worker(0).disk().resize(0);
+          test.addWorker();
+          follow(test, "disk-nearly-full");
+          awaitNoProblem(test);
+          test.assertStoredOn(1);
+        });
+  }
+
+  @Test
+  void aLostMajority() throws IOException {
+    Scenario.play(
+        directory,
+        3,
+        3,
+        test -> {
+          test.kill(0);
+          test.kill(1);
+          test.awaitDown(0);
+          test.awaitDown(1);
+          while (!requests(test, "not-ready").isEmpty()) {
+            test.order("POST", requests(test, "not-ready").get(0).group(2) + "&accept_loss=true");
+          }
+          test.addWorker();
+          test.addWorker();
+          follow(test, "worker-down");
+          follow(test, "worker-down");
+          awaitNoProblem(test);
+        });
+  }
+
+  @Test
+  void aClosedStore() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          SimulatedClient client = test.cluster().client();
+          assertThat(client.ask(test.worker(0), "POST", "/close").status()).isEqualTo(200);
+          test.await(
+              "the remedy",
+              () ->
+                  test.ask("GET", "/problems")
+                      .text()
+                      .contains("POST " + test.worker(0).url() + "/worker/0 "));
+          assertThat(client.ask(test.worker(0), "POST", "/worker/0").status()).isEqualTo(200);
+          awaitNoProblem(test);
+        });
+  }
+}
