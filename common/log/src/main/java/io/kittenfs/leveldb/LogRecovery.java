@@ -4,6 +4,7 @@ import io.kittenfs.files.RunningFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -15,6 +16,7 @@ import java.util.List;
 import org.iq80.leveldb.env.Env;
 import org.iq80.leveldb.env.SequentialFile;
 import org.iq80.leveldb.fileenv.EnvImpl;
+import org.iq80.leveldb.impl.LogMonitor;
 import org.iq80.leveldb.impl.LogReader;
 import org.iq80.leveldb.impl.VersionEdit;
 import org.iq80.leveldb.util.Slice;
@@ -134,7 +136,7 @@ final class LogRecovery {
   /** Reads what LevelDB's own recovery would, until the reader stops. */
   private Prefix readRecords(Path file, RecordReader reader) throws IOException {
     try (SequentialFile in = files.newSequentialFile(files.toFile(file.toString()))) {
-      LogReader records = new LogReader(in, null, true, 0);
+      LogReader records = new LogReader(in, new FailOnReadErrors(), true, 0);
       long end = 0;
       for (Slice record = records.readRecord(); record != null; record = records.readRecord()) {
         if (!reader.read(records.getLastRecordOffset(), record)) {
@@ -143,6 +145,19 @@ final class LogRecovery {
         end = endOf(records.getLastRecordOffset(), record.length());
       }
       return new Prefix(end, false);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** The reader takes a read that fails for the end of the file, which must not be cut there. */
+  private static final class FailOnReadErrors implements LogMonitor {
+    @Override
+    public void corruption(long bytes, String reason) {}
+
+    @Override
+    public void corruption(long bytes, Throwable reason) {
+      throw new UncheckedIOException(new IOException("A log cannot be read: " + reason, reason));
     }
   }
 
@@ -171,8 +186,8 @@ final class LogRecovery {
           log
               + " cannot be read from byte "
               + usable.length()
-              + " on. Restore a backup, or create an empty file RUNNING beside it to give up the"
-              + " writes from there on.");
+              + " on. Restore a backup. To give up the writes from there on instead, put an"
+              + " empty file RUNNING beside it, replacing any that is there.");
     }
     if (usable.hasMore()) {
       LOGGER.warn(

@@ -218,4 +218,18 @@ class HoleInTheLogsTest {
       }
     }
   }
+
+  /** A block may end in padding, or in a header without content. */
+  @ParameterizedTest
+  @EnumSource(names = {"NATIVE", "JAVA"})
+  void aWholeRecordStaysWhereverItBeginsInItsBlock(EngineChoice choice) throws IOException {
+    for (int left = -1; left <= 8; left++) {
+      database = directory.resolve("db" + left);
+      try (Database opened = open(choice)) {
+        TestDatabases.put(opened, "key0", "x".repeat(VALUE_BYTES - left));
+        TestDatabases.put(opened, "key1", "x".repeat(2 * BLOCK));
+      }
+      assertThat(keysAfter(choice, End.KILLED)).as("%s bytes left", left).containsExactly(0, 1);
+    }
+  }
 }
