@@ -62,7 +62,7 @@ final class ClusterProblems {
                     "GET /rebalance shows the progress."
                         + (facts.members().values().stream().anyMatch(ClusterProblems::isDown)
                             ? " A lost worker is replaced after --replace-after, or at once if you"
-                                  + " drain it."
+                                + " drain it."
                             : "")));
     facts.snapshot().view().groups().forEach(problems::compare);
     connections
