@@ -27,7 +27,7 @@ class PackageArrowsTest {
         .from("launch")
         .from("model", "error")
         .from("wire", "model", "error")
-        .from("files", "error")
+        .from("files", "tasks", "error")
         .from("tasks", "error")
         .from("leveldb", "files", "tasks", "error")
         .from("log", "leveldb", "tasks", "error")
@@ -222,9 +222,7 @@ class PackageArrowsTest {
             "worker",
             "worker.groups",
             "cli",
-            "http",
-            "http.server",
-            "launch",
+            "http", "http.request", "http.server", "wire", "launch",
             "tls",
             "files",
             "model",

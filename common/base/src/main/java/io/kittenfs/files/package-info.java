@@ -1,5 +1,5 @@
 /**
  * Directories and files that survive a power failure: locks, synced files, free disk space; and the
- * limit of open files. Uses {@code error}.
+ * limit of open files. Uses {@code tasks} and {@code error}.
  */
 package io.kittenfs.files;
