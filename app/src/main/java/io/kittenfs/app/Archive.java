@@ -86,14 +86,17 @@ final class Archive {
     private static Line parse(String text) throws IOException {
       JsonNode line = JSON.readTree(text);
       return new Line(
-          Key.of(line.path("key").asText()),
-          line.path("etag").asText(),
-          new GivenTimes(time(line.path("modified_at")), time(line.path("expires_at"))));
+          Key.of(line.path("key").asText()), line.path("etag").asText(), Archive.times(line));
     }
+  }
 
-    private static Optional<Instant> time(JsonNode text) {
-      return Optional.ofNullable(text.asText(null)).map(Instant::parse);
-    }
+  /** The times in an entry of a list, that of a backup or that of a cluster. */
+  static GivenTimes times(JsonNode entry) {
+    return new GivenTimes(time(entry.path("modified_at")), time(entry.path("expires_at")));
+  }
+
+  private static Optional<Instant> time(JsonNode text) {
+    return Optional.ofNullable(text.asText(null)).map(Instant::parse);
   }
 
   /** The time in a header field, which may be null. */
@@ -232,7 +235,10 @@ final class Archive {
       while (next != null && next.key.compareTo(wanted.key) < 0) {
         advance();
       }
-      return next != null && next.key.equals(wanted.key) && next.etag.equals(wanted.etag);
+      return next != null
+          && next.isSaved()
+          && next.key.equals(wanted.key)
+          && next.etag.equals(wanted.etag);
     }
 
     @Override

@@ -15,7 +15,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
-import java.util.Optional;
 import okhttp3.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -93,14 +92,9 @@ final class Backup extends ClientCommand {
     OutputStream buffered = new BufferedOutputStream(out, 64 << 10);
     try (Archive.Keys before = since == null ? null : Archive.read(since).keys();
         ArchiveWriter archive = new ArchiveWriter(buffered)) {
-      keys.list(
-          "",
+      keys.salvage(
           entry -> {
-            Archive.Line line =
-                new Archive.Line(
-                    Key.of(entry.key()),
-                    entry.etag(),
-                    new GivenTimes(Optional.of(entry.modified()), entry.expires()));
+            Archive.Line line = new Archive.Line(Key.of(entry.key()), entry.etag(), entry.times());
             if (before != null && before.has(line)) {
               archive.list(line);
               unchanged++;

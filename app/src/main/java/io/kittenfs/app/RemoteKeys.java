@@ -7,13 +7,13 @@ import com.google.common.hash.HashingOutputStream;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
+import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -70,13 +70,7 @@ final class RemoteKeys {
    *
    * @param digest SHA-256 of the value as hex digits
    */
-  record Entry(
-      String key,
-      long size,
-      String etag,
-      String digest,
-      Instant modified,
-      Optional<Instant> expires) {}
+  record Entry(String key, long size, String etag, String digest, GivenTimes times) {}
 
   /** Receives the keys of a list one by one. */
   interface Reader {
@@ -97,9 +91,19 @@ final class RemoteKeys {
    * be slow.
    */
   void list(String prefix, Reader reader) throws IOException {
+    list(prefix, Map.of(), reader);
+  }
+
+  /** Lists all keys, also those beside a damaged record. Of these only the name is known. */
+  void salvage(Reader reader) throws IOException {
+    list("", Map.of("salvage", "true"), reader);
+  }
+
+  private void list(String prefix, Map<String, String> parameters, Reader reader)
+      throws IOException {
     Optional<String> after = Optional.empty();
     do {
-      JsonNode page = page(prefix, after, Map.of());
+      JsonNode page = page(prefix, after, parameters);
       for (JsonNode entry : page.path("keys")) {
         reader.read(
             new Entry(
@@ -107,8 +111,7 @@ final class RemoteKeys {
                 entry.path("size").asLong(),
                 entry.path("etag").asText(),
                 entry.path("digest").asText().replaceFirst("^sha-256:", ""),
-                Instant.parse(entry.path("modified_at").asText()),
-                Optional.ofNullable(entry.path("expires_at").asText(null)).map(Instant::parse)));
+                Archive.times(entry)));
       }
       after = Optional.ofNullable(page.path("next").asText(null));
     } while (after.isPresent());

@@ -44,7 +44,9 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     Hasher hasher = Hashing.sha256().newHasher();
     long length = MoreFiles.asByteSource(source).copyTo(Funnels.asOutputStream(hasher));
     HashCode digest = hasher.hash();
-    if (there != null && there.expires().isEmpty() && there.digest().equals(digest.toString())) {
+    if (there != null
+        && there.times().expires().isEmpty()
+        && there.digest().equals(digest.toString())) {
       return false;
     }
     // The cluster refuses a value that does not match its digest.

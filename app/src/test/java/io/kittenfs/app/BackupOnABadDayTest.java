@@ -171,4 +171,29 @@ class BackupOnABadDayTest {
     assertThat(Files.getPosixFilePermissions(backUp("backup.tar")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
+
+  @Test
+  void aBlockThatIsDamagedInTheDatabase() throws IOException {
+    Path store = directory.resolve("damaged");
+    try (OneMachine damaged = new OneMachine(store)) {
+      for (int key = 0; key < 10; key++) {
+        damaged.put("key" + key, ("value " + key).repeat(1_000));
+      }
+    }
+    // A start moves the records from the log to a table.
+    new OneMachine(store).close();
+    for (Path file : FilesBelow.list(store)) {
+      if (file.toString().matches(".*\\.(sst|ldb)")) {
+        replace(file, "value 3", "value ?");
+      }
+    }
+    String backup = directory.resolve("salvaged.tar").toString();
+
+    try (OneMachine damaged = new OneMachine(store)) {
+      assertThat(damaged.run("backup", backup)).isEqualTo(Refusal.FAILED);
+      assertThat(damaged.messages()).contains("kv:key3: ", "9 keys saved");
+    }
+    assertThat(cluster.run("restore", backup)).isEqualTo(Refusal.FAILED);
+    assertThat(keys()).hasSize(9).doesNotContain("key3");
+  }
 }

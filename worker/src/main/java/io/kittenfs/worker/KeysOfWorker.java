@@ -113,7 +113,10 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
   }
 
   private static List<ListedKey> inOrder(Listing listing, boolean isOfDeleted) {
-    Stream<ListedKey> keys = listing.entries().stream().map(found -> entry(found, isOfDeleted));
+    Stream<ListedKey> keys =
+        Stream.concat(
+            listing.entries().stream().map(found -> entry(found, isOfDeleted)),
+            listing.unread().stream().map(ListedKey::ofName));
     return listing.prefixes().isEmpty()
         ? keys.toList()
         : Stream.concat(keys, listing.prefixes().stream().map(ListedKey::ofPrefix))

@@ -10,11 +10,13 @@ import java.util.Optional;
  * @param delimiter such as a slash; empty to list each key by itself
  * @param deleted whether to list the deleted keys whose values are kept, instead of those that
  *     exist
+ * @param salvage whether keys beside a damaged record are listed by name alone; otherwise the list
+ *     fails
  */
-public record ListScope(String prefix, String delimiter, boolean deleted) {
+public record ListScope(String prefix, String delimiter, boolean deleted, boolean salvage) {
   /** Keys that exist. */
   public ListScope(String prefix, String delimiter) {
-    this(prefix, delimiter, false);
+    this(prefix, delimiter, false, false);
   }
 
   /** All keys with this prefix, each by itself. */
@@ -24,7 +26,7 @@ public record ListScope(String prefix, String delimiter, boolean deleted) {
 
   /** The same for the deleted keys whose values are kept. */
   public ListScope ofDeleted() {
-    return new ListScope(prefix, delimiter, true);
+    return new ListScope(prefix, delimiter, true, salvage);
   }
 
   /** The beginning that stands for a key in the list; empty when it is listed by itself. */

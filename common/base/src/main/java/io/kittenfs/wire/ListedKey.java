@@ -38,4 +38,10 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
     byte[] json = WireJson.write(Map.of("prefix", beginning.text()));
     return new ListedKey(beginning, true, new String(json, StandardCharsets.UTF_8));
   }
+
+  /** A key of which only the name is known; it has no {@link #entry}. */
+  public static ListedKey ofName(Key key) {
+    byte[] json = WireJson.write(Map.of("key", key.text()));
+    return new ListedKey(key, new String(json, StandardCharsets.UTF_8));
+  }
 }

@@ -57,7 +57,8 @@ public final class ListQuery {
 
   /** Which keys to list, and up to which delimiter. */
   public ListScope scope() {
-    return new ListScope(prefix, query.get("delimiter").orElse(""), query.flag(DELETED));
+    return new ListScope(
+        prefix, query.get("delimiter").orElse(""), query.flag(DELETED), query.flag("salvage"));
   }
 
   /** Only keys after this one. */

@@ -102,6 +102,9 @@ public final class NodeClient implements Closeable {
     if (scope.deleted()) {
       url.with("deleted", "true");
     }
+    if (scope.salvage()) {
+      url.with("salvage", "true");
+    }
     url.with("limit", limit);
     after.ifPresent(key -> url.with("after", key.text()));
     group.ifPresent(id -> url.with(KvRequest.GROUP, id));

@@ -35,6 +35,7 @@ paths:
       parameters:
         - {name: prefix, in: query, description: only keys that begin so, schema: {type: string}}
         - {name: delimiter, in: query, description: sums up the keys below it in prefixes, schema: {type: string}, example: /}
+        - {name: salvage, in: query, description: "entries beside a damaged record have only their key, and the list goes on", schema: {type: boolean}}
         - {name: deleted, in: query, description: list deleted keys that can be brought back instead, schema: {type: boolean}}
         - {name: after, in: query, description: continue after this key, schema: {type: string}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}}

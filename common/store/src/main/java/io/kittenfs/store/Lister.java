@@ -2,6 +2,8 @@ package io.kittenfs.store;
 
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.UnsignedBytes;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -63,11 +65,18 @@ final class Lister {
     boolean more = isTooLong(names, limit);
     List<Name> page = more ? names.subList(0, names.size() - 1) : names;
     Optional<Key> next = more ? Optional.of(page.get(page.size() - 1).key()) : Optional.empty();
-    return new Listing(
-        entries(page.stream().filter(name -> !name.isPrefix()).toList()),
-        page.stream().filter(Name::isPrefix).map(Name::key).toList(),
-        next,
-        states.owned());
+    List<Name> keys = page.stream().filter(name -> !name.isPrefix()).toList();
+    List<Key> prefixes = page.stream().filter(Name::isPrefix).map(Name::key).toList();
+    try {
+      return new Listing(entries(keys), List.of(), prefixes, next, states.owned());
+    } catch (KittenException e) {
+      if (!scope.salvage() || e.code() != ErrorCode.INTERNAL) {
+        throw e;
+      }
+      // A cursor reads nothing more after a damaged block.
+      return new Listing(
+          List.of(), keys.stream().map(Name::key).toList(), prefixes, next, states.owned());
+    }
   }
 
   /** Reads the records in the order of the database, which is faster than in the order of names. */

@@ -10,6 +10,7 @@ import java.util.Optional;
  * One page of keys in order.
  *
  * @param entries the keys of this page
+ * @param unread the keys of this page instead, if it was salvaged; some may have expired
  * @param prefixes the beginnings that stand for further keys, see {@link
  *     io.kittenfs.model.ListScope}, in order; empty without a delimiter
  * @param next the key to pass as {@code after} for the next page; empty on the last page
@@ -17,10 +18,15 @@ import java.util.Optional;
  *     complete for these slots and has no keys of others
  */
 public record Listing(
-    List<Metadata> entries, List<Key> prefixes, Optional<Key> next, List<SlotRange> slots) {
+    List<Metadata> entries,
+    List<Key> unread,
+    List<Key> prefixes,
+    Optional<Key> next,
+    List<SlotRange> slots) {
   /** Copies the lists. */
   public Listing {
     entries = List.copyOf(entries);
+    unread = List.copyOf(unread);
     prefixes = List.copyOf(prefixes);
     slots = List.copyOf(slots);
   }

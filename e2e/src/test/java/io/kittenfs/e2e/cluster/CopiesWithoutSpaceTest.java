@@ -141,9 +141,10 @@ class CopiesWithoutSpaceTest {
       assertThat(full.send("GET", "/get/own").text()).isEqualTo("mine");
 
       free.set(MIN_FREE / 4 * 3);
-await().until(() -> TAKE_PART.containsAll(roles(full)));
-// It leads again only when it accepts writes.
-free.set(PLENTY); awaitWhole(cluster);
+      await().until(() -> TAKE_PART.containsAll(roles(full)));
+      // It leads again only when it accepts writes.
+      free.set(PLENTY);
+      awaitWhole(cluster);
       store(full, "after");
       assertStored(cluster.worker(1), "after");
     }
