@@ -145,6 +145,9 @@ class HealthSentenceIT {
       assertThat(sentence(cluster, "copies-missing"))
           .startsWith("Worker 2 is down, so some values lack a copy. Start it again, or as many");
       assertThat(cluster.master().send("GET", "/ready").status()).isEqualTo(200);
+
+      cluster.worker(2).start();
+      awaitNoProblem(cluster);
     }
   }
 
@@ -168,10 +171,18 @@ class HealthSentenceIT {
   void aWorkerCannotBeReached() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       String closed = "http://127.0.0.1:" + LeasedPorts.next();
-      cluster.addWorker(worker -> worker.advertised(closed));
-      assertThat(sentence(cluster, "worker-unreachable"))
-          .startsWith("Worker 1 runs, but other nodes cannot connect to " + closed + ".")
-          .contains("--advertise");
+      WorkerInProcess setup = anotherWorker(cluster);
+      Closeable wrong = start(setup.advertised(closed));
+      try (wrong) {
+        assertThat(sentence(cluster, "worker-unreachable"))
+            .startsWith("Worker 1 runs, but other nodes cannot connect to " + closed + ".")
+            .contains("--advertise");
+      }
+
+      Closeable right = start(setup);
+      try (right) {
+        awaitNoProblem(cluster);
+      }
     }
   }
 
@@ -187,30 +198,34 @@ class HealthSentenceIT {
                 now.plus(Duration.ofDays(5)),
                 "127.0.0.1");
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
-      Closeable worker = start(cluster, new TlsFiles(Optional.of(issued), Optional.empty()));
-      try {
+      TlsFiles tls = new TlsFiles(Optional.of(issued), Optional.empty());
+      Closeable worker = start(anotherWorker(cluster).withTls(tls));
+      try (worker) {
         assertThat(sentence(cluster, "certificate-ends"))
             .startsWith("The certificate of worker 1 ends at ")
             .endsWith("Replace its files; a restart is not needed.");
         assertThat(sentence(cluster, "worker-unreachable"))
             .contains("they do not accept its certificate")
             .endsWith("for this address from an authority in --tls-ca.");
-      } finally {
-        worker.close();
+
+        new TestAuthority()
+            .issue(directory.resolve("tls"), now, now.plus(Duration.ofDays(365)), "127.0.0.1");
+        await().until(() -> !cluster.master().send("GET", "/").text().contains("certificate-ends"));
       }
     }
   }
 
-  /** Starts another worker, which clients without TLS cannot ask. */
-  private Closeable start(DevCluster cluster, TlsFiles tls) throws IOException {
+  private WorkerInProcess anotherWorker(DevCluster cluster) {
     return WorkerInProcess.usual(
-            directory.resolve("with-tls"),
-            LeasedPorts.next(),
-            NodeUrl.parse(cluster.master().url()),
-            LeasedPorts.next(),
-            InstantSource.system())
-        .withTls(tls)
-        .start(reason -> {}, UnaryOperator.identity());
+        directory.resolve("another"),
+        LeasedPorts.next(),
+        NodeUrl.parse(cluster.master().url()),
+        LeasedPorts.next(),
+        InstantSource.system());
+  }
+
+  private static Closeable start(WorkerInProcess worker) throws IOException {
+    return worker.start(reason -> {}, UnaryOperator.identity());
   }
 
   /** As when a disk is unmounted: open files can still be written, but no new ones created. */

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,10 @@ class CopiesOpenAgainTest {
     return copy.path("problem").asText();
   }
 
+  private static List<String> problemsOf(DevCluster cluster) {
+    return cluster.master().send("GET", "/problems").json().findValuesAsText("type");
+  }
+
   @Test
   void oneThatWasRepairedServes() throws IOException {
     Path database = directory.resolve("worker-0/cluster/65536/db");
@@ -55,6 +60,7 @@ class CopiesOpenAgainTest {
       broken.start();
       await().until(() -> roles(broken).contains("failed"));
       await().until(() -> !problem(cluster).isEmpty());
+      await().until(() -> problemsOf(cluster).contains("copies-stopped"));
       store(cluster.worker(1), "meanwhile");
 
       Files.delete(database);
@@ -66,7 +72,7 @@ class CopiesOpenAgainTest {
                 return TAKE_PART.containsAll(roles(broken));
               });
       cluster.awaitSpread(3);
-      await().until(() -> problem(cluster).isEmpty());
+      await().until(() -> problem(cluster).isEmpty() && problemsOf(cluster).isEmpty());
       assertThat(log.count(CANNOT)).isEqualTo(1);
       assertThat(log.count("copy of group 65536 is open again")).isEqualTo(1);
       store(broken, "after");
