@@ -68,6 +68,7 @@ jobs:
           name: reports-${{ strategy.job-index }}
           path: |
             */target/*-reports/
+            common/*/target/*-reports/
             e2e/target/histories/
           if-no-files-found: ignore
           retention-days: 14
