@@ -1,7 +1,6 @@
 package io.kittenfs.app;
 
 import com.google.common.collect.ConcurrentHashMultiset;
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -89,13 +89,21 @@ final class Restore extends ClientCommand {
 
   /** A backup made with {@code --since} has only some of its values. */
   private void refuseMissingValues(List<Archive> chain) throws IOException {
-    Multiset<Boolean> missing = HashMultiset.create();
-    visit(chain, (line, source) -> missing.add(line.isSaved() && source.isEmpty()));
-    if (missing.contains(true)) {
+    AtomicLong all = new AtomicLong();
+    AtomicLong missing = new AtomicLong();
+    visit(
+        chain,
+        (line, source) -> {
+          all.incrementAndGet();
+          if (line.isSaved() && source.isEmpty()) {
+            missing.incrementAndGet();
+          }
+        });
+    if (missing.get() > 0) {
       throw new Refusal(
           ("%s needs earlier backups for %,d of its %,d keys. Nothing was restored. Name them"
                   + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
-              .formatted(Iterables.getLast(chain), missing.count(true), missing.size()));
+              .formatted(Iterables.getLast(chain), missing.get(), all.get()));
     }
   }
 
@@ -137,14 +145,7 @@ final class Restore extends ClientCommand {
             try {
               SavedValue value = source.orElseThrow(Restore::unsaved).read(line);
               room.acquireUninterruptibly();
-              threads.execute(
-                  () -> {
-                    try {
-                      store(keys, value, failures);
-                    } finally {
-                      room.release();
-                    }
-                  });
+              threads.execute(() -> store(keys, value, failures, room));
             } catch (Refusal e) {
               failures.add("kv:" + line.key().text(), e);
             }
@@ -159,7 +160,7 @@ final class Restore extends ClientCommand {
     return new Refusal("the backup could not read it. Restore an earlier one with --missing.");
   }
 
-  private void store(RemoteKeys keys, SavedValue value, FailureLog failures) {
+  private void store(RemoteKeys keys, SavedValue value, FailureLog failures, Semaphore room) {
     try (value) {
       if (!isStopped) {
         outcomes.add(value.store(keys, isOnlyMissing));
@@ -170,6 +171,8 @@ final class Restore extends ClientCommand {
       if (Refusal.of(e).concernsAllKeys()) {
         isStopped = true;
       }
+    } finally {
+      room.release();
     }
   }
 }
