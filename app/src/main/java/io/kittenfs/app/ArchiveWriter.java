@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import okhttp3.Response;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -16,6 +17,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 /** Writes an {@link Archive}. Not thread-safe. */
 final class ArchiveWriter implements Closeable {
   private static final CharMatcher UNSAFE = CharMatcher.javaIsoControl().or(CharMatcher.is('\\'));
+  private static final Pattern PARENT = Pattern.compile("(?<=^|/)\\.\\.(?=/|$)");
 
   private final TarArchiveOutputStream tar;
   private final Path list;
@@ -68,7 +70,7 @@ final class ArchiveWriter implements Closeable {
 
   /** A name that tar takes for a file below its directory. */
   private static String name(String key) {
-    String name = UNSAFE.replaceFrom(key, '_').replaceAll("(?<=^|/)\\.\\.(?=/|$)", "__");
+    String name = PARENT.matcher(UNSAFE.replaceFrom(key, '_')).replaceAll("__");
     return name.endsWith("/") ? name + "value" : name;
   }
 
