@@ -26,14 +26,7 @@ class ValueThatDoesNotFitTest {
 
   /** Only the files of large values take space on this disk. */
   private static WorkerInProcess onSmallDisk(WorkerInProcess worker) {
-    return worker.onDisk(
-        MEGABYTE,
-        () ->
-            DISK
-                - FilesBelow.list(worker.data()).stream()
-                    .filter(file -> file.toString().contains("blobs"))
-                    .mapToLong(file -> file.toFile().length())
-                    .sum());
+    return worker.onDisk(MEGABYTE, () -> DISK - FilesBelow.blobBytes(worker.data()));
   }
 
   private DevCluster withOneCopy() {

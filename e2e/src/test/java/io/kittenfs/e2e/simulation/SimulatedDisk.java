@@ -50,13 +50,7 @@ final class SimulatedDisk {
   }
 
   long usableBytes() {
-    return size == Long.MAX_VALUE
-        ? size
-        : size
-            - FilesBelow.list(data()).stream()
-                .filter(file -> file.toString().contains("blobs"))
-                .mapToLong(file -> file.toFile().length())
-                .sum();
+    return size == Long.MAX_VALUE ? size : size - FilesBelow.blobBytes(data());
   }
 
   /** The engine of one process, which fails once that has crashed. */
