@@ -25,6 +25,12 @@
       <version>4.53.0</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <version>3.5.4</version>
+      <scope>test</scope>
+    </dependency>
     <!-- These two run as processes of their own, from the class path. -->
     <dependency>
       <groupId>io.kittenfs</groupId>
@@ -47,26 +53,4 @@
       <type>test-jar</type>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- Runs after e2e: beside browsers, its groups get too little processor time to keep a leader. -->
-      <id>full</id>
-      <dependencies>
-        <dependency>
-          <groupId>io.kittenfs</groupId>
-          <artifactId>kittenfs-e2e</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -16,6 +16,9 @@ import org.openqa.selenium.logging.LogType;
 
 /** The installed Chromium, without a window. */
 final class Chromium extends ChromeDriver {
+  /** A name of this machine that pages take for one that other machines can use. */
+  static final String HOST_NAME = "kittenfs.test";
+
   private static final int HEIGHT = 800;
 
   Chromium() {
@@ -27,7 +30,9 @@ final class Chromium extends ChromeDriver {
         new ChromeOptions()
             .setBinary(program("chromium").orElseThrow().toString())
             // Containers run tests as root, which has no sandbox, and their /dev/shm is small.
-            .addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage"));
+            .addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage")
+            .addArguments(
+                "--no-proxy-server", "--host-resolver-rules=MAP " + HOST_NAME + " 127.0.0.1"));
   }
 
   /** Whether Chromium and its driver are installed. */

@@ -3,11 +3,19 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.zxing.BinaryBitmap;
+import com.google.zxing.RGBLuminanceSource;
+import com.google.zxing.ReaderException;
+import com.google.zxing.common.HybridBinarizer;
+import com.google.zxing.qrcode.QRCodeReader;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.logging.LogType;
 
@@ -153,10 +162,26 @@ class ConsoleTest {
   }
 
   @Test
-  void aLinkForOtherMachinesHasACode() {
-    browser.executeScript(
-        "import('/ui/qr.js').then(it => document.body.append(it.qr('https://example.com/kv/cat')))");
-    find(By.cssSelector("svg.qr path"));
+  void aLinkForOtherMachinesHasACode() throws IOException, ReaderException {
+    String origin = "http://" + Chromium.HOST_NAME + ":" + cluster.master().port();
+    cluster.put("shared/cat", "meow");
+    browser.get(origin + "/");
+    for (String step : List.of("Keys", "shared/", "cat", "Share…")) {
+      find(step).click();
+    }
+
+    assertThat(scan(find(By.cssSelector("svg.qr")))).isEqualTo(origin + "/kv?key=shared%2Fcat");
+    forgetRefusals();
+  }
+
+  /** Reads a QR code from the screen, as a phone does. */
+  private static String scan(WebElement code) throws IOException, ReaderException {
+    BufferedImage image =
+        ImageIO.read(new ByteArrayInputStream(code.getScreenshotAs(OutputType.BYTES)));
+    int width = image.getWidth();
+    int[] pixels = image.getRGB(0, 0, width, image.getHeight(), null, 0, width);
+    RGBLuminanceSource source = new RGBLuminanceSource(width, image.getHeight(), pixels);
+    return new QRCodeReader().decode(new BinaryBitmap(new HybridBinarizer(source))).getText();
   }
 
   @Test
@@ -167,7 +192,9 @@ class ConsoleTest {
     awaitText("There are no tokens.");
     find("Workers").click();
     find("Drain").click();
-    awaitText("worker");
+    awaitText("No other worker is up");
+    assertThat(cluster.master().send("GET", "/workers/0").json().path("draining").asBoolean())
+        .isFalse();
     forgetRefusals();
   }
 }

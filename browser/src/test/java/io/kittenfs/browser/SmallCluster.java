@@ -35,7 +35,7 @@ final class SmallCluster implements AutoCloseable {
     this.directory = directory;
     this.flags = List.of(flags);
     try {
-      start("master", masterPort, "--new-cluster");
+      start("master", masterPort, "--new-cluster", "--allowed-host", Chromium.HOST_NAME);
       start("worker", workerPort, "--master", "http://127.0.0.1:" + masterPort);
       await().until(() -> isReady(masterPort) && isReady(workerPort));
     } catch (RuntimeException | Error e) {
