@@ -64,7 +64,9 @@ final class TimedConsensus implements Consensus {
 
   @Override
   public void start(Events listener) throws IOException {
-    if (!create && !node.disks().containsKey(group.uuid())) {
+    boolean exists =
+        node.disks().containsKey(group.uuid()) && Files.exists(node.directoryOf(group.uuid()));
+    if (!create && !exists) {
       throw new IOException("The log of group " + group.id() + " is missing.");
     }
     if (node.open.putIfAbsent(group.uuid(), this) != null) {

@@ -43,7 +43,8 @@ final class Members implements Closeable {
   private static final InetSocketAddress NOBODY =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
 
-  static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
+  /** The shortest one, as in production. */
+  static final Duration ELECTION_TIMEOUT = Duration.ofMillis(1500);
 
   private static final String LARGE = "x".repeat(20_000);
 
@@ -143,7 +144,7 @@ final class Members implements Closeable {
             0,
             peer(index),
             timeout,
-            timeout.multipliedBy(2),
+            timeout.plusMillis(500),
             compactions.apply(index),
             tls);
     nodes[index] =
