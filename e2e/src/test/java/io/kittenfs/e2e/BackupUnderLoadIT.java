@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of a cluster in use can be restored to one with another size or number of copies. */
 @Tag("nightly")
+@Tag("ratis")
 class BackupUnderLoadIT {
   private static final int KEPT = 300;
   private static final int CHANGING = 20;

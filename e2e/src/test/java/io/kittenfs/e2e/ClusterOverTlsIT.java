@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with three copies of each value in which all connections use TLS. */
 @Tag("full")
+@Tag("ratis")
 class ClusterOverTlsIT {
   private static final int LARGE = 3_000_000;
 
@@ -81,33 +82,39 @@ class ClusterOverTlsIT {
 
     for (Node node : List.of(master, workers.get(0), workers.get(1))) {
       for (int key = 0; key < 10; key++) {
-        awaitValue(node, "small" + key, small);
+        assertStored(node, "small" + key, small);
       }
-      awaitValue(node, "large", large);
+      assertStored(node, "large", large);
     }
     put(workers.get(0), "after", small);
-    awaitValue(workers.get(1), "after", small);
+    assertStored(workers.get(1), "after", small);
   }
 
-  private static void put(Node node, String key, byte[] value) throws InterruptedException {
+  private void put(Node node, String key, byte[] value) {
     HttpResponse<String> answer =
-        node.send("PUT", "/kv/" + key, BodyPublishers.ofByteArray(value), BodyHandlers.ofString());
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+        master.acrossElections(
+            () ->
+                node.send(
+                    "PUT",
+                    "/kv/" + key,
+                    BodyPublishers.ofByteArray(value),
+                    BodyHandlers.ofString()));
+    assertThat(answer.statusCode()).as(answer.body()).isIn(200, 201);
   }
 
   /** A read may be refused until other members have replaced a dead leader. */
-  private static void awaitValue(Node node, String key, byte[] value) {
-    await(key)
-        .untilAsserted(
-            () ->
-                assertThat(
+  private void assertStored(Node node, String key, byte[] value) {
+    assertThat(
+            master
+                .acrossElections(
+                    () ->
                         node.send(
-                                "GET",
-                                "/kv/" + key,
-                                BodyPublishers.noBody(),
-                                BodyHandlers.ofByteArray())
-                            .body())
-                    .isEqualTo(value));
+                            "GET",
+                            "/kv/" + key,
+                            BodyPublishers.noBody(),
+                            BodyHandlers.ofByteArray()))
+                .body())
+        .isEqualTo(value);
   }
 
   @Test

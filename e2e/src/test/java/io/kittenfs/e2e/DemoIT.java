@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kittenfs demo} loses nothing when a worker is killed, and leaves nothing behind. */
 @Tag("full")
+@Tag("ratis")
 class DemoIT {
   private static final Pattern PAGE = Pattern.compile("http://127\\.0\\.0\\.1:([0-9]+)/demo$");
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
+import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.TestAuthority;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,49 +120,15 @@ class HealthSentenceIT {
     try (DevCluster cluster = DevCluster.start(directory, 1, clock)) {
       assertThat(cluster.worker(0).send("PUT", "/kv/cat", "l".repeat(200_000)).status())
           .isEqualTo(201);
-      for (Path file : FilesBelow.list(directory.resolve("worker-0"))) {
-        if (Files.isRegularFile(file) && file.toString().contains("blobs")) {
-          byte[] bytes = Files.readAllBytes(file);
-          bytes[bytes.length / 2] ^= 1;
-          Files.write(file, bytes);
-        }
-      }
+      FilesBelow.blobs(directory.resolve("worker-0")).forEach(BitRot::flip);
       // The next comparison of all values with their digests.
       ahead.set(Duration.ofMinutes(61));
       assertThat(sentence(cluster, "values-damaged"))
           .contains("on the disk of worker 0", "Delete them and store them again");
 
+      assertThat(cluster.worker(0).send("GET", "/kv/cat").whole()).isFalse();
       assertThat(cluster.master().send("DELETE", "/kv/cat").status()).isEqualTo(204);
       awaitNoProblem(cluster);
-    }
-  }
-
-  @Test
-  void aCopyIsMissing() throws Exception {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      cluster.worker(2).stop();
-      cluster.awaitDown(2);
-      assertThat(sentence(cluster, "copies-missing"))
-          .startsWith("Worker 2 is down, so some values lack a copy. Start it again, or as many");
-      assertThat(cluster.master().send("GET", "/ready").status()).isEqualTo(200);
-
-      cluster.worker(2).start();
-      awaitNoProblem(cluster);
-    }
-  }
-
-  @Test
-  void aGroupHasNoMajority() throws Exception {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      cluster.worker(1).stop();
-      cluster.worker(2).stop();
-      cluster.awaitDown(1, 2);
-      // The groups lose their majority one after the other.
-      String all = "1024 of 1024 slots cannot be reached";
-      await().until(() -> cluster.master().send("GET", "/").text().contains(all));
-      assertThat(sentence(cluster, "not-ready"))
-          .startsWith(all)
-          .contains("A group works while most of its workers run. Start worker 1 or 2 again.");
     }
   }
 
@@ -225,7 +191,7 @@ class HealthSentenceIT {
   }
 
   private static Closeable start(WorkerInProcess worker) throws IOException {
-    return worker.start(reason -> {}, UnaryOperator.identity());
+    return worker.start(reason -> {});
   }
 
   /** As when a disk is unmounted: open files can still be written, but no new ones created. */

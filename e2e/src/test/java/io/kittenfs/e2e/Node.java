@@ -2,8 +2,10 @@ package io.kittenfs.e2e;
 
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.e2e.dev.Elections;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,8 +22,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Assertions;
 
 /**
  * A master or a worker that runs as a separate process with a log file. Requests are thread-safe;
@@ -239,5 +243,19 @@ public final class Node implements AutoCloseable {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  /**
+   * Sends a request for a key with three copies, and repeats it only after {@link Elections} that
+   * this master reports.
+   */
+  public <T> HttpResponse<T> acrossElections(Callable<HttpResponse<T>> request) {
+    return new Elections(
+            () -> call(() -> new ObjectMapper().readTree(send("GET", "/groups").body())))
+        .send(() -> call(request), HttpResponse::statusCode);
+  }
+
+  private static <T> T call(Callable<T> action) {
+    return Assertions.assertDoesNotThrow(action::call);
   }
 }

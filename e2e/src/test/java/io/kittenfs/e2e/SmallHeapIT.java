@@ -63,7 +63,7 @@ class SmallHeapIT {
                 .options("-Xmx128m")
                 .start()) {
       worker.awaitIndex();
-      await().until(() -> master.send("GET", "/kv").statusCode() == 200);
+      await().until(() -> master.send("GET", "/ready").statusCode() == 200);
       List<Future<HttpResponse<String>>> uploads = new ArrayList<>();
       for (int i = 0; i < 16; i++) {
         int seed = i;

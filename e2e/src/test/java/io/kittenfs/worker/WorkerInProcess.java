@@ -13,18 +13,16 @@ import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 
 /**
- * The configuration of a worker that runs in this process, for tests in other packages. Its
- * timeouts are shorter than those of the command line, so that tests do not wait. Immutable.
+ * The configuration of a worker that runs in this process, for tests in other packages. It sends
+ * heartbeats more often than one of the command line, and has the same timeouts. Immutable.
  */
 public final class WorkerInProcess {
   /**
@@ -32,18 +30,6 @@ public final class WorkerInProcess {
    * machine.
    */
   private static final Duration HEARTBEAT = Duration.ofMillis(200);
-
-  /**
-   * A leader sends two heartbeats per shortest election timeout, which is more than a busy machine
-   * delays them. The timeouts vary widely, so that members that vote slowly do not become
-   * candidates at the same time.
-   */
-  private static final CopyTimes TIMES =
-      new CopyTimes(
-          Duration.ofMillis(500),
-          Duration.ofMillis(1000),
-          Duration.ofMillis(100),
-          Duration.ofMillis(250));
 
   /** So small that a member that was away briefly already needs a complete copy. */
   private static final long LOG_KEPT = 1 << 20;
@@ -65,7 +51,6 @@ public final class WorkerInProcess {
   private Optional<ClusterSecret> secret = Optional.empty();
   private TlsFiles tls = TlsFiles.NONE;
   private InstantSource clock;
-  private LongSupplier nanoTime = System::nanoTime;
 
   private WorkerInProcess(Path data, int port, NodeUrl master, int raftPort, InstantSource clock) {
     this.data = data;
@@ -98,7 +83,7 @@ public final class WorkerInProcess {
     other.tls = tls;
     other.minFree = minFree;
     other.usableBytes = usableBytes;
-    other.nanoTime = nanoTime;
+
     change.accept(other);
     return other;
   }
@@ -147,16 +132,6 @@ public final class WorkerInProcess {
     return with(other -> other.clock = by);
   }
 
-  /** Returns a copy with another clock for the pauses after failures in its groups. */
-  public WorkerInProcess pausedBy(LongSupplier by) {
-    return with(other -> other.nanoTime = by);
-  }
-
-  /** Returns a copy whose pauses after failures in its groups last a tenth of the usual time. */
-  public WorkerInProcess withShortPauses() {
-    return pausedBy(() -> 10 * System.nanoTime());
-  }
-
   /** Returns a copy with another port. */
   public WorkerInProcess at(int there) {
     return with(other -> other.port = there);
@@ -172,20 +147,13 @@ public final class WorkerInProcess {
     return port;
   }
 
-  /** The port for the other members of its groups. */
-  public int raftPort() {
-    return raftPort;
-  }
-
   /**
    * Starts the worker.
    *
    * @param mustStop called on a separate thread if the master orders the worker to stop
-   * @param network maps the address of another node to the one to connect to
    * @return stops the worker
    */
-  public Closeable start(Consumer<String> mustStop, UnaryOperator<InetSocketAddress> network)
-      throws IOException {
+  public Closeable start(Consumer<String> mustStop) throws IOException {
     WorkerSettings settings =
         new WorkerSettings(
             LoopbackSettings.at(port).withSecret(secret).withTls(tls),
@@ -209,13 +177,11 @@ public final class WorkerInProcess {
         clock,
         mustStop,
         new WorkerMachine(
-            new SystemMachine(network),
-            (ratis, addresses, scheduler) ->
-                ConsensusLibrary.RATIS.listen(
-                    ratis, peer -> addresses.find(peer).map(network), scheduler),
+            new SystemMachine(),
+            ConsensusLibrary.RATIS,
             directory -> usableBytes.getAsLong(),
-            nanoTime,
-            TIMES,
+            System::nanoTime,
+            CopyTimes.USUAL,
             observer));
   }
 }

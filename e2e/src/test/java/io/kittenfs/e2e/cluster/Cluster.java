@@ -180,6 +180,20 @@ public final class Cluster implements AutoCloseable {
         .until(() -> master.send("GET", "/kv?limit=1").statusCode() == 200);
   }
 
+  /** Waits until the master misses no copy, and each worker takes part with its own. */
+  void awaitAllCopies() {
+    await("all copies take part")
+        .until(
+            () -> {
+              for (Node node : nodes()) {
+                if (node.send("GET", "/ready").statusCode() != 200) {
+                  return false;
+                }
+              }
+              return isAtRest();
+            });
+  }
+
   /**
    * Restarts nodes that ended by themselves, as a service manager does.
    *

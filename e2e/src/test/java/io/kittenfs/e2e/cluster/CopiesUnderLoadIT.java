@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * missing or stale, no increment is lost or doubled, and every list is complete.
  */
 @Tag("nightly")
+@Tag("ratis")
 class CopiesUnderLoadIT {
   private static final int WORKERS = 3;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);

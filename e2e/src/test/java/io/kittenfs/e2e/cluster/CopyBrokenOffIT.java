@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * interrupted: large values that have arrived are not sent again.
  */
 @Tag("nightly")
+@Tag("ratis")
 class CopyBrokenOffIT {
   private static final int VALUES = 12;
   private static final int BYTES = 10_000_000;
@@ -53,18 +54,21 @@ class CopyBrokenOffIT {
     return value;
   }
 
-  private static void put(Node node, int number) {
-    await("value " + number + " is stored")
-        .atMost(TIMEOUT)
-        .until(
-            () ->
-                node.send(
-                            "PUT",
-                            key(number),
-                            BodyPublishers.ofByteArray(value(number)),
-                            BodyHandlers.discarding())
-                        .statusCode()
-                    < 300);
+  private static void put(Cluster cluster, int number) {
+    assertThat(
+            cluster
+                .master()
+                .acrossElections(
+                    () ->
+                        cluster
+                            .worker(0)
+                            .send(
+                                "PUT",
+                                key(number),
+                                BodyPublishers.ofByteArray(value(number)),
+                                BodyHandlers.discarding()))
+                .statusCode())
+        .isIn(200, 201);
   }
 
   /** The files of complete large values in a worker's copies, by path, with their identities. */
@@ -102,7 +106,7 @@ class CopyBrokenOffIT {
   void itGoesOnWhereItWas() throws Exception {
     try (Cluster cluster = Cluster.startReplacing(directory, 3)) {
       for (int number = 0; number < VALUES; number++) {
-        put(cluster.worker(0), number);
+        put(cluster, number);
       }
       Node worker = cluster.worker(WORKER);
       worker.kill();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * older state.
  */
 @Tag("nightly")
+@Tag("ratis")
 class CrashWhileMembersChangeIT {
   private static final int CRASHES = Effort.share(20);
 

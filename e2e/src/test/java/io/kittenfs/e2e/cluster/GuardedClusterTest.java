@@ -10,11 +10,9 @@ import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +39,7 @@ class GuardedClusterTest {
 
   @Test
   void aTokenCountsOnEveryNodeWhereverTheKeyIs() {
-    try (DevCluster cluster = DevCluster.startGuarded(directory, 2, 1)) {
+    try (DevCluster cluster = DevCluster.startGuarded(directory, 2)) {
       String token =
           token(
               cluster,
@@ -89,25 +87,8 @@ class GuardedClusterTest {
   }
 
   @Test
-  @Tag("full")
-  void largeValuesReachAllCopies() {
-    try (DevCluster cluster = DevCluster.startGuarded(directory, 3, 3)) {
-      DevNode first = cluster.worker(0);
-      String large = "x".repeat(3 << 20);
-      assertThat(
-              first
-                  .served(
-                      it -> it.sendText("PUT", "/kv/large", large, bearer(GuardedRoutes.SECRET)))
-                  .status())
-          .isIn(200, 201);
-      first.stop();
-      await().until(() -> cluster.worker(1).send("GET", "/kv/large").text().length() == 3 << 20);
-    }
-  }
-
-  @Test
   void aMasterThatLostItsDiskLearnsTheTokensAgain() throws IOException {
-    try (DevCluster cluster = DevCluster.startGuarded(directory, 2, 1)) {
+    try (DevCluster cluster = DevCluster.startGuarded(directory, 2)) {
       String kept = token(cluster, "{\"name\":\"kept\",\"rights\":[\"read\"]}");
       Reply made = create(cluster, "{\"name\":\"gone\",\"rights\":[\"read\"]}");
       String gone = made.json().path("token").asText();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds keys by slot, and fills slots with keys. */
-final class KeysOfSlots {
+public final class KeysOfSlots {
   private static final int CLIENTS = 8;
 
   private KeysOfSlots() {}
@@ -21,7 +21,7 @@ final class KeysOfSlots {
   }
 
   /** A key in this slot that {@link #putAll} does not use. */
-  static String another(int slot) {
+  public static String another(int slot) {
     return Stream.iterate(0, number -> number + 1)
         .map(number -> "another" + number)
         .filter(key -> slotOf(key) == slot)

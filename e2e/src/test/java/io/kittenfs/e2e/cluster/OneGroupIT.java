@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code --max-groups 1} one group has all keys, and further workers are spares. */
 @Tag("full")
+@Tag("ratis")
 class OneGroupIT {
   @Test
   void aSpareReplacesTheLeaderAndGetsNoGroupOfItsOwn(@TempDir Path directory) throws Exception {
@@ -39,7 +40,8 @@ class OneGroupIT {
           .until(() -> members(cluster).equals(List.of("1", "2", "3")) && cluster.isAtRest());
 
       assertThat(cluster.json("/groups")).hasSize(1);
-      await().until(() -> spare.send("GET", "/kv/mood").body().equals("happy"));
+      assertThat(cluster.master().acrossElections(() -> spare.send("GET", "/kv/mood")).body())
+          .isEqualTo("happy");
     }
   }
 

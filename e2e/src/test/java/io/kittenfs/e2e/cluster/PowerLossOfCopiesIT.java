@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * parts of what was not synced. No acknowledged write is lost.
  */
 @Tag("nightly")
+@Tag("ratis")
 class PowerLossOfCopiesIT {
   private static final int CLIENTS = 8;
   private static final int WORKERS = 3;

@@ -7,7 +7,6 @@ import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.http.Reply;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,41 +46,6 @@ class ReadinessTest {
       cluster.worker(0).stop();
       assertThat(ready(cluster.master()).detail()).contains("no worker answers for group 0");
       assertThat(ready(cluster.worker(1)).status()).isEqualTo(200);
-    }
-  }
-
-  @Test
-  @Tag("full")
-  void withThreeCopiesOneMayBeMissing() {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      awaitReady(cluster.master());
-      awaitReady(cluster.worker(2));
-
-      cluster.worker(0).stop();
-      cluster.awaitDown(0);
-      await()
-          .until(
-              () ->
-                  ready(cluster.master())
-                      .json()
-                      .path("short")
-                      .asText()
-                      .startsWith("Worker 0 is down"));
-      awaitReady(cluster.master());
-
-      cluster.worker(1).stop();
-      awaitProblem(cluster.master(), "no worker answers for ");
-    }
-  }
-
-  @Test
-  @Tag("full")
-  void aWorkerWithoutItsCopiesIsNot() {
-    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
-      assertThat(cluster.worker(0).send("POST", "/close").status()).isEqualTo(200);
-      awaitProblem(cluster.worker(0), "This worker's store is closed");
-      assertThat(cluster.worker(0).send("POST", "/worker/0").status()).isEqualTo(200);
-      awaitReady(cluster.worker(0));
     }
   }
 }

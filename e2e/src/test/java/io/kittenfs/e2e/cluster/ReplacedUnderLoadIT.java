@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * lost or read in an older state.
  */
 @Tag("nightly")
+@Tag("ratis")
 class ReplacedUnderLoadIT {
   private static final int CLIENTS = 8;
   private static final int REPLACEMENTS = Effort.share(4);

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stops. Clients that use a single node without retries are at worst asked to try again.
  */
 @Tag("nightly")
+@Tag("ratis")
 class RollingRestartIT {
   private static final int KEYS = 20;
   private static final Duration AT_MOST = Duration.ofMinutes(2);
@@ -99,20 +100,20 @@ class RollingRestartIT {
     return "/kv/other" + number;
   }
 
-  private static void store(Node node) {
+  private static void store(Node master) {
     for (int number = 0; number < KEYS; number++) {
       String target = other(number);
-      await()
-          .atMost(AT_MOST)
-          .until(
-              () ->
-                  node.send(
+      assertThat(
+              master
+                  .acrossElections(
+                      () ->
+                          master.send(
                               "PUT",
                               target,
                               BodyPublishers.ofString("value"),
-                              BodyHandlers.ofString())
-                          .statusCode()
-                      < 300);
+                              BodyHandlers.ofString()))
+                  .statusCode())
+          .isIn(200, 201);
     }
   }
 

@@ -19,12 +19,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Any node can sign a URL for one key, and every node accepts it, wherever the key is stored. */
 class SignedUrlsOfAClusterTest {
@@ -33,8 +31,6 @@ class SignedUrlsOfAClusterTest {
 
   @RegisterExtension static final SharedCluster GUARDED = SharedCluster.guarded();
   @RegisterExtension static final SharedCluster OPEN = SharedCluster.withOneCopy();
-
-  @TempDir private Path directory;
 
   private static JsonNode token(DevCluster cluster) {
     JsonNode made =
@@ -73,18 +69,7 @@ class SignedUrlsOfAClusterTest {
 
   @Test
   void openOneKeyOnEveryNode() {
-    assertOpenOneKeyOnEveryNode(GUARDED.get());
-  }
-
-  @Test
-  @Tag("full")
-  void openOneKeyOnEveryNodeWithThreeCopies() {
-    try (DevCluster cluster = DevCluster.startGuarded(directory, 3, 3)) {
-      assertOpenOneKeyOnEveryNode(cluster);
-    }
-  }
-
-  private static void assertOpenOneKeyOnEveryNode(DevCluster cluster) {
+    DevCluster cluster = GUARDED.get();
     try (LogOutput log = new LogOutput()) {
       JsonNode made = token(cluster);
       String token = made.path("token").asText();
@@ -95,9 +80,9 @@ class SignedUrlsOfAClusterTest {
         String put = url(signing, "PUT", key, token);
         String get = url(signing, "GET", key, token);
         for (DevNode asked : cluster.nodes()) {
-          assertThat(asked.served(it -> it.sendText("PUT", put, "cat")).status()).isIn(200, 201);
-          assertThat(asked.served(it -> it.send("GET", get)).text()).isEqualTo("cat");
-          assertThat(asked.served(it -> it.send("HEAD", get)).status()).isEqualTo(200);
+          assertThat(asked.client().sendText("PUT", put, "cat").status()).isIn(200, 201);
+          assertThat(asked.client().send("GET", get).text()).isEqualTo("cat");
+          assertThat(asked.client().send("HEAD", get).status()).isEqualTo(200);
           assertThat(asked.client().send("DELETE", get).status()).isEqualTo(403);
           assertThat(asked.client().send("GET", get.replace("/" + (number - 1), "/9")).status())
               .isEqualTo(403);

@@ -1,7 +1,6 @@
 package io.kittenfs.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
@@ -9,73 +8,30 @@ import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Reads that any copy can answer: {@code ?consistency=stale}. */
+/** The protocol of {@code ?consistency=stale}. {@code StaleReadsOfCopiesTest} has three copies. */
 class StaleReadsTest {
   private static final String MOOD = "/kv/mood?consistency=stale";
 
-  @RegisterExtension static final SharedCluster COPIES = SharedCluster.withThreeCopies();
   @RegisterExtension static final SharedCluster ONE_COPY = SharedCluster.withOneCopy();
   private static DevCluster cluster;
 
   @BeforeAll
   static void store() {
-    cluster = COPIES.get();
-    await().until(() -> cluster.worker(0).send("PUT", "/kv/mood", "happy").status() < 300);
-    for (int worker = 0; worker < 3; worker++) {
-      int copy = worker;
-      // A stale read may return 404 until the copy has the key.
-      await().until(() -> own(copy, MOOD).status() == 200);
-    }
+    cluster = ONE_COPY.get();
+    assertThat(cluster.worker(0).send("PUT", "/kv/mood", "happy").status()).isEqualTo(201);
   }
 
   private static long staleness(Reply reply) {
     return Long.parseLong(reply.header("Kitten-Staleness-Ms"));
   }
 
-  /** The response of a worker's own copy, as soon as it is recent enough. */
-  private static Reply own(int worker, String target, String... headers) {
-    AtomicReference<Reply> last = new AtomicReference<>();
-    await()
-        .until(
-            () -> {
-              last.set(cluster.worker(worker).client().send("GET", target, headers));
-              return Integer.toString(worker).equals(last.get().header("Kitten-Copy"));
-            });
-    return last.get();
-  }
-
-  @Test
-  void eachCopyAnswersAndSaysHowOldThatMayBe() {
-    for (int worker = 0; worker < 3; worker++) {
-      Reply reply = own(worker, MOOD);
-      assertThat(reply.status()).isEqualTo(200);
-      assertThat(reply.text()).isEqualTo("happy");
-      assertThat(staleness(reply)).isBetween(0L, 10_000L);
-      assertThat(reply.header("ETag")).isNotNull();
-    }
-    Reply forwarded = cluster.master().send("GET", MOOD);
-    assertThat(forwarded.text()).isEqualTo("happy");
-    assertThat(forwarded.header("Kitten-Copy")).isIn("0", "1", "2");
-    assertThat(staleness(forwarded)).isBetween(0L, 10_000L);
-
-    for (String usual : List.of("/kv/mood", "/kv/mood?consistency=linearizable")) {
-      Reply newest = cluster.worker(1).served(it -> it.send("GET", usual));
-      assertThat(newest.text()).isEqualTo("happy");
-      assertThat(newest.header("Kitten-Copy")).isNull();
-      assertThat(newest.header("Kitten-Staleness-Ms")).isNull();
-    }
-  }
-
   @Test
   void whatAReadMayAskForItMayAskOfAnyCopy() {
-    String etag = own(0, MOOD).header("ETag");
+    String etag = cluster.master().send("GET", MOOD).header("ETag");
     for (DevNode node : cluster.nodes()) {
       Reply head = node.send("HEAD", MOOD);
       assertThat(head.status()).isEqualTo(200);
@@ -95,7 +51,7 @@ class StaleReadsTest {
       assertThat(other.status()).isEqualTo(412);
       assertTold(other);
       for (String method : List.of("GET", "HEAD")) {
-        Reply missing = node.served(it -> it.send(method, "/kv/none?consistency=stale"));
+        Reply missing = node.send(method, "/kv/none?consistency=stale");
         assertThat(missing.status()).isEqualTo(404);
         assertTold(missing);
       }
@@ -103,8 +59,8 @@ class StaleReadsTest {
   }
 
   private static void assertTold(Reply reply) {
-    assertThat(reply.header("Kitten-Copy")).isIn("0", "1", "2");
-    assertThat(staleness(reply)).isBetween(0L, 10_000L);
+    assertThat(reply.header("Kitten-Copy")).isIn("0", "1");
+    assertThat(staleness(reply)).isZero();
   }
 
   @Test
@@ -129,43 +85,37 @@ class StaleReadsTest {
             assertThat(node.send("HEAD", "/kv/mood?" + query).status()).as(query).isEqualTo(400);
           });
       // Web pages add unrelated parameters.
-      assertThat(node.served(it -> it.send("GET", "/kv/mood?max_stale=soon&v=3")).text())
-          .isEqualTo("happy");
+      assertThat(node.send("GET", "/kv/mood?max_stale=soon&v=3").text()).isEqualTo("happy");
       assertThat(node.send("GET", MOOD + "&v=3&v=4&max_stale=999999999d").text())
           .isEqualTo("happy");
       assertThat(node.send("PUT", "/kv/mood?consistency=stale", "sad").status()).isEqualTo(400);
       assertThat(node.send("DELETE", "/kv/mood?consistency=stale").status()).isEqualTo(400);
-      assertThat(node.served(it -> it.send("GET", "/kv/mood")).text()).isEqualTo("happy");
+      assertThat(node.send("GET", "/kv/mood").text()).isEqualTo("happy");
     }
     Reply refused = cluster.worker(0).send("GET", "/local/kv/mood?consistency=eventual");
     assertThat(refused.status()).isEqualTo(400);
   }
 
   @Test
-  void onlyTheLeaderSaysHowManyCommandsThereAre() {
-    await()
-        .untilAsserted(
-            () -> {
-              Set<Integer> statuses = new TreeSet<>();
-              for (int worker = 0; worker < 3; worker++) {
-                statuses.add(
-                    cluster.worker(worker).send("GET", "/local/groups/65536/commands").status());
-              }
-              assertThat(statuses).containsExactly(200, 421);
-            });
-  }
-
-  @Test
   void theOnlyCopyIsNeverOld() {
-    DevCluster solo = ONE_COPY.get();
-    assertThat(solo.worker(0).send("PUT", "/kv/mood", "happy").status()).isEqualTo(201);
+
     String owner =
-        solo.master().send("GET", "/explain/mood").json().path("owner").path("index").asText();
-    for (DevNode node : solo.nodes()) {
+        cluster.master().send("GET", "/explain/mood").json().path("owner").path("index").asText();
+    for (DevNode node : cluster.nodes()) {
       Reply reply = node.send("GET", MOOD + "&max_stale=0");
       assertThat(reply.text()).isEqualTo("happy");
       assertThat(reply.header("Kitten-Copy")).isEqualTo(owner);
       assertThat(staleness(reply)).isZero();
+    }
+  }
+
+  @Test
+  void otherReadsNameNoCopy() {
+    for (String usual : List.of("/kv/mood", "/kv/mood?consistency=linearizable")) {
+      Reply newest = cluster.worker(1).send("GET", usual);
+      assertThat(newest.text()).isEqualTo("happy");
+      assertThat(newest.header("Kitten-Copy")).isNull();
+      assertThat(newest.header("Kitten-Staleness-Ms")).isNull();
     }
   }
 }

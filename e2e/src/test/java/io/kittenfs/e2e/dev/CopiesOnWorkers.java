@@ -1,7 +1,8 @@
 package io.kittenfs.e2e.dev;
 
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.http.Reply;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,11 +24,25 @@ public final class CopiesOnWorkers {
     return roles;
   }
 
-  /** Stores a value under {@code key0} to {@code key19}. Retries each until it succeeds. */
-  public static void store(DevNode node, String value) {
+  /** Stores twenty keys, so that each group has some. */
+  public static void store(DevCluster cluster, DevNode node, String value) {
     for (int key = 0; key < 20; key++) {
-      String target = "/kv/key" + key;
-      await().until(() -> node.send("PUT", target, value).status() < 300);
+      put(cluster, node, "key" + key, value);
     }
+  }
+
+  /** Stores a value through a node. */
+  public static void put(DevCluster cluster, DevNode node, String key, String value) {
+    Reply reply = cluster.acrossElections(() -> node.send("PUT", "/kv/" + key, value));
+    assertThat(reply.status()).as(reply.text()).isIn(200, 201);
+  }
+
+  /** Reads a value through a node. */
+  public static void assertStored(DevCluster cluster, DevNode node, String key, String value) {
+    Reply reply = cluster.acrossElections(() -> node.send("GET", "/kv/" + key));
+    // Compared as a whole, so that a failure does not print a large value.
+    assertThat(reply.text().equals(value))
+        .as("the value of %s, with status %d", key, reply.status())
+        .isTrue();
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.io.Closer;
 import io.kittenfs.e2e.cluster.SlotCounts;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.SideBySide;
+import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
@@ -36,20 +37,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
  * A master and workers in one Java process: the servers that the jars start, on loopback, each with
- * its LevelDB in a directory, connected by a {@link DevNetwork}. A breakpoint stops all of them,
- * and they start much faster than processes. Tests of the death, memory, command line or log of a
- * node still need processes.
+ * its LevelDB in a directory. A breakpoint stops all of them, and they start much faster than
+ * processes. Tests of the death, memory, command line or log of a node still need processes.
  *
- * <p>Each node opens its connections with a socket factory that was passed in. So the network knows
- * both ends of each connection, and can cut real connections with real bytes on them, while the
- * nodes use their own client, timeouts and pool. A proxy in front of each node would not know the
- * sender, and an interceptor would replace parts that must be tested.
+ * <p>Faults of the network, and whatever waits for timeouts, belong in the simulation.
  *
  * <p>By default, nothing is synced, because no power is lost. Thread-safe, except for adding
  * workers.
@@ -79,7 +77,7 @@ public final class DevCluster implements AutoCloseable {
   private final InstantSource clock;
   private final IntSupplier ports;
   private final Optional<ClusterSecret> secret;
-  private final DevNetwork network = new DevNetwork();
+
   private final DevNode master;
   private final List<DevNode> workers = new CopyOnWriteArrayList<>();
 
@@ -163,21 +161,17 @@ public final class DevCluster implements AutoCloseable {
     return startWithThreeCopies(directory, workers, usual -> usual, REPLACED_AFTER);
   }
 
-  /**
-   * Starts a master and workers that require a token or {@link GuardedRoutes#SECRET}.
-   *
-   * @param copies of each value
-   */
-  public static DevCluster startGuarded(Path directory, int workers, int copies) {
+  /** Starts a master and workers that require a token or {@link GuardedRoutes#SECRET}. */
+  public static DevCluster startGuarded(Path directory, int workers) {
     DevCluster cluster =
         new DevCluster(
             directory,
             InstantSource.system(),
             LeasedPorts::next,
-            copies,
+            1,
             REPLACE_AFTER,
             Optional.of(GuardedRoutes.CLUSTER));
-    return start(cluster, workers, copies == 1 ? usual -> usual : WorkerInProcess::synced);
+    return start(cluster, workers, usual -> usual);
   }
 
   private static DevCluster startWithThreeCopies(
@@ -309,9 +303,7 @@ public final class DevCluster implements AutoCloseable {
         port,
         mustStop ->
             MasterServer.start(
-                settings,
-                () -> clock.instant().plus(ahead.get()),
-                new SystemMachine(network.peersOf(() -> port))));
+                settings, () -> clock.instant().plus(ahead.get()), new SystemMachine()));
   }
 
   /** Starts another worker with an empty directory, and waits until it has the next index. */
@@ -349,9 +341,8 @@ public final class DevCluster implements AutoCloseable {
                     LeasedPorts.next(),
                     clock)
                 .guardedBy(secret));
-    DevNode worker =
-        new DevNode(setup.port(), mustStop -> setup.start(mustStop, network.peersOf(setup::port)));
-    network.knowAlso(worker, setup.raftPort());
+    DevNode worker = new DevNode(setup.port(), setup::start);
+
     worker.start();
     workers.add(worker);
     return worker;
@@ -374,9 +365,9 @@ public final class DevCluster implements AutoCloseable {
     return nodes;
   }
 
-  /** The network between the nodes. */
-  public DevNetwork network() {
-    return network;
+  /** Sends a request for a key with three copies, and repeats it only after {@link Elections}. */
+  public Reply acrossElections(Supplier<Reply> request) {
+    return new Elections(() -> master.send("GET", "/groups").json()).send(request, Reply::status);
   }
 
   /**
@@ -461,14 +452,14 @@ public final class DevCluster implements AutoCloseable {
     SideBySide.forEach(workers, DevNode::stop);
   }
 
-  /** Repairs the network, so that no node waits for it, and stops all nodes. */
+  /** Stops all nodes. */
   @Override
   public void close() {
-    network.heal();
+
     Closer parts = Closer.create();
     parts.register(master::stop);
     parts.register(this::stopWorkers);
-    parts.register(network::close);
+
     try {
       parts.close();
     } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.dev;
 
-import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
@@ -10,13 +9,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * A master or a worker of a {@link DevCluster}: a real server in this process, which keeps its port
  * when it restarts. Thread-safe.
  */
-public final class DevNode implements DevNetwork.Place, AutoCloseable {
+public final class DevNode implements AutoCloseable {
   /** Starts a server with the existing data. */
   @FunctionalInterface
   interface Starter {
@@ -87,7 +85,7 @@ public final class DevNode implements DevNetwork.Place, AutoCloseable {
     return Optional.ofNullable(reasonToStop);
   }
 
-  @Override
+  /** The port, which never changes. */
   public int port() {
     return port;
   }
@@ -97,7 +95,7 @@ public final class DevNode implements DevNetwork.Place, AutoCloseable {
     return "http://127.0.0.1:" + port;
   }
 
-  /** A client of this node, which is not affected by network faults. */
+  /** A client of this node. */
   public RawClient client() {
     return new RawClient(port);
   }
@@ -110,16 +108,6 @@ public final class DevNode implements DevNetwork.Place, AutoCloseable {
   /** Sends a request with a body, with all rights. */
   public Reply send(String method, String target, String body) {
     return client().sendText(method, target, body, GuardedRoutes.bearer(GuardedRoutes.SECRET));
-  }
-
-  /**
-   * Repeats a request until it gets neither 503 nor 504. On a busy machine a group of three copies
-   * may hold an election at any time.
-   */
-  public Reply served(Function<RawClient, Reply> request) {
-    return await()
-        .until(
-            () -> request.apply(client()), reply -> reply.status() != 503 && reply.status() != 504);
   }
 
   /** The index of this worker; -1 if it has none yet. */

@@ -34,15 +34,9 @@ public final class SharedCluster implements BeforeAllCallback {
     return new SharedCluster("one copy", directory -> DevCluster.start(directory, 2));
   }
 
-  /** Three workers, and three copies of each value. */
-  public static SharedCluster withThreeCopies() {
-    return new SharedCluster(
-        "three copies", directory -> DevCluster.startWithThreeCopies(directory, 3));
-  }
-
   /** Two workers, one copy of each value, and a secret. */
   public static SharedCluster guarded() {
-    return new SharedCluster("guarded", directory -> DevCluster.startGuarded(directory, 2, 1));
+    return new SharedCluster("guarded", directory -> DevCluster.startGuarded(directory, 2));
   }
 
   /** The running cluster and its directory, which JUnit closes after the last test. */

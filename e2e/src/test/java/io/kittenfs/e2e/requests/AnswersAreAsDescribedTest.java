@@ -49,7 +49,7 @@ class AnswersAreAsDescribedTest {
 
   @Test
   void onEachRoute(@TempDir Path directory) throws IOException {
-    try (DevCluster cluster = DevCluster.startGuarded(directory, 2, 1);
+    try (DevCluster cluster = DevCluster.startGuarded(directory, 2);
         Connection master = new Connection(cluster.master().port());
         Connection worker = new Connection(cluster.worker(0).port())) {
       for (int number = 0; number < REQUESTS; number++) {

@@ -53,7 +53,7 @@ class MalformedRequestsTest {
   void areAnsweredAndDoNoHarm(@TempDir Path directory) throws Exception {
     System.out.println("seed " + seed);
     try (LogOutput log = LogOutput.kept();
-        DevCluster cluster = DevCluster.startGuarded(directory, 2, 1)) {
+        DevCluster cluster = DevCluster.startGuarded(directory, 2)) {
       keep(cluster);
 
       sendAll(cluster);

@@ -1,5 +1,7 @@
 package io.kittenfs.e2e.simulation;
 
+import io.kittenfs.fixture.BitRot;
+import io.kittenfs.fixture.FilesBelow;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +25,7 @@ final class Faults {
   /** When the last fault ends. */
   private long end;
 
-  /** Whether every value has three copies, and no worker has lost its disk. */
+  /** Whether every value has three copies, and no worker has lost data. */
   private boolean mayLoseDisk;
 
   private final int copies;
@@ -44,11 +46,21 @@ final class Faults {
     this.mayLoseDisk = copies == 3;
   }
 
+  /** Causes the first fault: often a loss of data, for which the cluster is seldom calm later. */
+  void first() {
+    Host worker = any(cluster.workers());
+    switch (random.nextInt(5)) {
+      case 0, 1 -> loseDisk(worker);
+      case 2 -> damageValue(worker);
+      default -> next();
+    }
+  }
+
   /** Causes one fault. */
   void next() {
     Host node = any(cluster.nodes());
     Host worker = any(cluster.workers());
-    switch (random.nextInt(14)) {
+    switch (random.nextInt(18)) {
       case 0, 1 -> crash(node, false);
       case 2 -> cutPowerDuringWrite(node);
       case 3 -> cluster.nodes().forEach(host -> crash(host, true));
@@ -59,6 +71,9 @@ final class Faults {
       case 10 -> drain(random.nextInt(cluster.workers().size()));
       case 11 -> changeCopies();
       case 12 -> loseDisk(cluster.master());
+      case 13, 14 -> stop(node);
+      case 15 -> fillDisk(worker);
+      case 16 -> damageValue(worker);
       default -> loseDisk(worker);
     }
   }
@@ -128,17 +143,52 @@ final class Faults {
     host.process().freeze(length);
   }
 
-  /** Clients still reach it. */
   private void isolate(Host host) {
-    Duration length = length();
-    cluster.note(host + " is cut off for " + length.toMillis() + " ms");
     happened.accept("partitions");
-    for (Host other : cluster.nodes()) {
-      if (!other.equals(host)) {
-        cluster.network().cut(host, other, length);
-        cluster.network().cut(other, host, length);
-      }
+    cluster.isolate(host, length());
+  }
+
+  private void stop(Host host) {
+    if (down.add(host)) {
+      happened.accept("orderly stops");
+      cluster
+          .test()
+          .threads("operator")
+          .execute(
+              () -> {
+                cluster.stop(host);
+                restartLater(host);
+              });
     }
+  }
+
+  private void fillDisk(Host host) {
+    Duration length = length();
+    cluster.note("the disk of " + host + " is full for " + length.toMillis() + " ms");
+    happened.accept("full disks");
+    host.disk().fill();
+    cluster.test().after(length, host.disk()::enlarge);
+  }
+
+  /** Instead of a lost disk, so that the value keeps one good copy. */
+  private void damageValue(Host host) {
+    if (mayLoseDisk && isCalm()) {
+      FilesBelow.blobs(host.disk().data()).stream()
+          .filter(file -> file.toFile().length() > 0)
+          .findFirst()
+          .ifPresent(
+              file -> {
+                cluster.note(host + " has a damaged file " + file.getFileName());
+                happened.accept("damaged values");
+                simulator.journal().allowErrors("is damaged");
+                BitRot.flip(file);
+                mayLoseDisk = false;
+              });
+    }
+  }
+
+  private boolean isCalm() {
+    return isOver() && cluster.unrest().isEmpty();
   }
 
   private void cutLink(Host one, Host other) {
@@ -185,7 +235,7 @@ final class Faults {
   /** Only while nothing else is wrong, so that others have all that it had. */
   private void loseDisk(Host host) {
     boolean isMaster = host.equals(cluster.master());
-    if ((isMaster || mayLoseDisk) && isOver() && cluster.unrest().isEmpty()) {
+    if ((isMaster || mayLoseDisk) && isCalm()) {
       // Large values are then still on their way when the disk is lost.
       cluster.network().congest(CONGESTION);
       cluster.client().pause(CONGESTION);

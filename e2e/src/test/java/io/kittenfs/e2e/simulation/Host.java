@@ -1,5 +1,7 @@
 package io.kittenfs.e2e.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.client.Connections;
 import io.kittenfs.client.SmallValue;
@@ -18,6 +20,8 @@ import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -44,16 +48,19 @@ final class Host {
   private final SimulatedNetwork network;
   private final Simulator simulator;
   private final Program program;
-  private final Duration clockError;
+  private Duration clockError;
   private SimulatedDisk disk;
   private SimulatedProcess process;
   private RoutesInMemory routes;
   private boolean hasPower = true;
 
+  /** Closes the node of the present process, once it has started. */
+  private CompletableFuture<Closeable> node;
+
   /** Starts the node of a host. */
   @FunctionalInterface
   interface Program {
-    void start(Host host, Machine machine) throws IOException;
+    Closeable start(Host host, Machine machine) throws IOException;
   }
 
   Host(String name, int port, SimulatedNetwork network, SimulatedDisk disk, Program program) {
@@ -80,6 +87,11 @@ final class Host {
     return () -> EPOCH.plus(clockError).plusNanos(simulator.now());
   }
 
+  /** Sets how far its wall clock is ahead. */
+  void setClockError(Duration ahead) {
+    clockError = ahead;
+  }
+
   SimulatedDisk disk() {
     return disk;
   }
@@ -98,7 +110,11 @@ final class Host {
   }
 
   void answer(ExchangeInMemory exchange) {
-    routes.answer(exchange);
+    if (isServing()) {
+      routes.answer(exchange);
+    } else {
+      exchange.abort(new EOFException());
+    }
   }
 
   /** Starts a process, and returns its machine. */
@@ -107,17 +123,43 @@ final class Host {
     hasPower = true;
     process = new SimulatedProcess(simulator, name);
     Machine machine = new OfProcess(process);
+    node = new CompletableFuture<>();
     process
         .threads("start")
         .execute(
             () -> {
               try {
-                program.start(this, machine);
+                node.complete(program.start(this, machine));
               } catch (IOException e) {
                 throw new UncheckedIOException(e);
               }
             });
     return machine;
+  }
+
+  /**
+   * Closes the node, as SIGTERM does, and then ends its process.
+   *
+   * @param survivor the process of the calling task, which waits for that
+   */
+  void stop(SimulatedProcess survivor) {
+    Closeable started = survivor.join(node);
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    process
+        .threads("shutdown")
+        .execute(
+            () -> {
+              try {
+                started.close();
+                closed.complete(null);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+    assertThat(survivor.awaitUninterruptibly(closed, Duration.ofMinutes(3)))
+        .withFailMessage("%s does not stop", name)
+        .isTrue();
+    crash(false, survivor);
   }
 
   /**
@@ -146,8 +188,9 @@ final class Host {
   }
 
   /** The host, as one process sees it. */
-  private final class OfProcess implements Machine, Port, Port.Service, Connections {
+  private final class OfProcess implements Machine, Port, Connections {
     private final SimulatedProcess own;
+    private Duration stopTimeout;
 
     OfProcess(SimulatedProcess own) {
       this.own = own;
@@ -170,6 +213,7 @@ final class Host {
 
     @Override
     public Port listen(HttpSettings settings) {
+      stopTimeout = settings.stopTimeout();
       return this;
     }
 
@@ -183,12 +227,7 @@ final class Host {
         NodeTls tls, Supplier<NodeIdentity> self, AccessControl control, Consumer<Routes> adding) {
       own.requireAlive();
       routes = new RoutesInMemory(self, control, adding, own.threads("http"));
-      return this;
-    }
-
-    @Override
-    public List<String> routes() {
-      throw new UnsupportedOperationException();
+      return new Server(own, stopTimeout);
     }
 
     @Override
@@ -218,8 +257,38 @@ final class Host {
       return own.threads("forwarding");
     }
 
-    /** A simulated process ends only by a crash. */
+    /** Aborts the requests that the process has sent. */
     @Override
-    public void close() {}
+    public void close() {
+      List.copyOf(network.openRequests()).forEach(request -> request.abortIfSentBy(own));
+    }
+  }
+
+  /** The HTTP server of one process. */
+  private final class Server implements Port.Service {
+    private final SimulatedProcess own;
+
+    private final Duration stopTimeout;
+
+    Server(SimulatedProcess own, Duration stopTimeout) {
+      this.stopTimeout = stopTimeout;
+      this.own = own;
+    }
+
+    @Override
+    public List<String> routes() {
+      throw new UnsupportedOperationException();
+    }
+
+    /** Accepts no more requests, and waits for those in flight. */
+    @Override
+    public void close() {
+      own.requireAlive();
+      routes = null;
+      long end = simulator.now() + stopTimeout.toNanos();
+      while (simulator.now() < end && !network.openPaths(own).isEmpty()) {
+        own.sleepUninterruptibly(Duration.ofMillis(20));
+      }
+    }
   }
 }

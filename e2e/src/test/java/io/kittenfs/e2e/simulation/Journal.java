@@ -4,14 +4,20 @@ import java.io.Closeable;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /** What the processes of one simulation log, and the faults, with their virtual times. */
 final class Journal {
   private final LongSupplier nanos;
   private final List<String> lines = new ArrayList<>();
+
+  /** Words in the errors that the faults of this simulation explain. */
+  private final Set<String> expected = new HashSet<>();
 
   Journal(LongSupplier nanos) {
     this.nanos = nanos;
@@ -46,5 +52,24 @@ final class Journal {
 
   List<String> lines() {
     return List.copyOf(lines);
+  }
+
+  /** Allows nodes to log errors that contain these words. */
+  void allowErrors(String... words) {
+    expected.addAll(List.of(words));
+  }
+
+  List<String> unexpectedErrors() {
+    return IntStream.range(0, lines.size())
+        .filter(i -> lines.get(i).contains(": ERROR "))
+        // With the next line, which has the cause.
+        .mapToObj(i -> String.join("\n", lines.subList(i, Math.min(i + 2, lines.size()))))
+        .filter(error -> expected.stream().noneMatch(error::contains))
+        .toList();
+  }
+
+  /** The number of lines that contain these words. */
+  long count(String words) {
+    return lines.stream().filter(line -> line.contains(words)).count();
   }
 }

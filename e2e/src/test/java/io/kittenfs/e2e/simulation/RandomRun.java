@@ -68,6 +68,8 @@ final class RandomRun {
             .toList();
     CompletableFuture<Void> archiving = CompletableFuture.runAsync(() -> archive(cluster), threads);
     Faults causes = new Faults(cluster, copies, faults::add);
+    cluster.client().pause(simulator.between(1000, 5000));
+    causes.first();
     while (clients.stream().noneMatch(CompletableFuture::isDone)) {
       cluster.client().pause(simulator.between(0, 5000));
       causes.next();

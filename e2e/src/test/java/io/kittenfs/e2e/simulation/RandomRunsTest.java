@@ -23,10 +23,11 @@ class RandomRunsTest {
     }
   }
 
+  /** The full tier has enough seeds to find each of the planted faults. */
   @Test
   @Tag("seeds")
   void nothingIsLostOrStale() throws IOException {
-    for (long seed : Effort.seeds(1).toArray()) {
+    for (long seed : Effort.seeds(3).toArray()) {
       assertThat(run(seed).carriedOut()).as("requests that were carried out").isGreaterThan(100);
     }
   }

@@ -69,9 +69,8 @@ class RecoveryTest {
         3,
         test -> {
           recoverWithWorker2(test);
-          test.await(
-              "a PUT",
-              () -> test.cluster().client().put(test.worker(2), "key7", "lost").status() == 200);
+          test.assertStoredOn(2);
+          assertThat(test.client().put(test.worker(2), "key7", "lost").status()).isEqualTo(200);
           test.kill(2);
           test.awaitDown(2);
 

@@ -65,7 +65,7 @@ class RemediesTest {
         copies,
         test -> {
           test.put("kept", Scenario.LARGE);
-          test.worker(0).disk().resize(0);
+          test.worker(0).disk().fill();
           test.addWorker();
           follow(test, "disk-nearly-full");
           awaitNoProblem(test);

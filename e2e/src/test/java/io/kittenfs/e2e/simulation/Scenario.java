@@ -3,11 +3,12 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.e2e.dev.Elections;
 import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
 import io.kittenfs.fixture.Effort;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,9 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -34,35 +32,56 @@ final class Scenario {
 
   private final SimulatedCluster cluster;
   private final SimulatedClient client;
+  private final Elections elections;
 
   /** What the cluster has acknowledged. */
   private final Map<String, String> stored = new TreeMap<>();
 
+  /** What a test does. */
+  @FunctionalInterface
+  interface Steps {
+    void run(Scenario test) throws IOException;
+  }
+
   private Scenario(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.client = cluster.client();
+    this.elections = new Elections(this::groups, this::await);
   }
 
   /** Runs steps on a cluster at rest, once for each seed that the effort asks for. */
-  static void play(Path directory, int copies, int workers, Consumer<Scenario> steps)
-      throws IOException {
+  static void play(Path directory, int copies, int workers, Steps steps) throws IOException {
     Closeable logs = Journal.captureLogs();
     try (logs) {
       for (long seed : Effort.seeds(1).toArray()) {
         new Simulation(seed)
-            .run(directory, copies, cluster -> steps.accept(new Scenario(cluster).with(workers)));
+            .run(directory, copies, cluster -> new Scenario(cluster).play(workers, steps));
       }
     }
   }
 
-  private Scenario with(int workers) {
+  private void play(int workers, Steps steps) {
     IntStream.range(0, workers).forEach(worker -> addWorker());
-    awaitRest();
-    return this;
+    if (workers > 0) {
+      awaitRest();
+    }
+    try {
+      steps.run(this);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   SimulatedCluster cluster() {
     return cluster;
+  }
+
+  SimulatedClient client() {
+    return client;
+  }
+
+  Journal journal() {
+    return cluster.simulator().journal();
   }
 
   Host worker(int index) {
@@ -82,8 +101,15 @@ final class Scenario {
     cluster.crash(worker(worker), false);
   }
 
+  /** Stops a worker in an orderly way. */
+  void stop(int worker) {
+    cluster.stop(worker(worker));
+  }
+
+  /** Starts a worker, and waits until it listens. */
   void start(int worker) {
     worker(worker).start();
+    await("worker " + worker + " to listen", worker(worker)::isServing);
   }
 
   /** Sends a request without a body to the master. */
@@ -91,9 +117,22 @@ final class Scenario {
     return client.ask(cluster.master(), method, target);
   }
 
-  /** Repeats such a request until it succeeds. */
+  /** The same, to a worker. */
+  Reply ask(int worker, String method, String target, String... headers) {
+    return client.ask(worker(worker), method, target, headers);
+  }
+
+  /**
+   * Gives the master an order. It answers 409 until heartbeats have told it that the order is safe.
+   */
   void order(String method, String target) {
-    awaitReply(() -> ask(method, target), Scenario::isSuccess);
+    await(
+        "the master to accept " + method + " " + target,
+        () -> {
+          Reply reply = ask(method, target);
+          assertThat(reply.status()).as("%s", reply).isIn(200, 202, 409);
+          return reply.status() != 409;
+        });
   }
 
   void pause(Duration length) {
@@ -101,13 +140,22 @@ final class Scenario {
   }
 
   void await(String what, BooleanSupplier condition) {
+    await(what, LOOK, condition);
+  }
+
+  void await(String what, Duration interval, BooleanSupplier condition) {
     long end = cluster.simulator().now() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(cluster.simulator().now())
           .withFailMessage("Waited in vain for %s", what)
           .isLessThan(end);
-      pause(LOOK);
+      pause(interval);
     }
+  }
+
+  /** Waits until the master reports that all keys can be reached. */
+  void awaitReady() {
+    await("a ready cluster", () -> ask("GET", "/ready").status() == 200);
   }
 
   void awaitRest() {
@@ -126,7 +174,8 @@ final class Scenario {
   }
 
   void put(String key, String value) {
-    awaitReply(() -> client.put(cluster.master(), key, value), Scenario::isSuccess);
+    Reply reply = elections.send(() -> client.put(cluster.master(), key, value), Reply::status);
+    assertThat(reply.status()).as("%s", reply).isIn(200, 201);
     stored.put(key, value);
   }
 
@@ -142,28 +191,32 @@ final class Scenario {
         .containsExactlyElementsOf(stored.keySet());
   }
 
-  /** The first response that is more than a refusal for now. */
   private Reply read(int worker, String target) {
-    return awaitReply(
-        () -> client.ask(worker(worker), "GET", target), status -> status != 0 && status != 503);
+    return elections.send(() -> ask(worker, "GET", target), Reply::status);
   }
 
-  private static boolean isSuccess(int status) {
-    return status / 100 == 2;
+  JsonNode groups() {
+    return ask("GET", "/groups").json();
   }
 
-  /** Repeats a request until its status is as wanted. */
-  @CanIgnoreReturnValue
-  private Reply awaitReply(Supplier<Reply> request, IntPredicate wanted) {
-    long end = cluster.simulator().now() + PATIENCE.toNanos();
-    while (true) {
-      Reply reply = request.get();
-      if (wanted.test(reply.status())) {
-        return reply;
-      }
-      assertThat(cluster.simulator().now()).withFailMessage("Still %s", reply).isLessThan(end);
-      pause(LOOK);
-    }
+  /** The roles of a worker's copies of replicated groups. */
+  Set<String> roles(int worker) {
+    return Set.copyOf(ask(worker, "GET", "/stats").json().path("groups").findValuesAsText("role"));
+  }
+
+  void awaitRoles(int worker, String... roles) {
+    await(
+        "the roles " + List.of(roles) + " on worker " + worker,
+        () -> roles(worker).equals(Set.of(roles)));
+  }
+
+  /** A key whose group this worker leads. */
+  String keyOf(int worker) {
+    return IntStream.range(0, 1000)
+        .mapToObj(number -> "key" + number)
+        .filter(key -> ask("GET", "/explain/" + key).json().at("/owner/index").asInt(-1) == worker)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The types of the problems that the master names. */
@@ -174,7 +227,7 @@ final class Scenario {
   /** The members of each replicated group. */
   List<Set<Integer>> members() {
     List<Set<Integer>> groups = new ArrayList<>();
-    for (JsonNode group : ask("GET", "/groups").json()) {
+    for (JsonNode group : groups()) {
       if (group.path("kind").asText().equals("replicated")) {
         Set<Integer> members = new TreeSet<>();
         group.get("members").forEach(copy -> members.add(copy.get("worker").asInt()));

@@ -14,6 +14,7 @@ import io.kittenfs.e2e.cluster.KeySender;
 import io.kittenfs.e2e.cluster.Payload;
 import io.kittenfs.e2e.history.Answer;
 import io.kittenfs.e2e.history.Request;
+import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
@@ -22,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.eclipse.jetty.client.BytesRequestContent;
 
 /** Sends the requests of users and operators. It runs on a host that never fails. */
@@ -39,7 +41,10 @@ final class SimulatedClient implements KeySender {
   SimulatedClient(Machine machine) {
     this.http =
         new NodeClient(
-                Optional::empty, Optional.empty(), machine.connect(null), machine.scheduler())
+                Optional::empty,
+                Optional.of(GuardedRoutes.CLUSTER),
+                machine.connect(null),
+                machine.scheduler())
             .http();
   }
 
@@ -99,7 +104,17 @@ final class SimulatedClient implements KeySender {
    *
    * @param status 0 if none arrived
    */
-  record Reply(int status, String text) {
+  record Reply(int status, String text, UnaryOperator<String> headers) {
+    /** Null if it is missing. */
+    String header(String name) {
+      return headers.apply(name);
+    }
+
+    @Override
+    public String toString() {
+      return status + " " + text;
+    }
+
     JsonNode json() {
       try {
         return JSON.readTree(text);
@@ -109,35 +124,43 @@ final class SimulatedClient implements KeySender {
     }
   }
 
-  /** Sends a request without a body. */
-  Reply ask(Host host, String method, String target) {
-    return ask(request(host.url(), method, target));
+  /** Sends a request without a body. Headers have the form {@code Name: value}. */
+  Reply ask(Host host, String method, String target, String... headers) {
+    return ask(request(host.url(), method, target), headers);
   }
 
   /** Reads the events of a feed until it ends. */
   Reply follow(Host host, String target) {
-    return ask(
-        request(host.url(), "GET", target)
-            .headers(fields -> fields.put("Accept", "text/event-stream")));
+    return ask(host, "GET", target, "Accept: text/event-stream");
   }
 
-  /** Stores a value. */
-  Reply put(Host host, String key, String value) {
-    return ask(
-        request(host.url(), "PUT", "/kv/" + key)
-            .body(new BytesRequestContent(value.getBytes(StandardCharsets.UTF_8))));
+  /** Stores a value of the cluster. */
+  Reply put(Host host, String key, String value, String... headers) {
+    return putAt(host, "/kv/" + key, value, headers);
   }
 
-  private Reply ask(org.eclipse.jetty.client.Request request) {
+  Reply putAt(Host host, String target, String value, String... headers) {
+    return ask(
+        request(host.url(), "PUT", target)
+            .body(new BytesRequestContent(value.getBytes(StandardCharsets.UTF_8))),
+        headers);
+  }
+
+  private Reply ask(org.eclipse.jetty.client.Request request, String... headers) {
+    for (String header : headers) {
+      String[] parts = header.split(": ", 2);
+      request.headers(fields -> fields.put(parts[0], parts[1]));
+    }
     try (NodeStream response = http.send(request, PATIENCE)) {
       Reply reply =
           new Reply(
               response.status(),
-              new String(response.body().readAllBytes(), StandardCharsets.UTF_8));
+              new String(response.body().readAllBytes(), StandardCharsets.UTF_8),
+              response::header);
       assertThat(reply.status()).as(reply.text()).isNotEqualTo(500);
       return reply;
     } catch (IOException e) {
-      return new Reply(0, "{}");
+      return new Reply(0, "{}", name -> null);
     }
   }
 

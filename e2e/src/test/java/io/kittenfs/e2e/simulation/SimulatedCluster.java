@@ -2,6 +2,7 @@ package io.kittenfs.e2e.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
@@ -12,6 +13,7 @@ import io.kittenfs.raft.FakeLibrary;
 import io.kittenfs.worker.WorkerOnMachine;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A master and its workers on simulated hosts, with the settings of the command line. */
+/** A master and its workers on simulated hosts, with a secret and the default settings. */
 final class SimulatedCluster {
   /** So short that members are replaced during faults. */
   private static final Duration REPLACE_AFTER = Duration.ofSeconds(12);
@@ -31,6 +33,7 @@ final class SimulatedCluster {
 
   private final Simulator simulator;
   private final Path directory;
+  private final Path secret;
   private final int copies;
   private final SimulatedNetwork network;
   private final FakeLibrary consensus;
@@ -46,13 +49,16 @@ final class SimulatedCluster {
    * @param directory for the files of all hosts
    * @param copies of each value
    */
-  SimulatedCluster(Simulator simulator, Path directory, int copies) {
+  SimulatedCluster(Simulator simulator, Path directory, int copies) throws IOException {
     this.simulator = simulator;
     this.directory = directory;
+    // Only its owner can read a temporary file.
+    this.secret =
+        Files.writeString(Files.createTempFile(directory, "secret", ""), GuardedRoutes.SECRET);
     this.copies = copies;
     this.network = new SimulatedNetwork(simulator);
     this.consensus = new FakeLibrary(simulator.random());
-    this.users = new Host("test", 2000, network, emptyDisk(), (host, machine) -> {});
+    this.users = new Host("test", 2000, network, emptyDisk(), (host, machine) -> () -> {});
     this.client = new SimulatedClient(users.start());
     this.master = new Host("master", 3000, network, emptyDisk(), this::startMaster);
     master.start();
@@ -63,53 +69,53 @@ final class SimulatedCluster {
   }
 
   private static HttpSettings http(Host host) {
-    return new HttpSettings(host.url().host(), host.url().port(), Set.of());
+    return new HttpSettings(host.url().host(), host.url().port(), Set.of())
+        .withSecret(Optional.of(GuardedRoutes.CLUSTER));
   }
 
-  private void startMaster(Host host, Machine machine) throws IOException {
-    Closeable unused =
-        MasterServer.start(
-            new MasterServer.Settings(
-                http(host),
-                host.disk().data(),
-                EngineChoice.AUTO,
-                Fsync.ALWAYS,
-                0,
-                MasterTimes.USUAL,
-                false,
-                true,
-                REPLACE_AFTER,
-                OptionalInt.of(copies),
-                MasterServer.Settings.MAX_GROUPS,
-                MasterServer.Settings.KEEP_DELETED),
-            host.clock(),
-            machine);
+  private Closeable startMaster(Host host, Machine machine) throws IOException {
+    return MasterServer.start(
+        new MasterServer.Settings(
+            http(host),
+            host.disk().data(),
+            EngineChoice.AUTO,
+            Fsync.ALWAYS,
+            0,
+            MasterTimes.USUAL,
+            false,
+            true,
+            REPLACE_AFTER,
+            OptionalInt.of(copies),
+            MasterServer.Settings.MAX_GROUPS,
+            MasterServer.Settings.KEEP_DELETED),
+        host.clock(),
+        machine);
   }
 
-  private void startWorker(Host host, Machine machine) throws IOException {
-    Closeable unused =
-        WorkerOnMachine.start(
-            io.kittenfs.worker.Main.settings(
-                Map.of(),
-                "--port=" + host.url().port(),
-                "--raft-port=" + host.raftPort(),
-                "--master=" + master.url(),
-                "--min-free=" + SimulatedDisk.MIN_FREE,
-                "--data=" + host.disk().data()),
-            host.clock(),
-            reason -> simulator.fail(new AssertionError(host + " must stop: " + reason)),
-            machine,
-            host.disk()::usableBytes,
-            (settings, addresses, scheduler) ->
-                consensus.listen(
-                    settings,
-                    addresses,
-                    scheduler,
-                    (port, arrival) -> {
-                      if (((SimulatedProcess) scheduler).isAlive()) {
-                        network.sendOnce(host, port, arrival);
-                      }
-                    }));
+  private Closeable startWorker(Host host, Machine machine) throws IOException {
+    return WorkerOnMachine.start(
+        io.kittenfs.worker.Main.settings(
+            Map.of(),
+            "--cluster-secret-file=" + secret,
+            "--port=" + host.url().port(),
+            "--raft-port=" + host.raftPort(),
+            "--master=" + master.url(),
+            "--min-free=" + SimulatedDisk.MIN_FREE,
+            "--data=" + host.disk().data()),
+        host.clock(),
+        reason -> simulator.fail(new AssertionError(host + " must stop: " + reason)),
+        machine,
+        host.disk()::usableBytes,
+        (settings, addresses, scheduler) ->
+            consensus.listen(
+                settings,
+                addresses,
+                scheduler,
+                (port, arrival) -> {
+                  if (((SimulatedProcess) scheduler).isAlive()) {
+                    network.sendOnce(host, port, arrival);
+                  }
+                }));
   }
 
   /** Starts a worker with an empty disk. */
@@ -130,6 +136,20 @@ final class SimulatedCluster {
     if (losesPower) {
       consensus.losePower(host.raftPort());
     }
+  }
+
+  /** Stops the node of a host in an orderly way, and waits for its end. */
+  void stop(Host host) {
+    note(host + " is stopped");
+    host.stop(users.process());
+  }
+
+  /** Cuts a host off from the other nodes. Clients still reach it. */
+  void isolate(Host host, Duration length) {
+    note(host + " is cut off for " + length.toMillis() + " ms");
+    nodes().stream()
+        .filter(other -> !other.equals(host))
+        .forEach(other -> network.partition(host, other, length));
   }
 
   /** Adds a line to the journal. */

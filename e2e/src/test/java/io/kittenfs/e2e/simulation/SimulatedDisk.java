@@ -49,8 +49,23 @@ final class SimulatedDisk {
     size = bytes;
   }
 
+  /** Leaves no free byte. */
+  void fill() {
+    resize(0);
+  }
+
+  /** Ends the limit on its size. */
+  void enlarge() {
+    resize(Long.MAX_VALUE);
+  }
+
+  /** The directory of the copy of a group. */
+  Path copy(int group) {
+    return data().resolve("cluster/" + group);
+  }
+
   long usableBytes() {
-    return size == Long.MAX_VALUE ? size : size - FilesBelow.blobBytes(data());
+    return size == Long.MAX_VALUE || size == 0 ? size : size - FilesBelow.blobBytes(data());
   }
 
   /** The engine of one process, which fails once that has crashed. */

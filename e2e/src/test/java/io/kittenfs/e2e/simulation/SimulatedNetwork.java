@@ -3,6 +3,7 @@ package io.kittenfs.e2e.simulation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.eclipse.jetty.client.HttpClient;
@@ -44,6 +45,14 @@ final class SimulatedNetwork {
     return open;
   }
 
+  /** The paths of the requests that wait for the answer of a process. */
+  List<String> openPaths(SimulatedProcess server) {
+    return open.stream()
+        .filter(request -> request.isFor(server))
+        .map(SimulatedRequest::getPath)
+        .toList();
+  }
+
   void attach(int port, Host host) {
     byPort.put(port, host);
   }
@@ -55,6 +64,17 @@ final class SimulatedNetwork {
   /** Cuts one direction of a link for this long. */
   void cut(Host from, Host to, Duration length) {
     cuts.merge(new Link(from, to), simulator.now() + length.toNanos(), Math::max);
+  }
+
+  /** Cuts both directions. */
+  void partition(Host one, Host other, Duration length) {
+    cut(one, other, length);
+    cut(other, one, length);
+  }
+
+  /** Repairs all links now. */
+  void heal() {
+    cuts.clear();
   }
 
   /** Makes large messages take seconds, for this long. */

@@ -2,6 +2,7 @@ package io.kittenfs.e2e.simulation;
 
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,9 @@ final class SimulatedProcess implements Scheduler {
 
   private boolean isAlive = true;
   private long frozenUntil;
+
+  /** The names of the threads whose next start fails. */
+  private final Set<String> failingThreads = new HashSet<>();
 
   /** Whether the running code is a task. Timers and arriving messages must not wait. */
   private boolean mayWait;
@@ -47,6 +51,11 @@ final class SimulatedProcess implements Scheduler {
   /** Runs nothing for this long, as after SIGSTOP. */
   void freeze(Duration length) {
     frozenUntil = simulator.now() + length.toNanos();
+  }
+
+  /** Lets the next start of a thread with this name fail, as at the system's limit of threads. */
+  void failToStart(String threadName) {
+    failingThreads.add(threadName);
   }
 
   /**
@@ -78,17 +87,21 @@ final class SimulatedProcess implements Scheduler {
 
   @Override
   public Executor threads(String threadName) {
-    return task ->
-        after(
-            threadDelay(),
-            () -> {
-              mayWait = true;
-              try {
-                task.run();
-              } finally {
-                mayWait = false;
-              }
-            });
+    return task -> {
+      if (failingThreads.remove(threadName)) {
+        throw new OutOfMemoryError("unable to create native thread");
+      }
+      after(
+          threadDelay(),
+          () -> {
+            mayWait = true;
+            try {
+              task.run();
+            } finally {
+              mayWait = false;
+            }
+          });
+    };
   }
 
   /** Usually microseconds, but a busy machine lets some threads wait. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.channels.AsynchronousCloseException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -133,7 +134,9 @@ final class SimulatedRequest extends HttpRequest {
     if (body == null) {
       return new ExchangeInMemory.Head(getMethod(), getPath(), getQuery(), fields, 0);
     }
-    fields.put(HttpHeader.CONTENT_TYPE, body.getContentType());
+    if (!fields.contains(HttpHeader.CONTENT_TYPE)) {
+      fields.put(HttpHeader.CONTENT_TYPE, body.getContentType());
+    }
     if (body.getLength() < 0) {
       fields.put(HttpHeader.TRANSFER_ENCODING, "chunked");
     } else {
@@ -208,6 +211,16 @@ final class SimulatedRequest extends HttpRequest {
       isOver = true;
       getResponseListeners().notifySuccess(response);
       getResponseListeners().notifyComplete(new Result(this, response));
+    }
+  }
+
+  boolean isFor(SimulatedProcess process) {
+    return process.equals(receiver);
+  }
+
+  void abortIfSentBy(SimulatedProcess process) {
+    if (process.equals(sender)) {
+      end(new AsynchronousCloseException());
     }
   }
 

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Runs a script on a simulated cluster, once. No node may log an error. */
+/** Runs a script on a simulated cluster, once. No node may log an unexpected error. */
 final class Simulation {
   private final long seed;
   private final Simulator simulator;
@@ -35,9 +35,7 @@ final class Simulation {
     try {
       SimulatedCluster cluster = new SimulatedCluster(simulator, directory, copies);
       simulator.run(cluster.test(), () -> script.accept(cluster));
-      assertThat(simulator.journal().lines().stream().filter(line -> line.contains(": ERROR ")))
-          .as("errors in the logs")
-          .isEmpty();
+      assertThat(simulator.journal().unexpectedErrors()).as("errors in the logs").isEmpty();
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError(
           "Seed " + seed + " fails; see " + saveJournal() + "\n" + e.getMessage(), e);

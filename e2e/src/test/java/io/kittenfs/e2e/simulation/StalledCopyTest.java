@@ -18,8 +18,8 @@ class StalledCopyTest {
   private static void stall(Scenario test, Duration length) {
     test.fill("first");
     for (int other = 1; other < 3; other++) {
-      test.cluster().network().cut(test.worker(other), test.worker(0), length);
-      test.cluster().network().cut(test.worker(0), test.worker(other), length);
+
+      test.cluster().network().partition(test.worker(0), test.worker(other), length);
     }
     test.put("later", "value");
     test.await("the problem", () -> test.problems().contains("copies-stalled"));

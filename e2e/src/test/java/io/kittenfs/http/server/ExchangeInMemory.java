@@ -33,6 +33,7 @@ public final class ExchangeInMemory implements ServedExchange {
   private Map<String, String> pathParameters = Map.of();
   private ReadableByteChannel rest;
   private int status = 200;
+  private boolean isCommitted;
   private boolean isOver;
 
   /**
@@ -211,7 +212,7 @@ public final class ExchangeInMemory implements ServedExchange {
 
   @Override
   public boolean committed() {
-    return false;
+    return isCommitted;
   }
 
   @Override
@@ -233,6 +234,8 @@ public final class ExchangeInMemory implements ServedExchange {
   @Override
   public void finish(Consumer<Throwable> brokenOff) {
     if (rest != null) {
+      // A real server has sent the head before it reaches the end of a file.
+      isCommitted = true;
       try (InputStream bytes = Channels.newInputStream(rest)) {
         bytes.transferTo(output);
       } catch (IOException | KittenException e) {

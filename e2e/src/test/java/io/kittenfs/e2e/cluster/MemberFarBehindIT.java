@@ -1,5 +1,7 @@
 package io.kittenfs.e2e.cluster;
 
+import static io.kittenfs.e2e.dev.CopiesOnWorkers.assertStored;
+import static io.kittenfs.e2e.dev.CopiesOnWorkers.put;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.roles;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.store;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +11,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.fixture.FilesBelow;
-import io.kittenfs.worker.WorkerInProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -22,21 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
  * complete copies, including the files of large values. Afterwards it is as good as the others.
  */
 @Tag("full")
-class MemberFarBehindTest {
+@Tag("ratis")
+class MemberFarBehindIT {
   private static final String SMALL = "s".repeat(50_000);
   private static final String LARGE = "l".repeat(100_000);
 
   @TempDir private Path directory;
-
-  private static void put(DevNode node, String key, String value) {
-    await().until(() -> node.send("PUT", "/kv/" + key, value).status() < 300);
-  }
-
-  private static void assertStored(DevNode node, String key, String value) {
-    await()
-        .untilAsserted(
-            () -> assertThat(node.send("GET", "/kv/" + key).text().equals(value)).isTrue());
-  }
 
   /** The number of copies that were replaced. Only those have a file that names their database. */
   private long replacedCopies(int worker) {
@@ -76,40 +68,41 @@ class MemberFarBehindTest {
 
   @Test
   void itTakesWholeCopies() throws IOException {
-    try (DevCluster cluster =
-        DevCluster.startWithThreeCopies(directory, 3, WorkerInProcess::withShortPauses)) {
+    try (DevCluster cluster = DevCluster.startWithThreeCopies(directory, 3)) {
       DevNode away = cluster.worker(0);
       DevNode other = cluster.worker(1);
-      put(other, "gone", LARGE);
-      store(other, "before");
+      put(cluster, other, "gone", LARGE);
+      store(cluster, other, "before");
       away.stop();
 
       for (int i = 0; i < 120; i++) {
-        put(other, "small" + i, i + SMALL);
+        put(cluster, other, "small" + i, i + SMALL);
       }
       for (int i = 0; i < 6; i++) {
-        put(other, "large" + i, i + LARGE);
+        put(cluster, other, "large" + i, i + LARGE);
       }
-      await().until(() -> other.send("DELETE", "/kv/gone").status() < 300);
-      store(other, "meanwhile");
+      assertThat(cluster.acrossElections(() -> other.send("DELETE", "/kv/gone")).status())
+          .isIn(204, 404);
+      store(cluster, other, "meanwhile");
       away.start();
       await().until(() -> replacedCopies(0) == 3 && hasAll(cluster, 0));
-      store(other, "after");
+      store(cluster, other, "after");
 
       leadEverything(cluster, 0);
       cluster.worker(2).stop();
       for (int i = 0; i < 120; i++) {
-        assertStored(away, "small" + i, i + SMALL);
+        assertStored(cluster, away, "small" + i, i + SMALL);
       }
       for (int i = 0; i < 6; i++) {
-        assertStored(away, "large" + i, i + LARGE);
+        assertStored(cluster, away, "large" + i, i + LARGE);
       }
       for (int i = 0; i < 20; i++) {
-        assertStored(away, "key" + i, "after");
+        assertStored(cluster, away, "key" + i, "after");
       }
-      assertThat(away.served(it -> it.send("GET", "/kv/gone")).status()).isEqualTo(404);
-      put(away, "small0", "new");
-      assertStored(away, "small0", "new");
+      assertThat(cluster.acrossElections(() -> away.send("GET", "/kv/gone")).status())
+          .isEqualTo(404);
+      put(cluster, away, "small0", "new");
+      assertStored(cluster, away, "small0", "new");
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.kittenfs.e2e.cluster;
 
+import static io.kittenfs.e2e.dev.CopiesOnWorkers.assertStored;
+import static io.kittenfs.e2e.dev.CopiesOnWorkers.put;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.roles;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.store;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code RecoveryTest} simulates more cases.
  */
 @Tag("nightly")
-class RecoveredGroupTest {
+@Tag("ratis")
+class RecoveredGroupIT {
   private static final int FIRST = 65_536;
   private static final String LARGE = "l".repeat(100_000);
 
@@ -33,19 +36,11 @@ class RecoveredGroupTest {
     return cluster.master().send("POST", "/groups/" + group + "/recover" + parameters, "");
   }
 
-  private static void put(DevNode node, String key, String value) {
-    await().until(() -> node.send("PUT", "/kv/" + key, value).status() < 300);
-  }
-
-  private static void assertStored(DevNode node, String key, String value) {
-    await().until(() -> node.send("GET", "/kv/" + key).text().equals(value));
-  }
-
-  private static void assertFilled(DevNode node, String value) {
+  private static void assertFilled(DevCluster cluster, DevNode node, String value) {
     for (int key = 0; key < 20; key++) {
-      assertStored(node, "key" + key, value);
+      assertStored(cluster, node, "key" + key, value);
     }
-    assertStored(node, "large", LARGE);
+    assertStored(cluster, node, "large", LARGE);
   }
 
   /**
@@ -55,8 +50,8 @@ class RecoveredGroupTest {
    */
   private static void storeOnCopiesOf(DevCluster cluster, int worker) {
     DevNode node = cluster.worker(worker);
-    store(node, "before");
-    put(node, "large", LARGE);
+    store(cluster, node, "before");
+    put(cluster, node, "large", LARGE);
     for (int key = 0; key < 20; key++) {
       awaitOnCopyOf(node, worker, "key" + key, "before");
     }
@@ -127,17 +122,17 @@ class RecoveredGroupTest {
       await().until(() -> left.send("PUT", "/kv/key0", "not yet").status() == 503);
 
       recoverAll(cluster, 2);
-      assertFilled(left, "before");
-      store(left, "after");
-      assertFilled(cluster.master(), "after");
+      assertFilled(cluster, left, "before");
+      store(cluster, left, "after");
+      assertFilled(cluster, cluster.master(), "after");
       // This value is stored in a file, of which there is only one copy.
-      put(left, "large", LARGE);
+      put(cluster, left, "large", LARGE);
 
       cluster.addWorker();
       cluster.addWorker();
       await().until(() -> haveThreeCopies(cluster));
       left.stop();
-      assertFilled(cluster.worker(3), "after");
+      assertFilled(cluster, cluster.worker(3), "after");
     }
   }
 }

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,14 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
 @Tag("nightly")
-class FullDiskUnderCopiesTest {
+@Tag("ratis")
+class FullDiskUnderCopiesIT {
   private static final long MIN_FREE = 1 << 30;
 
   @TempDir private Path directory;
   private final AtomicLong free = new AtomicLong(MIN_FREE);
-
-  /** The clock by which the worker waits between attempts. */
-  private final AtomicLong now = new AtomicLong();
 
   private Path logs;
 
@@ -77,19 +74,17 @@ class FullDiskUnderCopiesTest {
 
   private DevCluster start() {
     return DevCluster.startWithThreeCopies(
-        directory,
-        3,
-        DevCluster.only(0, setup -> setup.onDisk(MIN_FREE, free::get).pausedBy(now::get)));
+        directory, 3, DevCluster.only(0, setup -> setup.onDisk(MIN_FREE, free::get)));
   }
 
   /** Fills the disk until every log on it has failed. */
   private static void stopLogs(DevCluster cluster, Path filler) throws IOException {
-    store(cluster.worker(1), "before");
+    store(cluster, cluster.worker(1), "before");
     fill(filler);
     await()
         .until(
             () -> {
-              store(cluster.worker(1), "x".repeat(50_000));
+              store(cluster, cluster.worker(1), "x".repeat(50_000));
               return roles(cluster.worker(0)).equals(Set.of("stopped"));
             });
   }
@@ -106,7 +101,7 @@ class FullDiskUnderCopiesTest {
       Files.delete(filler);
       free.set(MIN_FREE);
       cluster.awaitSpread(3);
-      store(full, "after");
+      store(cluster, full, "after");
       await().until(() -> TAKE_PART.containsAll(roles(full)));
     }
   }
@@ -118,14 +113,9 @@ class FullDiskUnderCopiesTest {
       Path filler = logs.resolve("filler");
       stopLogs(cluster, filler);
       Files.delete(filler);
-      await()
-          .until(
-              () -> {
-                now.addAndGet(Duration.ofSeconds(10).toNanos());
-                return TAKE_PART.containsAll(roles(cluster.worker(0)));
-              });
+      await().until(() -> TAKE_PART.containsAll(roles(cluster.worker(0))));
       cluster.awaitSpread(3);
-      store(cluster.worker(0), "after");
+      store(cluster, cluster.worker(0), "after");
     }
   }
 }

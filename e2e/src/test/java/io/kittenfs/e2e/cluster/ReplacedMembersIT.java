@@ -1,9 +1,10 @@
 package io.kittenfs.e2e.cluster;
 
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.TAKE_PART;
+import static io.kittenfs.e2e.dev.CopiesOnWorkers.assertStored;
+import static io.kittenfs.e2e.dev.CopiesOnWorkers.put;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.roles;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.store;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,39 +24,26 @@ import org.junit.jupiter.api.io.TempDir;
  * Another worker replaces a lost member, with Ratis. {@code ReplacementTest} simulates more cases.
  */
 @Tag("full")
-class ReplacedMembersTest {
+@Tag("ratis")
+class ReplacedMembersIT {
   private static final String LARGE = "l".repeat(100_000);
 
   @TempDir private Path directory;
 
-  private static void put(DevNode node, String key, String value) {
-    await().until(() -> node.send("PUT", "/kv/" + key, value).status() < 300);
-  }
-
-  private static void fill(DevNode node) {
-    store(node, "small");
+  private static void fill(DevCluster cluster, DevNode node) {
+    store(cluster, node, "small");
     for (int i = 0; i < 6; i++) {
-      put(node, "large" + i, i + LARGE);
+      put(cluster, node, "large" + i, i + LARGE);
     }
   }
 
-  private static void assertFilled(DevNode node) {
+  private static void assertFilled(DevCluster cluster, DevNode node) {
     for (int i = 0; i < 20; i++) {
-      assertStored(node, "key" + i, "small");
+      assertStored(cluster, node, "key" + i, "small");
     }
     for (int i = 0; i < 6; i++) {
-      assertStored(node, "large" + i, i + LARGE);
+      assertStored(cluster, node, "large" + i, i + LARGE);
     }
-  }
-
-  private static void assertStored(DevNode node, String key, String value) {
-    // Compared as a whole, so that a failure does not print a large value.
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(node.send("GET", "/kv/" + key).text().equals(value))
-                    .as("the value of " + key)
-                    .isTrue());
   }
 
   /** Whether each group has exactly these members. */
@@ -83,22 +71,22 @@ class ReplacedMembersTest {
   @Test
   void oneThatStaysAwayIsReplacedAndGivesItsCopiesUpWhenItIsBack() {
     try (DevCluster cluster = DevCluster.startReplacing(directory, 3)) {
-      fill(cluster.worker(1));
+      fill(cluster, cluster.worker(1));
       cluster.addWorker();
       cluster.worker(0).stop();
       cluster.letPass(DevCluster.REPLACED_AFTER);
       await().until(() -> areMembers(cluster, Set.of(1, 2, 3)));
 
       cluster.worker(2).stop();
-      assertFilled(cluster.worker(3));
-      put(cluster.worker(3), "later", LARGE);
+      assertFilled(cluster, cluster.worker(3));
+      put(cluster, cluster.worker(3), "later", LARGE);
       cluster.worker(2).start();
       cluster.worker(0).start();
 
       await().until(() -> formerCopies(0) > 0);
       // It becomes a member again, as a new worker does.
       await().until(() -> TAKE_PART.containsAll(roles(cluster.worker(0))));
-      assertStored(cluster.worker(0), "later", LARGE);
+      assertStored(cluster, cluster.worker(0), "later", LARGE);
     }
   }
 }

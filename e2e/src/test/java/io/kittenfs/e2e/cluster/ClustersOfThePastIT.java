@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Clusters written by earlier releases, whose nodes were killed, open completely. The name of each
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * manifest of the stored keys.
  */
 @Tag("full")
-class ClustersOfThePastTest {
+class ClustersOfThePastIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int WORKERS = 4;
 
@@ -49,11 +50,20 @@ class ClustersOfThePastTest {
     "28a0042, moving",
     "3694abe5, one",
     "3694abe5, moving",
-    "3694abe5, three",
-    "61637424, one",
-    "61637424, three"
+    "61637424, one"
   })
-  void openWhole(String release, String name) throws Exception {
+  void withOneCopy(String release, String name) throws Exception {
+    assertOpensWhole(release, name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3694abe5", "61637424"})
+  @Tag("ratis")
+  void withThreeCopies(String release) throws Exception {
+    assertOpensWhole(release, "three");
+  }
+
+  private void assertOpensWhole(String release, String name) throws Exception {
     Path data = unpack("data-" + release, name);
     JsonNode manifest = JSON.readTree(data.resolve("manifest.json").toFile());
     try (DevCluster cluster = DevCluster.open(data, WORKERS)) {
