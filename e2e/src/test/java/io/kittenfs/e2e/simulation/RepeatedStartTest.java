@@ -1,0 +1,47 @@
+package io.kittenfs.e2e.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.fixture.MemoryScratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A worker that fails in the middle of opening its copies tries again, and keeps those that are
+ * open.
+ */
+class RepeatedStartTest {
+  private static final int LAST_GROUP = Scenario.FIRST_GROUP + 2;
+
+  @TempDir(factory = MemoryScratch.class)
+  private Path directory;
+
+  @Test
+  void afterAThreadCouldNotBeStarted() throws IOException {
+    Scenario.play(
+        directory,
+        3,
+        3,
+        test -> {
+          test.fill("first");
+          test.stop(0);
+          Host worker = test.worker(0);
+          Files.writeString(
+              worker.disk().copy(LAST_GROUP).resolve("QUARANTINE"), "db\nIt is damaged.");
+          test.journal().allowErrors("unable to create native thread");
+
+          worker.start();
+          worker.process().failToStart("renew-group-" + LAST_GROUP);
+
+          test.awaitRoles(0, "leader", "follower");
+          assertThat(test.journal().count("unable to create native thread")).isEqualTo(1);
+          assertThat(test.journal().count("cannot be opened")).isZero();
+          test.awaitRest();
+          test.kill(1);
+          test.assertStoredOn(0);
+        });
+  }
+}
