@@ -134,8 +134,22 @@
             <id>real-processes</id>
             <goals>
               <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <excludedGroups>ratis,${excludedGroups}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Last and alone: a leader that gets no processor time loses its group. -->
+            <id>real-elections</id>
+            <goals>
+              <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <configuration>
+              <excludedGroups>!ratis,${excludedGroups}</excludedGroups>
+              <forkCount>1</forkCount>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * With three copies of every value, no acknowledged write is lost or read in an older state while
  * one or all workers die or freeze.
  */
-@Tag("nightly")
+@Tag("ratis")
 class ThreeCopiesIT {
   private static final int CLIENTS = 8;
   private static final int WORKERS = 3;
@@ -40,7 +40,31 @@ class ThreeCopiesIT {
   private final History history = new History();
   private final long seed = Effort.seed();
 
+  /** Each worker leads a group. At the end, the majority depends on the one that was killed. */
   @Test
+  @Tag("full")
+  void nothingIsLostNorStaleWhenALeaderIsKilled() throws Exception {
+    try (Cluster cluster = Cluster.startWithThreeCopies(directory, WORKERS);
+        KeyClient keys = new KeyClient(KeyRoutes.CLUSTER)) {
+      RandomRequests requests = new RandomRequests(keys, Tolerance.whileNodesDie(), history);
+      try (Clients clients = new Clients()) {
+        requests.start(clients, CLIENTS, cluster::urls, seed);
+        awaitAnswers(clients, requests);
+        cluster.worker(0).kill();
+        awaitAnswers(clients, requests);
+        clients.stop();
+      }
+      cluster.worker(0).start();
+      cluster.awaitAllCopies();
+      cluster.worker(1).kill();
+      cluster.awaitLeaders();
+      requests.readAll(cluster.master().url(""));
+    }
+    Verdict.of(history).assertLinearizable("copies-leader-seed-" + seed);
+  }
+
+  @Test
+  @Tag("nightly")
   void nothingIsLostNorStaleWhileWorkersDie() throws Exception {
     try (Cluster cluster = Cluster.startWithThreeCopies(directory, WORKERS);
         KeyClient keys = new KeyClient(KeyRoutes.CLUSTER)) {
@@ -60,6 +84,7 @@ class ThreeCopiesIT {
   }
 
   @Test
+  @Tag("nightly")
   @DisabledOnOs(OS.WINDOWS)
   void nothingIsLostNorStaleWhileWorkersFreeze() throws Exception {
     try (Cluster cluster = Cluster.startWithThreeCopies(directory, WORKERS);
@@ -81,6 +106,7 @@ class ThreeCopiesIT {
   }
 
   @Test
+  @Tag("nightly")
   void allDieAtOnceAndComeBackWithEverything() throws Exception {
     try (Cluster cluster = Cluster.startWithThreeCopies(directory, WORKERS);
         KeyClient keys = new KeyClient(KeyRoutes.CLUSTER)) {
@@ -107,6 +133,7 @@ class ThreeCopiesIT {
   }
 
   @Test
+  @Tag("nightly")
   void nobodyNoticesThatAFollowerDied() throws Exception {
     try (Cluster cluster = Cluster.startWithThreeCopies(directory, WORKERS);
         KeyClient keys = new KeyClient(KeyRoutes.CLUSTER)) {

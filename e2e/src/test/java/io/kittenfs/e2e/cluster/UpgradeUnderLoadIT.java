@@ -1,8 +1,14 @@
 package io.kittenfs.e2e.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
+import io.kittenfs.e2e.history.History;
+import io.kittenfs.e2e.history.Verdict;
 import io.kittenfs.fixture.Effort;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,11 +20,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The nodes of an earlier release are upgraded one by one while clients read and write, and slots
- * move from old workers to new ones. {@code -Dkittenfs.earlier=DIRECTORY} names a clone in which
- * the jars of that release were built.
+ * The nodes of an earlier release are upgraded one by one while clients read and write. {@code
+ * -Dkittenfs.earlier=DIRECTORY} names a clone in which the jars of that release were built.
  */
-@Tag("nightly")
 @EnabledIfSystemProperty(
     named = "kittenfs.earlier",
     matches = ".+",
@@ -49,7 +53,45 @@ class UpgradeUnderLoadIT {
   }
 
   @Test
-  void nothingIsLost() throws Exception {
+  @Tag("full")
+  @Tag("ratis")
+  void withThreeCopies() throws Exception {
+    History history = new History();
+    try (Cluster cluster =
+            Cluster.start(directory, 3, List.of("--replicas", "3"), List.of(), this::earlier);
+        KeyClient keys = new KeyClient(KeyRoutes.CLUSTER)) {
+      String earlier = version(cluster.master());
+      RandomRequests requests = new RandomRequests(keys, Tolerance.whileNodesDie(), history);
+      try (Clients clients = new Clients()) {
+        requests.start(clients, 3, cluster::urls, Effort.seed());
+        awaitAnswers(clients, requests);
+        upgrade(cluster, cluster.master(), clients);
+        for (Node worker : cluster.workers()) {
+          upgrade(cluster, worker, clients);
+          cluster.awaitAllCopies();
+          awaitAnswers(clients, requests);
+          assertThat(version(worker)).isNotEqualTo(earlier);
+        }
+        clients.stop();
+      }
+      cluster.awaitLeaders();
+      requests.readAll(cluster.master().url(""));
+    }
+    Verdict.of(history).assertLinearizable("upgrade-seed-" + Effort.seed());
+  }
+
+  private static String version(Node node) throws IOException, InterruptedException {
+    return new ObjectMapper().readTree(node.send("GET", "/").body()).get("version").asText();
+  }
+
+  private static void awaitAnswers(Clients clients, RandomRequests requests) {
+    int enough = requests.answered() + 100;
+    clients.until("requests were answered", TIMEOUT, () -> requests.answered() >= enough);
+  }
+
+  @Test
+  @Tag("nightly")
+  void whileSlotsMoveFromOldWorkersToNewOnes() throws Exception {
     upgraded.add("worker2");
     try (Cluster cluster = Cluster.start(directory, 2, List.of(), List.of(), this::earlier);
         KeyClient client = new KeyClient(KeyRoutes.CLUSTER)) {
