@@ -8,7 +8,6 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.worker.groups.ConsensusLibrary;
-import io.kittenfs.worker.groups.CopyTimes;
 import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.Closeable;
@@ -180,8 +179,6 @@ public final class WorkerInProcess {
             new SystemMachine(),
             ConsensusLibrary.RATIS,
             directory -> usableBytes.getAsLong(),
-            System::nanoTime,
-            CopyTimes.USUAL,
             observer));
   }
 }

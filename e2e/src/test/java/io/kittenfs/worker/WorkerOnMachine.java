@@ -2,7 +2,6 @@ package io.kittenfs.worker;
 
 import io.kittenfs.machine.Machine;
 import io.kittenfs.worker.groups.ConsensusLibrary;
-import io.kittenfs.worker.groups.CopyTimes;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -27,11 +26,6 @@ public final class WorkerOnMachine {
         clock,
         mustStop,
         new WorkerMachine(
-            machine,
-            consensus,
-            directory -> usableBytes.getAsLong(),
-            machine.scheduler()::nanoTime,
-            CopyTimes.USUAL,
-            MoveObserver.NONE));
+            machine, consensus, directory -> usableBytes.getAsLong(), MoveObserver.NONE));
   }
 }

@@ -119,7 +119,6 @@ final class ClusterParts implements Closeable {
                 settings.trustsNetwork(),
                 identity,
                 settings.logKept(),
-                machine.copyTimes(),
                 machine.consensus(),
                 tls,
                 stores,
@@ -132,9 +131,8 @@ final class ClusterParts implements Closeable {
                         this::sendBlob,
                         ReplicationLimits.DEFAULT),
                 tellMaster),
-            settings.bodies().withoutImports(),
-            machine.nanoTime());
-    this.scrubs = new Scrubs(copies, keeper, identity, nodes.http(), machine.nanoTime(), scheduler);
+            settings.bodies().withoutImports());
+    this.scrubs = new Scrubs(copies, keeper, identity, nodes.http(), scheduler);
     this.keys = new KeysOfWorker(copies, identity, new LongAdder());
     this.client =
         new ClusterClient(
@@ -152,7 +150,7 @@ final class ClusterParts implements Closeable {
         new SlotMover(
             new MovingGroups(copies, identity, maps, nodes.http(), new CancellableCalls()),
             settings.moveRate(),
-            new MovePace(settings.movePause(), this::requestsThatSlowMoves, machine.nanoTime()),
+            new MovePace(settings.movePause(), this::requestsThatSlowMoves, scheduler::nanoTime),
             machine.observer(),
             tellMaster,
             jitter,

@@ -3,36 +3,28 @@ package io.kittenfs.worker;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.worker.groups.ConsensusLibrary;
-import io.kittenfs.worker.groups.CopyTimes;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.nio.file.Path;
-import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
  * The machine of a worker, with what only workers need of it. Tests replace its parts.
  *
  * @param usableBytes returns the free bytes on the disk of a directory
- * @param nanoTime clock for retries in replicated groups, as {@link System#nanoTime}
- * @param copyTimes timeouts of its copies of replicated groups
  * @param observer receives the steps of moves from this worker
  */
 record WorkerMachine(
     Machine base,
     ConsensusLibrary consensus,
     ToLongFunction<Path> usableBytes,
-    LongSupplier nanoTime,
-    CopyTimes copyTimes,
     MoveObserver observer) {
   /** The real machine. */
   static WorkerMachine ofSystem(MoveObserver observer) {
-    Machine base = new SystemMachine();
+
     return new WorkerMachine(
-        base,
+        new SystemMachine(),
         ConsensusLibrary.RATIS,
         directory -> directory.toFile().getUsableSpace(),
-        base.scheduler()::nanoTime,
-        CopyTimes.USUAL,
         observer);
   }
 }

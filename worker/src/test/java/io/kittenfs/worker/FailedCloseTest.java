@@ -15,7 +15,6 @@ import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.worker.groups.ConsensusLibrary;
-import io.kittenfs.worker.groups.CopyTimes;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,12 +36,8 @@ class FailedCloseTest {
             InstantSource.system(),
             reason -> {},
             new WorkerMachine(
-                machine,
-                ConsensusLibrary.RATIS,
-                any -> Long.MAX_VALUE,
-                System::nanoTime,
-                CopyTimes.USUAL,
-                MoveObserver.NONE))) {
+                machine, ConsensusLibrary.RATIS, any -> Long.MAX_VALUE, MoveObserver.NONE))) {
+
       RawClient client = new RawClient(worker.port());
       // Only databases that are opened from now on fail: that of node-local keys is open already.
       machine.fails().set(true);

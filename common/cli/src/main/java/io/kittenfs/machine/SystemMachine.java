@@ -11,7 +11,6 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.function.UnaryOperator;
@@ -21,19 +20,6 @@ import java.util.random.RandomGenerator;
 public final class SystemMachine implements Machine {
   private final Scheduler scheduler = new SystemScheduler();
   private final RandomGenerator random = new SecureRandom();
-  private final UnaryOperator<InetSocketAddress> network;
-
-  /** A machine that connects to other nodes directly. */
-  public SystemMachine() {
-    this(UnaryOperator.identity());
-  }
-
-  /**
-   * @param network maps the address of another node to the one to connect to
-   */
-  public SystemMachine(UnaryOperator<InetSocketAddress> network) {
-    this.network = network;
-  }
 
   @Override
   public Scheduler scheduler() {
@@ -52,7 +38,7 @@ public final class SystemMachine implements Machine {
 
   @Override
   public Connections connect(NodeTls tls) {
-    return new JettyConnections(network, tls);
+    return new JettyConnections(UnaryOperator.identity(), tls);
   }
 
   @Override

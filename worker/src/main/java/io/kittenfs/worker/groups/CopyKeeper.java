@@ -37,6 +37,12 @@ import org.slf4j.LoggerFactory;
 public final class CopyKeeper implements Closeable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
+  /** How long a stopping worker waits until others lead its groups. */
+  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(2);
+
+  /** Between two checks of the space on the disk and of copies that failed. */
+  private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(1);
+
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyKeeper.class);
 
   private final Copies copies;
@@ -45,7 +51,7 @@ public final class CopyKeeper implements Closeable {
   private final VotingNodes nodes;
   private final StoreOpener stores;
   private final BodyRules bodies;
-  private final LongSupplier nanoTime;
+
   private final TaskQueue queue;
   private final Successors successors;
 
@@ -74,24 +80,17 @@ public final class CopyKeeper implements Closeable {
    * @param space without enough space, copies are closed
    * @param nodes starts this worker's Raft node
    * @param bodies how the body of a PUT is read
-   * @param nanoTime clock for the pauses between retries, as {@link System#nanoTime}
    */
-  public CopyKeeper(
-      Copies copies,
-      SpaceForCopies space,
-      VotingNodes nodes,
-      BodyRules bodies,
-      LongSupplier nanoTime) {
+  public CopyKeeper(Copies copies, SpaceForCopies space, VotingNodes nodes, BodyRules bodies) {
     this.copies = copies;
     this.identity = nodes.identity();
     this.space = space;
     this.nodes = nodes;
     this.stores = nodes.stores();
     this.bodies = bodies;
-    this.nanoTime = nanoTime;
+
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
-    this.successors =
-        new Successors(copies, identity, stores.scheduler(), nodes.times().handOver());
+    this.successors = new Successors(copies, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
     this.soloChange = new Mutex(stores.scheduler());
   }
 
@@ -262,7 +261,7 @@ public final class CopyKeeper implements Closeable {
             copy.file().group().id());
       }
       vote = begun;
-      queue.every(nodes.times().look(), upkeep::look);
+      queue.every(UPKEEP_INTERVAL, upkeep::look);
       Runnable removeFormer = () -> upkeep.removeFormer(CopyUpkeep.FORMER_KEPT);
       queue.execute(removeFormer);
       queue.every(Duration.ofHours(1), removeFormer);
@@ -282,6 +281,7 @@ public final class CopyKeeper implements Closeable {
         new LocalCopies(
             new CopyDirectories(stores.data(), stores::place, stores.clock()), node, nodes, begun);
     Runnable tellMaster = nodes.tellMaster();
+    LongSupplier nanoTime = stores.scheduler()::nanoTime;
     orders =
         new CopyOrders(identity, files, copies.byGroup(), this::open, space, nanoTime, tellMaster);
     upkeep =

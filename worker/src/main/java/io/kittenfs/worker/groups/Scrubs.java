@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +47,7 @@ public final class Scrubs implements Closeable {
   private final CopyKeeper keeper;
   private final WorkerIdentity identity;
   private final ScrubRequests members;
-  private final LongSupplier nanoTime;
+
   private final Scheduler scheduler;
   private final TaskQueue queue;
 
@@ -67,23 +66,18 @@ public final class Scrubs implements Closeable {
    */
   private record Last(long nanos, Map<Integer, String> wrong, Duration pace) {}
 
-  /**
-   * Starts to compare the copies.
-   *
-   * @param nanoTime clock for the pauses, as {@link System#nanoTime}
-   */
+  /** Starts to compare the copies. */
   public Scrubs(
       Copies copies,
       CopyKeeper keeper,
       WorkerIdentity identity,
       NodeHttp http,
-      LongSupplier nanoTime,
       Scheduler scheduler) {
     this.copies = copies;
     this.keeper = keeper;
     this.identity = identity;
     this.members = new ScrubRequests(http);
-    this.nanoTime = nanoTime;
+
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
     queue.every(LOOKS, () -> copies.replicated().forEach(this::tryToLook));
@@ -123,11 +117,11 @@ public final class Scrubs implements Closeable {
     int group = copy.group().id();
     if (copy.leads()) {
       Last last =
-          lasts.computeIfAbsent(group, begun -> new Last(nanoTime.getAsLong(), Map.of(), PACE));
+          lasts.computeIfAbsent(group, begun -> new Last(scheduler.nanoTime(), Map.of(), PACE));
       if (asked.containsKey(group) || isDue(last, copy)) {
         Boolean verify = asked.remove(group);
         // Set first, so that a comparison that fails is not repeated at once.
-        lasts.put(group, new Last(nanoTime.getAsLong(), last.wrong(), PACE_WITHOUT_ALL));
+        lasts.put(group, new Last(scheduler.nanoTime(), last.wrong(), PACE_WITHOUT_ALL));
         compare(copy, Boolean.TRUE.equals(verify), last.wrong());
       }
       return;
@@ -142,7 +136,7 @@ public final class Scrubs implements Closeable {
 
   private boolean isDue(Last last, Copy copy) {
     return (last.wrong().isEmpty() && copy.damage().isPresent())
-        || nanoTime.getAsLong() - last.nanos() >= last.pace().toNanos();
+        || scheduler.nanoTime() - last.nanos() >= last.pace().toNanos();
   }
 
   private Optional<NodeAddress> address(int worker) {
@@ -161,7 +155,7 @@ public final class Scrubs implements Closeable {
     CopyComparison found = CopyComparison.of(copy.group().members().size(), answers);
     boolean areAll = answers.keySet().containsAll(copy.group().members());
     Duration pace = !found.wrong().isEmpty() ? PACE_WHILE_WRONG : areAll ? PACE : PACE_WITHOUT_ALL;
-    lasts.put(group, new Last(nanoTime.getAsLong(), found.wrong(), pace));
+    lasts.put(group, new Last(scheduler.nanoTime(), found.wrong(), pace));
     copy.setDivergentSlots(found.divergentSlots());
     tell(group, wrongBefore, found.wrong(), answers.keySet());
     if (found.agreeing().isEmpty()) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -25,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * @param port port to listen on; 0 for that of the last start, or any free one
  * @param trustsNetwork whether the members may connect without TLS beyond loopback
  * @param logKept maximum bytes of each log that are kept for members that are away
- * @param times timeouts of the copies
  * @param tls for connections between the members, if it is turned on
  * @param stores opens the stores of copies
  * @param blobPeers returns the other copies of a group
@@ -37,12 +37,16 @@ public record VotingNodes(
     boolean trustsNetwork,
     WorkerIdentity identity,
     long logKept,
-    CopyTimes times,
     ConsensusLibrary library,
     NodeTls tls,
     StoreOpener stores,
     Function<Group, BlobPeers> blobPeers,
     Runnable tellMaster) {
+  // How long a copy hears no leader before it stands for election. They suit busy machines and slow
+  // networks.
+  private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(1500);
+  private static final Duration MAX_ELECTION_TIMEOUT = Duration.ofSeconds(2);
+
   private static final Logger LOGGER = LoggerFactory.getLogger(VotingNodes.class);
 
   /**
@@ -85,8 +89,8 @@ public record VotingNodes(
             host,
             at,
             self,
-            times.electionMin(),
-            times.electionMax(),
+            MIN_ELECTION_TIMEOUT,
+            MAX_ELECTION_TIMEOUT,
             RatisSettings.Compaction.keeping(logKept),
             tls),
         this::address,

@@ -29,7 +29,6 @@ class CopiesBeyondLoopbackTest {
         trustsNetwork,
         null,
         1 << 30,
-        CopyTimes.USUAL,
         ConsensusLibrary.RATIS,
         inClear,
         new StoreOpener(
