@@ -3,6 +3,7 @@ package io.kittenfs.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -100,9 +101,14 @@ class SmallHeapIT {
         clients.add(new Socket(url.getHost(), url.getPort()));
       }
       for (int round = 0; round < 3; round++) {
-        for (Socket client : clients) {
-          client.getOutputStream().write(request);
-          assertThat(answer(client.getInputStream())).isEqualTo("HTTP/1.1 200 OK");
+        // Not one by one: on a busy machine, a round would outlast the worker's idle timeout.
+        for (List<Socket> batch : Lists.partition(clients, 50)) {
+          for (Socket client : batch) {
+            client.getOutputStream().write(request);
+          }
+          for (Socket client : batch) {
+            assertThat(answer(client.getInputStream())).isEqualTo("HTTP/1.1 200 OK");
+          }
         }
       }
     } finally {
