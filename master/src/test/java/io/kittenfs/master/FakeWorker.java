@@ -121,6 +121,7 @@ final class FakeWorker implements AutoCloseable {
   /** Blocks the answers of this worker while it is not zero. */
   volatile CountDownLatch busy = new CountDownLatch(0);
 
+  private final NodeClient client = TestClients.of(Optional::empty);
   private HttpServer server;
 
   FakeWorker() {
@@ -227,14 +228,12 @@ final class FakeWorker implements AutoCloseable {
             certificateEndsAt,
             null,
             format);
-    // A new client each time, because a stopping master would wait for open connections.
-    try (NodeClient client = TestClients.of(Optional::empty)) {
-      return client.heartbeat(
-          NodeAddress.ofMaster(NodeUrl.parse(master.url())),
-          heartbeat,
-          Duration.ofMinutes(1),
-          new CancellableCalls());
-    }
+
+    return client.heartbeat(
+        NodeAddress.ofMaster(NodeUrl.parse(master.url())),
+        heartbeat,
+        Duration.ofMinutes(1),
+        new CancellableCalls());
   }
 
   /** A worker votes once it knows that the cluster keeps several copies. */
@@ -354,5 +353,6 @@ final class FakeWorker implements AutoCloseable {
   @Override
   public void close() {
     stop();
+    client.close();
   }
 }
