@@ -180,7 +180,7 @@ keeps_copies() {
   "$scripts/down.sh" >/dev/null
   KITTEN_BASE_PORT=$own "$scripts/up.sh" 3 --replicas 3 >/dev/null
   for worker in 1 2 3; do
-    contains "$(curl -sS --retry 5 --retry-all-errors "$(url_of $((own + worker)))/kv/first")" thrice
+    contains "$(curl -sS "$(url_of $((own + worker)))/kv/first")" thrice
   done
 }
 

@@ -55,7 +55,7 @@ class TooManyConnectionsIT {
           client.close();
         }
       }
-      await()
+      await("the worker has noticed the closed connections")
           .ignoreExceptionsInstanceOf(IOException.class)
           .untilAsserted(
               () -> {

@@ -61,9 +61,9 @@ class ClusterListTest {
       Awaitility.await().until(() -> other.get("/getindex").text().equals("0\n"));
       otherMaster.assign(TwoWorkers.HALF, SlotTable.SLOTS);
       String stranger = TwoWorkers.keyOfSecond(0);
-      Awaitility.await()
-          .until(
-              () -> other.client().sendText("PUT", "/local/kv/" + stranger, "x").status() == 201);
+      Awaitility.await().until(() -> other.ownedSlots() == TwoWorkers.HALF);
+      assertThat(other.client().sendText("PUT", "/local/kv/" + stranger, "x").status())
+          .isEqualTo(201);
       workers.master.pretend(1, other.url());
       Awaitility.await()
           .until(

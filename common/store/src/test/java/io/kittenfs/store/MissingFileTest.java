@@ -189,7 +189,7 @@ class MissingFileTest {
         .isInstanceOfSatisfying(
             KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
     copies.cutOff.clear();
-    await()
+    await("the fetch that failed is tried again")
         .ignoreExceptionsInstanceOf(KittenException.class)
         .untilAsserted(() -> assertThat(TestStores.get(copies.leader(), "key")).contains(LARGE));
   }

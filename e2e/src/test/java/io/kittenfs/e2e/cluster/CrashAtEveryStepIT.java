@@ -92,7 +92,7 @@ class CrashAtEveryStepIT {
    * missing.
    */
   private static void awaitAllReadable(KeyClient client, Node node) {
-    await("all keys are readable")
+    await("the restarted node has settled the interrupted move")
         .until(
             () -> {
               AtomicInteger readable = new AtomicInteger();

@@ -44,6 +44,7 @@ class S3ClientsTest {
         """
         cd '%s'
         unset AWS_CA_BUNDLE
+        export AWS_EC2_METADATA_DISABLED=true
         export HOME=$PWD AWS_DEFAULT_REGION=us-east-1 URL=%s SECRET=%s
         export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
         """
