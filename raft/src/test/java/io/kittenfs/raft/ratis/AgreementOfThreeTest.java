@@ -20,9 +20,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members agree on one order of entries, whichever of them are stopped and started. */
+@Tag("ratis")
 class AgreementOfThreeTest {
   private static final Group GROUP = Members.group(65_536);
 

@@ -13,12 +13,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The thread of a leader that sends to a member has ended. The leader then sends again from the
  * beginning of the log, of which it no longer has all entries.
  */
+@Tag("full")
+@Tag("ratis")
 class BrokenSenderTest {
   /** The name of the hook by which Ratis lets tests intercept the requests of a leader. */
   private static final String SENDING = "GrpcServicesImpl.sendRequest";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader calls a member that is only starting to take part. */
 @Tag("full")
+@Tag("ratis")
 class CallsWhileStartingTest {
   private static final Group GROUP = Members.group(65_536);
 

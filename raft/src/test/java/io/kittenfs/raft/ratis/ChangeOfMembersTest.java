@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes become members of a group, and stop being members. */
+@Tag("full")
+@Tag("ratis")
 class ChangeOfMembersTest {
   private static final String ENTRY = "x".repeat(20_000);
 
@@ -96,7 +98,6 @@ class ChangeOfMembersTest {
   }
 
   @WaitingTest
-  @Tag("full")
   void itCatchesUpWithACopyWhenTheLogIsTooShort() throws IOException {
     start(new RatisSettings.Compaction(100_000, 200_000, Duration.ofHours(1), 400_000));
     lose(2);
@@ -127,7 +128,6 @@ class ChangeOfMembersTest {
   }
 
   @WaitingTest
-  @Tag("full")
   void allKnowItAfterARestart() throws IOException {
     start();
     lose(2);
@@ -207,7 +207,6 @@ class ChangeOfMembersTest {
   }
 
   @WaitingTest
-  @Tag("full")
   void aMemberThatLeftComesBack() throws IOException {
     start();
     members.lead(group, 0);
@@ -234,7 +233,6 @@ class ChangeOfMembersTest {
    * entries for members.
    */
   @WaitingTest
-  @Tag("full")
   void aNewMemberThatLagsDoesNotVoteByAnOldEntry() throws IOException {
     start();
     join(Members.SPARE, 0, 1, 2);

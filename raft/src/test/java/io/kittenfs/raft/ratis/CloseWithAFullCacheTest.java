@@ -13,9 +13,12 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AutoCloseableLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log closes although Ratis wants to empty its cache at that moment. */
+@Tag("full")
+@Tag("ratis")
 class CloseWithAFullCacheTest {
   private static final Group GROUP = Members.group(65_536);
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The log delivers the entries again that a database lost in a loss of power, and no others. */
 @Tag("full")
+@Tag("ratis")
 class DatabaseBehindItsLogTest {
   private static final Group GROUP = Members.group(65_536);
   private static final List<String> ENTRIES = List.of("one", "two", "three", "four");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * so the others cannot be elected just by waiting.
  */
 @Tag("full")
+@Tag("ratis")
 class EndedLeadersTest {
   private static final Group ONE = Members.group(65_536);
   private static final Group TWO = Members.group(65_537);

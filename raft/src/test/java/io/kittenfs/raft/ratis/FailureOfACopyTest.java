@@ -11,9 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy that cannot apply an entry stops, and applies no later one; the others continue. */
+@Tag("full")
+@Tag("ratis")
 class FailureOfACopyTest {
   private static final Group GROUP = Members.group(65_536);
 

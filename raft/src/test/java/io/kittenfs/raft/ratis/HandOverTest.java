@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader transfers its leadership on request. */
+@Tag("full")
+@Tag("ratis")
 class HandOverTest {
   private static final Group GROUP = Members.group(65_536);
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader repeats entries without a response, when later ones may already have arrived. */
 @Tag("full")
+@Tag("ratis")
 class LateEntriesTest {
   private static final Group GROUP = Members.group(65_536);
   private static final int FOLLOWER = AppendStream.FOLLOWER;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * has arrived: members shorten their logs at different times.
  */
 @Tag("full")
+@Tag("ratis")
 class LeaderChangeInACatchUpTest {
   private static final Group GROUP = Members.group(65_536);
   private static final int COUNT = 60;

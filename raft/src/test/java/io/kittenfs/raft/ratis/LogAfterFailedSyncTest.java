@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * pages it could not write.
  */
 @Tag("full")
+@Tag("ratis")
 class LogAfterFailedSyncTest {
   private static final Group GROUP = Members.group(65_536);
 

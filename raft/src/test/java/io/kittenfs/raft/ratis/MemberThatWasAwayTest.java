@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * time can show that, because the pauses of gRPC between attempts grow with it.
  */
 @Tag("nightly")
+@Tag("ratis")
 class MemberThatWasAwayTest {
   private static final Group GROUP = Members.group(65_536);
   private static final Duration AWAY = Duration.ofMinutes(1);

@@ -20,9 +20,12 @@ import javax.net.ssl.SSLSocketFactory;
 import okhttp3.tls.HandshakeCertificates;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members with certificates use TLS between each other, and accept nothing else. */
+@Tag("full")
+@Tag("ratis")
 class MembersOverTlsTest {
   private static final Group GROUP = Members.group(65_536);
 

@@ -21,9 +21,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node opens and closes its part in each group separately. */
+@Tag("full")
+@Tag("ratis")
 class OpenAndCloseTest {
   private static final Group FIRST = Members.group(65_536);
   private static final Group SECOND = Members.group(65_537);

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries that every database has are removed from the log. */
+@Tag("full")
+@Tag("ratis")
 class ShorterLogTest {
   private static final Group GROUP = Members.group(65_536);
 
@@ -45,7 +47,6 @@ class ShorterLogTest {
   }
 
   @WaitingTest
-  @Tag("full")
   void itGoesOnAfterARestartWithoutThem() throws IOException {
     commit(0, 30);
     for (int i = 0; i < Members.COUNT; i++) {
@@ -103,7 +104,6 @@ class ShorterLogTest {
   }
 
   @WaitingTest
-  @Tag("full")
   void aCopyThatWasReplacedRightBeforeACrashGoesOnBehindIt() throws IOException {
     commit(0, 2);
     members.lead(GROUP, 0);

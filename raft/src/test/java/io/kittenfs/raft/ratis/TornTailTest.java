@@ -18,10 +18,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An entry that was being written when a node stopped is removed; other damage is refused. */
+@Tag("ratis")
 class TornTailTest {
   private static final Group GROUP = Members.group(65_536);
   private static final int PAGE = 4096;

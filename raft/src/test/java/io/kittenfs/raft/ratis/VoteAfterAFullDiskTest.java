@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * group were on that disk, none of them could vote again.
  */
 @Tag("full")
+@Tag("ratis")
 class VoteAfterAFullDiskTest {
   private static final Group GROUP = Members.group(65_536);
 

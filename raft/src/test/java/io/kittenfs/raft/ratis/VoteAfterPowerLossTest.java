@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** After a loss of power, a member does not vote in a term in which it may already have voted. */
 @Tag("full")
+@Tag("ratis")
 class VoteAfterPowerLossTest {
   private static final Group GROUP = Members.group(65_536);
 
