@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeSet;
@@ -42,13 +43,8 @@ public final class ManyRuns {
    */
   public static void main(String[] arguments) throws IOException {
     long count = Long.parseLong(arguments[2]);
-    ManyRuns runs = new ManyRuns(Path.of(arguments[0]), Long.parseLong(arguments[1]), count);
     Stopwatch time = Stopwatch.createStarted();
-    Closeable logs = Journal.captureLogs();
-    int threads = Runtime.getRuntime().availableProcessors();
-    try (logs) {
-      SideBySide.forEach(Collections.nCopies(threads, runs), ManyRuns::work);
-    }
+    ManyRuns runs = run(Path.of(arguments[0]), Long.parseLong(arguments[1]), count);
     if (!runs.failures.isEmpty()) {
       System.out.println(runs.failures.firstEntry().getValue());
       System.exit(FOUND_AN_ERROR);
@@ -63,6 +59,26 @@ public final class ManyRuns {
     new TreeSet<>(runs.faults.elementSet())
         .forEach(
             kind -> System.out.printf(Locale.ROOT, "%,8d %s%n", runs.faults.count(kind), kind));
+  }
+
+  /** Runs seeds from the first one on. */
+  static ManyRuns run(Path directory, long first, long count) throws IOException {
+    ManyRuns runs = new ManyRuns(directory, first, count);
+    Closeable logs = Journal.captureLogs();
+    int threads = Runtime.getRuntime().availableProcessors();
+    try (logs) {
+      SideBySide.forEach(Collections.nCopies(threads, runs), ManyRuns::work);
+    }
+    return runs;
+  }
+
+  List<String> failures() {
+    return List.copyOf(failures.values());
+  }
+
+  /** How many requests were neither refused nor left without an answer. */
+  long carriedOut() {
+    return answered.sum();
   }
 
   private void work() {

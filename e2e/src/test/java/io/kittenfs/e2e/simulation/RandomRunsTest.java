@@ -3,7 +3,6 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Effort;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster keeps its promises under random faults, and a seed repeats its run. */
 class RandomRunsTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private RandomRun run(long seed) throws IOException {
     Closeable logs = Journal.captureLogs();
@@ -23,13 +21,23 @@ class RandomRunsTest {
     }
   }
 
-  /** The full tier has enough seeds to find each of the planted faults. */
+  private void assertPass(int seeds) throws IOException {
+    ManyRuns runs = ManyRuns.run(directory, Effort.seed(), seeds);
+
+    assertThat(runs.failures()).isEmpty();
+    assertThat(runs.carriedOut()).isGreaterThan(100L * seeds);
+  }
+
   @Test
-  @Tag("seeds")
   void nothingIsLostOrStale() throws IOException {
-    for (long seed : Effort.seeds(3).toArray()) {
-      assertThat(run(seed).carriedOut()).as("requests that were carried out").isGreaterThan(100);
-    }
+    assertPass(1);
+  }
+
+  /** {@code scripts/simulate.sh --patch} shows the first seed that finds a fault. */
+  @Test
+  @Tag("full")
+  void withEnoughSeedsToFindEachPlantedFault() throws IOException {
+    assertPass(Effort.times(8));
   }
 
   @Test
