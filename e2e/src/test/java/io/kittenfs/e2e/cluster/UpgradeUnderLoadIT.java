@@ -2,7 +2,6 @@ package io.kittenfs.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
 import io.kittenfs.e2e.history.History;
@@ -60,7 +59,7 @@ class UpgradeUnderLoadIT {
     try (Cluster cluster =
             Cluster.start(directory, 3, List.of("--replicas", "3"), List.of(), this::earlier);
         KeyClient keys = new KeyClient(KeyRoutes.CLUSTER)) {
-      String earlier = version(cluster.master());
+      List<String> earlier = versions(cluster);
       RandomRequests requests = new RandomRequests(keys, Tolerance.whileNodesDie(), history);
       try (Clients clients = new Clients()) {
         requests.start(clients, 3, cluster::urls, Effort.seed());
@@ -70,18 +69,18 @@ class UpgradeUnderLoadIT {
           upgrade(cluster, worker, clients);
           cluster.awaitAllCopies();
           awaitAnswers(clients, requests);
-          assertThat(version(worker)).isNotEqualTo(earlier);
         }
         clients.stop();
       }
+      assertThat(versions(cluster)).hasSize(3).noneMatch(earlier::contains);
       cluster.awaitLeaders();
       requests.readAll(cluster.master().url(""));
     }
     Verdict.of(history).assertLinearizable("upgrade-seed-" + Effort.seed());
   }
 
-  private static String version(Node node) throws IOException, InterruptedException {
-    return new ObjectMapper().readTree(node.send("GET", "/").body()).get("version").asText();
+  private static List<String> versions(Cluster cluster) throws IOException, InterruptedException {
+    return cluster.json("/workers").findValuesAsText("version");
   }
 
   private static void awaitAnswers(Clients clients, RandomRequests requests) {
