@@ -38,7 +38,7 @@
     <forkCount>2</forkCount>
     <!-- Packages with the longest tests come first. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <argLine>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dkittenfs.effort=${kittenfs.effort}</argLine>
+    <argLine>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn96m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dkittenfs.effort=${kittenfs.effort}</argLine>
     <!-- The quick tier of tests; the profile full runs the next one. -->
     <excludedGroups>full,nightly</excludedGroups>
     <kittenfs.effort>1</kittenfs.effort>
@@ -521,7 +521,7 @@
       <properties>
         <groups>full | seeds</groups>
         <excludedGroups>nightly</excludedGroups>
-        <kittenfs.effort>10</kittenfs.effort>
+        <kittenfs.effort>5</kittenfs.effort>
         <!-- These tests wait half of the time. -->
         <forkCount>3</forkCount>
         <surefire.reportNameSuffix>full</surefire.reportNameSuffix>

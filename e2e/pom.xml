@@ -124,6 +124,8 @@
           <!-- The long ones are in the last package: first they run, then the short ones fill what is left. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
+            <!-- Real processes get a real disk. -->
+            <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
             <kittenfs.worker.jar>${worker.jar}</kittenfs.worker.jar>
             <kittenfs.master.jar>${master.jar}</kittenfs.master.jar>
             <kittenfs.root>${maven.multiModuleProjectDirectory}</kittenfs.root>
@@ -149,6 +151,7 @@
             <configuration>
               <excludedGroups>!ratis,${excludedGroups}</excludedGroups>
               <forkCount>1</forkCount>
+              <reportNameSuffix>ratis</reportNameSuffix>
             </configuration>
           </execution>
         </executions>

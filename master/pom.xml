@@ -14,6 +14,8 @@
   <name>KittenFS master</name>
 
   <properties>
+    <!-- Runs beside the tests of the worker, which take longer. -->
+    <forkCount>1</forkCount>
     <skipJars>${skipNodeJars}</skipJars>
     <jar.name>kittenfs-master</jar.name>
     <main.class>io.kittenfs.master.Launcher</main.class>

@@ -14,8 +14,6 @@
   <name>KittenFS worker</name>
 
   <properties>
-    <!-- Its tests wait half of the time. -->
-    <forkCount>3</forkCount>
     <skipJars>${skipNodeJars}</skipJars>
     <jar.name>kittenfs-worker</jar.name>
     <main.class>io.kittenfs.worker.Launcher</main.class>

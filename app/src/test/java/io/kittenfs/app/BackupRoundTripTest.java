@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever a cluster holds is equal in another one after a full and an incremental backup. */
-@Tag("seeds")
+@Tag("full")
 class BackupRoundTripTest {
   private static final String S3 = "Authorization: AWS4-HMAC-SHA256 Credential=any";
 

@@ -82,7 +82,6 @@ public final class WorkerInProcess {
     other.tls = tls;
     other.minFree = minFree;
     other.usableBytes = usableBytes;
-
     change.accept(other);
     return other;
   }

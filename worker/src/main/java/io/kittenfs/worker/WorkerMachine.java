@@ -20,7 +20,6 @@ record WorkerMachine(
     MoveObserver observer) {
   /** The real machine. */
   static WorkerMachine ofSystem(MoveObserver observer) {
-
     return new WorkerMachine(
         new SystemMachine(),
         ConsensusLibrary.RATIS,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.fixture.MemoryScratch;
 import io.kittenfs.http.Reply;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,8 +30,7 @@ class OpenAndCloseTest {
   private static final int THREADS = 16;
   private static final int ROUNDS = 25;
 
-  @TempDir(factory = MemoryScratch.class)
-  Path directory;
+  @TempDir Path directory;
 
   private TestWorker worker;
 

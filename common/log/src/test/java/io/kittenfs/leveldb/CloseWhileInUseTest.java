@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Effort;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,8 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CloseWhileInUseTest {
   private static final int THREADS = 16;
 
-  @TempDir(factory = MemoryScratch.class)
-  Path directory;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @EnumSource(names = {"NATIVE", "JAVA"})

@@ -4,7 +4,6 @@ import static io.kittenfs.leveldb.TestDatabases.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,8 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SyncOfOlderLogsTest {
   private static final int NEW_LOGS = 2;
 
-  @TempDir(factory = MemoryScratch.class)
-  Path directory;
+  @TempDir Path directory;
 
   private final List<Event> events = new ArrayList<>();
 

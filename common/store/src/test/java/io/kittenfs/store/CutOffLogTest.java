@@ -6,7 +6,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.BootId;
 import io.kittenfs.files.RunningFile;
-import io.kittenfs.fixture.MemoryScratch;
 import io.kittenfs.leveldb.EngineChoice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,8 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CutOffLogTest {
   private static final int HEADER_BYTES = 7;
 
-  @TempDir(factory = MemoryScratch.class)
-  Path directory;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @EnumSource(names = {"AUTO", "JAVA"})

@@ -7,7 +7,6 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Choices;
-import io.kittenfs.fixture.MemoryScratch;
 import io.kittenfs.fixture.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,8 +47,7 @@ class SlotMoveModelTest {
   private static final Set<ErrorCode> REFUSALS =
       Set.of(ErrorCode.CONFLICT, ErrorCode.UNKNOWN_IMPORT, ErrorCode.NOT_OWNER);
 
-  @TempDir(factory = MemoryScratch.class)
-  Path scratch;
+  @TempDir Path scratch;
 
   private static final class Run implements AutoCloseable {
     private final TwoStores stores;

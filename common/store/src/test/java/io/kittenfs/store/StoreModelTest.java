@@ -7,7 +7,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.fixture.Choices;
-import io.kittenfs.fixture.MemoryScratch;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
@@ -60,8 +59,7 @@ class StoreModelTest {
 
   private record Expected(byte[] value, String etag) {}
 
-  @TempDir(factory = MemoryScratch.class)
-  Path scratch;
+  @TempDir Path scratch;
 
   private static final class Run implements AutoCloseable {
     private final Path directory;

@@ -98,7 +98,6 @@ class StaleReadsTest {
 
   @Test
   void theOnlyCopyIsNeverOld() {
-
     String owner =
         cluster.master().send("GET", "/explain/mood").json().path("owner").path("index").asText();
     for (DevNode node : cluster.nodes()) {

@@ -77,7 +77,6 @@ public final class DevCluster implements AutoCloseable {
   private final InstantSource clock;
   private final IntSupplier ports;
   private final Optional<ClusterSecret> secret;
-
   private final DevNode master;
   private final List<DevNode> workers = new CopyOnWriteArrayList<>();
 
@@ -455,11 +454,9 @@ public final class DevCluster implements AutoCloseable {
   /** Stops all nodes. */
   @Override
   public void close() {
-
     Closer parts = Closer.create();
     parts.register(master::stop);
     parts.register(this::stopWorkers);
-
     try {
       parts.close();
     } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.dev;
 
-
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;

@@ -3,7 +3,6 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The clock of one of three workers is wrong, in a cluster with three copies of each value. */
 class ClocksApartTest {
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static long skew(Reply reply) {
     return reply.json().get("clock_skew_ms").asLong();

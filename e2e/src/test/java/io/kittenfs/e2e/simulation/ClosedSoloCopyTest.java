@@ -3,7 +3,6 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.cluster.KeysOfSlots;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A worker whose store is closed forwards requests for slots that it knows to have moved. */
 class ClosedSoloCopyTest {
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static List<Integer> owned(Scenario test, int worker) {
     return test.ask(worker, "GET", "/local/slots")

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CopiesWithoutSpaceTest {
   private static final Duration SEVERAL_CHECKS = Duration.ofSeconds(5);
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static void awaitStopped(Scenario test) {
     test.awaitRoles(0, "no-space");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** In a cluster with one copy of each value, damage is reported before a client reads the value. */
 class DamageWithoutCopiesTest {
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static long corrupt(Scenario test) {
     return test.ask(0, "GET", "/stats").json().path("corrupt").asLong(-1);

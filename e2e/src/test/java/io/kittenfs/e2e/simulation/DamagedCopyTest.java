@@ -6,7 +6,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
-import io.kittenfs.fixture.MemoryScratch;
 import io.kittenfs.leveldb.Changes;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
@@ -23,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DamagedCopyTest {
   private static final int GROUP = Scenario.FIRST_GROUP;
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static void scrub(Scenario test) {
     test.order("POST", "/groups/" + GROUP + "/scrub");

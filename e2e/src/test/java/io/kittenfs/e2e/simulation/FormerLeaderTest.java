@@ -3,7 +3,6 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A copy that knows no leader does not wait for the one that the master still names. */
 class FormerLeaderTest {
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   /** Whether a stale read on worker 2 leaves a question open at worker 0. */
   private static boolean asksWorker0(Scenario test, String key) {

@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDisksOfCopiesTest {
   private static final int KEYS = 12;
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static int put(Scenario test, int key, String value) {
     return test.cluster().client().put(test.cluster().master(), "key" + key, value).status();

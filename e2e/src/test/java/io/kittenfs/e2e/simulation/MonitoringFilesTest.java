@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.dev.SharedCluster;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +24,7 @@ class MonitoringFilesTest {
   /** For the metrics of the HTTP server, which does not run in the simulation. */
   @RegisterExtension static final SharedCluster REAL = SharedCluster.withOneCopy();
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static Set<String> names(String text) {
     return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());

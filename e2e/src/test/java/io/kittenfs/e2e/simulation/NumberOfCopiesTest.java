@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -12,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The number of copies can be changed, and new workers get their share of the copies. */
 class NumberOfCopiesTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   @Test
   void oneCopyBecomesThreeOnceThereAreEnoughWorkers() throws IOException {

@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A worker that is told to open while it closes is open afterwards, also without a master. */
 class OpenDuringCloseTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   @Test
   void whileItHandsItsGroupsOver() throws IOException {

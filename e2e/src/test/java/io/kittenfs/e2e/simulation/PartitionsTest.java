@@ -3,7 +3,6 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PartitionsTest {
   private static final Duration UNTIL_HEALED = Duration.ofHours(1);
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static String state(Scenario test, int worker) {
     return test.ask("GET", "/workers/" + worker).json().path("state").asText();

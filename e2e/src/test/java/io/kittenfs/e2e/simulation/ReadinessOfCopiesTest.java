@@ -3,7 +3,6 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -15,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ReadinessOfCopiesTest {
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static String sentence(Scenario test, String type) {
     return test.ask("GET", "/problems").json().findParents("type").stream()

@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -14,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * accepts the loss. The data of the lost members is ignored, even if they return together.
  */
 class RecoveryTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static String recover(int group, int worker) {
     return "/groups/" + group + "/recover?accept_loss=true&worker=" + worker;

@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RemediesTest {
   private static final Pattern REQUEST = Pattern.compile("(POST|DELETE) (/[^ ,.]+)");
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   /** The requests in the remedy of the first problem of a type. */
   private static List<MatchResult> requests(Scenario test, String type) {

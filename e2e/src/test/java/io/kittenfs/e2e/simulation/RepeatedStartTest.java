@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 class RepeatedStartTest {
   private static final int LAST_GROUP = Scenario.FIRST_GROUP + 2;
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   @Test
-  void afterAThreadCouldNotBeStarted() throws IOException {
+  void afterMemoryRanOut() throws IOException {
     Scenario.play(
         directory,
         3,
@@ -31,13 +29,13 @@ class RepeatedStartTest {
           Host worker = test.worker(0);
           Files.writeString(
               worker.disk().copy(LAST_GROUP).resolve("QUARANTINE"), "db\nIt is damaged.");
-          test.journal().allowErrors("unable to create native thread");
+          test.journal().allowErrors("Java heap space");
 
           worker.start();
           worker.process().failToStart("renew-group-" + LAST_GROUP);
 
           test.awaitRoles(0, "leader", "follower");
-          assertThat(test.journal().count("unable to create native thread")).isEqualTo(1);
+          assertThat(test.journal().count("Java heap space")).isEqualTo(1);
           assertThat(test.journal().count("cannot be opened")).isZero();
           test.awaitRest();
           test.kill(1);

@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Another worker replaces a member of replicated groups that is lost or drained. */
 class ReplacementTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   @Test
   void aReplacedMemberReplacesAnother() throws IOException {

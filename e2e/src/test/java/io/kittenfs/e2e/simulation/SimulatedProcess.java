@@ -53,7 +53,7 @@ final class SimulatedProcess implements Scheduler {
     frozenUntil = simulator.now() + length.toNanos();
   }
 
-  /** Lets the next start of a thread with this name fail, as at the system's limit of threads. */
+  /** Lets the next start of a thread with this name fail, as when the heap is exhausted. */
   void failToStart(String threadName) {
     failingThreads.add(threadName);
   }
@@ -89,7 +89,7 @@ final class SimulatedProcess implements Scheduler {
   public Executor threads(String threadName) {
     return task -> {
       if (failingThreads.remove(threadName)) {
-        throw new OutOfMemoryError("unable to create native thread");
+        throw new OutOfMemoryError("Java heap space");
       }
       after(
           threadDelay(),

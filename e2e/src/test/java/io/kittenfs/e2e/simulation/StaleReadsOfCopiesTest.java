@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
 import io.kittenfs.fixture.FilesBelow;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +18,7 @@ class StaleReadsOfCopiesTest {
   private static final String MOOD = "/kv/mood?consistency=stale";
   private static final String ANY_AGE = MOOD + "&max_stale=1h";
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static long staleness(Reply reply) {
     return Long.parseLong(reply.header("Kitten-Staleness-Ms"));

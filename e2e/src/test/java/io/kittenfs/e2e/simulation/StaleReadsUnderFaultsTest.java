@@ -3,7 +3,6 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StaleReadsUnderFaultsTest {
   private static final Duration CUT_OFF = Duration.ofSeconds(15);
 
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   /** Counts up in one key, and reads it from each copy. */
   private static final class Counter {

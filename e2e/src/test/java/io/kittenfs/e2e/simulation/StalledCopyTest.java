@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member that reports to the master, but receives nothing from its leader. */
 class StalledCopyTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   private static void stall(Scenario test, Duration length) {
     test.fill("first");

@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,8 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Deleted values are kept while a master that has restarted waits for the reports of workers. */
 class UndoAfterMasterRestartTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   @Test
   void aValueComesBack() throws IOException {

@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.MemoryScratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -10,8 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A worker that restarts while the master is down still keeps deleted values. */
 class UndoWithoutMasterTest {
-  @TempDir(factory = MemoryScratch.class)
-  private Path directory;
+  @TempDir private Path directory;
 
   @Test
   void aValueComesBack() throws IOException {

@@ -51,7 +51,6 @@ public final class CopyKeeper implements Closeable {
   private final VotingNodes nodes;
   private final StoreOpener stores;
   private final BodyRules bodies;
-
   private final TaskQueue queue;
   private final Successors successors;
 
@@ -88,7 +87,6 @@ public final class CopyKeeper implements Closeable {
     this.nodes = nodes;
     this.stores = nodes.stores();
     this.bodies = bodies;
-
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
     this.successors = new Successors(copies, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
     this.soloChange = new Mutex(stores.scheduler());

@@ -47,7 +47,6 @@ public final class Scrubs implements Closeable {
   private final CopyKeeper keeper;
   private final WorkerIdentity identity;
   private final ScrubRequests members;
-
   private final Scheduler scheduler;
   private final TaskQueue queue;
 
@@ -77,7 +76,6 @@ public final class Scrubs implements Closeable {
     this.keeper = keeper;
     this.identity = identity;
     this.members = new ScrubRequests(http);
-
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
     queue.every(LOOKS, () -> copies.replicated().forEach(this::tryToLook));

@@ -33,13 +33,15 @@ final class MoveFixture implements AutoCloseable {
   /** The pace of moves that never wait for requests. */
   static final MovePace AT_FULL_SPEED = new MovePace(Duration.ZERO, () -> 0, System::nanoTime);
 
+  private static final List<String> KEYS = List.copyOf(keysOfSlot(SLOT, 40));
+
   final MovingWorker source;
   final MovingWorker destination;
 
   /** The acknowledged values by key; empty for a deleted key. */
   final Map<String, Optional<String>> acknowledged = new TreeMap<>();
 
-  final List<String> keys = keysOfSlot(SLOT, 40);
+  final List<String> keys = KEYS;
 
   MoveFixture(Path directory) {
     source = new MovingWorker(directory.resolve("source"));
