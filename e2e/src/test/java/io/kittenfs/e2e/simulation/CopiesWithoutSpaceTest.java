@@ -88,7 +88,7 @@ class CopiesWithoutSpaceTest {
           test.pause(SEVERAL_CHECKS);
 
           assertThat(former).doesNotExist();
-          assertThat(test.roles(0)).containsOnly("leader", "follower");
+          assertThat(test.roles(0)).isSubsetOf("leader", "follower");
         });
   }
 

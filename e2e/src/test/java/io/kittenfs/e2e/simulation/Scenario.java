@@ -174,7 +174,11 @@ final class Scenario {
   }
 
   void put(String key, String value) {
-    Reply reply = elections.send(() -> client.put(cluster.master(), key, value), Reply::status);
+    // A router waits longer for a silent leader to take a large value than the client waits.
+    Reply reply =
+        elections.send(
+            () -> client.put(cluster.master(), key, value),
+            it -> it.status() == 0 ? 504 : it.status());
     assertThat(reply.status()).as("%s", reply).isIn(200, 201);
     stored.put(key, value);
   }
