@@ -18,6 +18,7 @@ final class Faults {
   private final Simulator simulator;
   private final Random random;
   private final Consumer<String> happened;
+  private final Consumer<Host> isolated;
 
   /** Hosts that are down, or about to be. */
   private final Set<Host> down = new HashSet<>();
@@ -36,8 +37,10 @@ final class Faults {
 
   /**
    * @param happened receives the kind of each fault
+   * @param isolated receives each host that is cut off
    */
-  Faults(SimulatedCluster cluster, int copies, Consumer<String> happened) {
+  Faults(SimulatedCluster cluster, int copies, Consumer<String> happened, Consumer<Host> isolated) {
+    this.isolated = isolated;
     this.happened = happened;
     this.cluster = cluster;
     this.simulator = cluster.simulator();
@@ -46,12 +49,13 @@ final class Faults {
     this.mayLoseDisk = copies == 3;
   }
 
-  /** Causes the first fault: often a loss of data, for which the cluster is seldom calm later. */
+  /** Causes the first fault: mostly one that needs a calm cluster, which is rare later. */
   void first() {
     Host worker = any(cluster.workers());
     switch (random.nextInt(5)) {
       case 0, 1 -> loseDisk(worker);
       case 2 -> damageValue(worker);
+      case 3 -> isolate(worker);
       default -> next();
     }
   }
@@ -146,6 +150,7 @@ final class Faults {
   private void isolate(Host host) {
     happened.accept("partitions");
     cluster.isolate(host, length());
+    isolated.accept(host);
   }
 
   private void stop(Host host) {

@@ -14,6 +14,7 @@ import io.kittenfs.e2e.history.Request;
 import io.kittenfs.e2e.history.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
 final class RandomRun {
   static final int REQUESTS = 1000;
   private static final int CLIENTS = 12;
+  private static final int PROBES = 20;
   private static final int LARGE = 70_000;
 
   private final Simulation simulation;
@@ -37,6 +39,7 @@ final class RandomRun {
   private final int copies;
   private final List<String> faults = new ArrayList<>();
   private final List<String> archive = new ArrayList<>();
+  private final List<CompletableFuture<Void>> probes = new ArrayList<>();
   private int sent;
   private int carriedOut;
 
@@ -67,7 +70,7 @@ final class RandomRun {
                 client -> CompletableFuture.runAsync(() -> use(cluster, requests, client), threads))
             .toList();
     CompletableFuture<Void> archiving = CompletableFuture.runAsync(() -> archive(cluster), threads);
-    Faults causes = new Faults(cluster, copies, faults::add);
+    Faults causes = new Faults(cluster, copies, faults::add, host -> probe(cluster, host));
     cluster.client().pause(simulator.between(1000, 5000));
     causes.first();
     while (clients.stream().noneMatch(CompletableFuture::isDone)) {
@@ -76,6 +79,7 @@ final class RandomRun {
     }
     clients.forEach(cluster.test()::join);
     cluster.test().join(archiving);
+    probes.forEach(cluster.test()::join);
     carriedOut = requests.answered();
     causes.awaitEnd();
     cluster.awaitRest();
@@ -97,23 +101,46 @@ final class RandomRun {
       String key = "archive/" + archive.size();
       archive.add(key);
       Host node = cluster.nodes().get(simulator.random().nextInt(cluster.nodes().size()));
-      Answer unused = send(cluster, node, key, new Request.Put("large", new Condition.Always()));
+      send(cluster, node, key, new Request.Put("large", new Condition.Always()), LARGE);
       cluster.client().pause(simulator.between(0, 2000));
     }
   }
 
-  private Answer send(SimulatedCluster cluster, Host node, String key, Request request) {
+  /**
+   * Writes new keys just after others may have replaced a leader that is cut off, and reads them
+   * there. The other clients seldom do, because they still wait for that leader.
+   */
+  private void probe(SimulatedCluster cluster, Host isolated) {
+    for (int i = 0; i < PROBES; i++) {
+      Host writer = cluster.workers().get(i % cluster.workers().size());
+      String key = "archive/" + archive.size();
+      archive.add(key);
+      Runnable writeAndRead =
+          () -> {
+            cluster.client().pause(simulator.between(2000, 3500));
+            send(cluster, writer, key, new Request.Put("small", new Condition.Always()), 0);
+            // In the same nanosecond, the two would count as concurrent.
+            cluster.client().pause(Duration.ofMillis(1));
+            send(cluster, isolated, key, new Request.Get(), 0);
+          };
+      probes.add(CompletableFuture.runAsync(writeAndRead, cluster.test().threads("probe")));
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private Answer send(SimulatedCluster cluster, Host node, String key, Request request, int size) {
     String url = node.url().toString();
     return history.record(
-        CLIENTS, url, key, request, () -> cluster.client().send(url, key, request, LARGE));
+        CLIENTS, url, key, request, () -> cluster.client().send(url, key, request, size));
   }
 
   private void check(SimulatedCluster cluster, RandomRequests requests) {
     // A file that a lost connection was bringing cannot be fetched until that connection times out.
     cluster.client().bePatient(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     List<String> present = readAll(cluster, requests);
-    List<String> listed =
-        cluster.client().ask(cluster.master(), "GET", "/kv").json().findValuesAsText("key");
+    SimulatedClient.Reply list = cluster.client().ask(cluster.master(), "GET", "/kv");
+    assertThat(list.status()).as("%s", list).isEqualTo(200);
+    List<String> listed = list.json().findValuesAsText("key");
     if (!listed.equals(present)) {
       // A write that got no answer may have been stored between the reads and the list.
       present = readAll(cluster, requests);
@@ -129,7 +156,7 @@ final class RandomRun {
   private List<String> readAll(SimulatedCluster cluster, RandomRequests requests) {
     Set<String> present = new TreeSet<>(requests.readAll(cluster.master().url().toString()));
     for (String key : archive) {
-      Answer answer = send(cluster, cluster.master(), key, new Request.Get());
+      Answer answer = send(cluster, cluster.master(), key, new Request.Get(), 0);
       assertThat(answer).as(key).isInstanceOfAny(Answer.OpenValue.class, Answer.Missing.class);
       if (answer instanceof Answer.OpenValue) {
         present.add(key);

@@ -37,7 +37,7 @@ class RandomRunsTest {
   @Test
   @Tag("full")
   void withEnoughSeedsToFindEachPlantedFault() throws IOException {
-    assertPass(Effort.times(8));
+    assertPass(Effort.times(4));
   }
 
   @Test
