@@ -138,7 +138,7 @@ final class RandomRun {
     // A file that a lost connection was bringing cannot be fetched until that connection times out.
     cluster.client().bePatient(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     List<String> present = readAll(cluster, requests);
-    SimulatedClient.Reply list = cluster.client().ask(cluster.master(), "GET", "/kv");
+    SimulatedClient.Reply list = cluster.client().ask(cluster.master(), "GET", "/kv?limit=1000");
     assertThat(list.status()).as("%s", list).isEqualTo(200);
     List<String> listed = list.json().findValuesAsText("key");
     if (!listed.equals(present)) {
