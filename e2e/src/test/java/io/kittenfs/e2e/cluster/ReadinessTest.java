@@ -44,7 +44,7 @@ class ReadinessTest {
       assertThat(ready(cluster.master()).text()).isEqualTo("{\"ready\":true}\n");
 
       cluster.worker(0).stop();
-      assertThat(ready(cluster.master()).detail()).contains("no worker answers for group 0");
+      awaitProblem(cluster.master(), "no worker answers for group 0");
       assertThat(ready(cluster.worker(1)).status()).isEqualTo(200);
     }
   }

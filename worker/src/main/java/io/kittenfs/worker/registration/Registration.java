@@ -251,7 +251,12 @@ public final class Registration implements Closeable {
       return;
     }
     CompletableFuture<?> goodbye =
-        queue.submit(() -> send(heartbeat(hooks.report().get().stopping())));
+        queue.submit(
+            () -> {
+              // A heartbeat that becomes due meanwhile would report the slots again.
+              stopped = true;
+              return send(heartbeat(hooks.report().get().stopping()));
+            });
     if (!scheduler.awaitUninterruptibly(goodbye, GOODBYE) || goodbye.isCompletedExceptionally()) {
       LOGGER.debug("The master did not answer the last heartbeat");
     }
