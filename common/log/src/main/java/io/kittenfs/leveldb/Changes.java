@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 
 /**
@@ -13,6 +14,7 @@ import java.util.function.BiConsumer;
  */
 public final class Changes {
   private final Map<ByteBuffer, Optional<byte[]>> rows = new HashMap<>();
+  private final Map<ByteBuffer, Integer> sizesBefore = new HashMap<>();
 
   /** Sets the value of a key; returns its previous change, as {@link #get} does. */
   public Optional<byte[]> put(byte[] key, byte[] value) {
@@ -38,6 +40,20 @@ public final class Changes {
     } else {
       rows.put(ByteBuffer.wrap(key), before);
     }
+  }
+
+  /**
+   * Notes the value that a key has in the database. If the key changes, it counts as {@link
+   * DeadBytes}.
+   */
+  public void noteStored(byte[] key, byte[] value) {
+    sizesBefore.put(ByteBuffer.wrap(key), value.length);
+  }
+
+  /** The size of the value that was noted for a key. */
+  OptionalInt sizeBefore(ByteBuffer key) {
+    Integer size = sizesBefore.get(key);
+    return size == null ? OptionalInt.empty() : OptionalInt.of(size);
   }
 
   /** Whether there is nothing to write. */

@@ -8,13 +8,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * An open database that can be closed at any time. The native library crashes the process when a
@@ -32,6 +38,12 @@ public final class Database implements Closeable {
 
   /** Fair, like LevelDB's own queue of writers: with a monitor, some of many writers wait long. */
   private final Lock writing = new ReentrantLock(true);
+
+  private final DeadBytes dead = new DeadBytes();
+  private final LongAdder reads = new LongAdder();
+
+  /** Whether anything was written since the opening or the last compaction. */
+  private volatile boolean hasNewRows;
 
   private volatile Throwable failure;
   private volatile boolean closed;
@@ -70,9 +82,15 @@ public final class Database implements Closeable {
       checkOpen();
       return resident.get(key);
     }
+    reads.increment();
+    return ask(engine -> engine.get(key));
+  }
+
+  /** Reads from the engine while the database stays open. */
+  <T> T ask(Function<EngineDatabase, T> question) {
     Lock use = use();
     try {
-      return db.get(key);
+      return question.apply(db);
     } catch (RuntimeException e) {
       throw failed(e);
     } finally {
@@ -99,20 +117,83 @@ public final class Database implements Closeable {
     Lock use = use();
     writing.lock();
     try {
-      if (failure != null) {
-        throw new IOException("The disk failed earlier; nothing was written", failure);
-      }
-      orFail(
-          () -> {
-            if (db.write(writes, sync)) {
-              db.sync();
-            }
-            resident.publish(writes.rows());
-          });
+      dead.count(writes);
+      hasNewRows = true;
+      append(writes, sync);
     } finally {
       writing.unlock();
       use.unlock();
     }
+  }
+
+  private void append(Changes writes, boolean sync) throws IOException {
+    if (failure != null) {
+      throw new IOException("The disk failed earlier; nothing was written", failure);
+    }
+    orFail(
+        () -> {
+          if (db.write(writes, sync)) {
+            db.sync();
+          }
+          resident.publish(writes.rows());
+        });
+  }
+
+  /**
+   * Removes the dead rows of a range from the tables. Reads and writes go on meanwhile. Called by
+   * one thread at a time.
+   *
+   * <p>Tombstones at both ends come first, for two reasons. LevelDB rewrites a table of the lowest
+   * level only if one from above overlaps it (google/leveldb issue 227). And it begins a new log
+   * even if the old one is empty, which {@link LogRecovery} would take for a hole.
+   *
+   * @throws IOException when the disk fails; the database accepts no more writes then
+   */
+  void compact(KeyRange range) throws IOException {
+    Lock use = use();
+    try {
+      hasNewRows = false;
+      writeTombstones(range.from(), range.to());
+      orFail(() -> db.compact(range));
+      // The old log is open, and keeps its space, until a write goes to the new one.
+      writeTombstones(range.to());
+    } finally {
+      use.unlock();
+    }
+  }
+
+  /** Deletes keys that do not exist, at these places or right behind them. */
+  private void writeTombstones(byte[]... places) throws IOException {
+    writing.lock();
+    try {
+      Changes tombstones = new Changes();
+      for (byte[] place : places) {
+        tombstones.delete(unusedKeyAt(place));
+      }
+      append(tombstones, false);
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  private byte[] unusedKeyAt(byte[] place) {
+    return ask(engine -> engine.get(place)) == null
+        ? place
+        : unusedKeyAt(Arrays.copyOf(place, place.length + 1));
+  }
+
+  boolean hasNewRows() {
+    return hasNewRows;
+  }
+
+  /** Counts the rows that have been deleted or replaced. */
+  public DeadBytes deadBytes() {
+    return dead;
+  }
+
+  /** How many single rows have been read. Changes read rows, too, so this shows the load. */
+  public long reads() {
+    return reads.sum();
   }
 
   /** Runs a change of the files; if it fails, the database accepts no more writes. */
@@ -200,6 +281,12 @@ public final class Database implements Closeable {
    */
   public int openCursors() {
     return cursors.size();
+  }
+
+  /** Becomes true when the cursors that are open now have been closed. */
+  BooleanSupplier endOfOpenCursors() {
+    List<Cursor> open = new ArrayList<>(cursors);
+    return () -> open.stream().noneMatch(cursors::contains);
   }
 
   /**

@@ -13,7 +13,7 @@ final class DatabaseOptions {
    * bytes, blocks of 4 KiB make a list take half as long again, and a GET a quarter. LevelDB keeps
    * about 30 bytes in memory for each block of an open table.
    */
-  private static final int BLOCK_BYTES = 1 << 10;
+  static final int BLOCK_BYTES = 1 << 10;
 
   private DatabaseOptions() {}
 

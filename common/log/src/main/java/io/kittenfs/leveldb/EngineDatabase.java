@@ -17,9 +17,9 @@ public interface EngineDatabase extends Closeable {
    * Writes the changes in one atomic step.
    *
    * @param sync whether the log of this write must survive a loss of power when this returns
-   * @return whether the write began a new log. LevelDB does not sync the previous log, even with
-   *     {@code sync} (google/leveldb issue 193), so a loss of power could take the end of that log
-   *     and leave these changes: the caller must {@link #sync} before the next write.
+   * @return whether this is the first write to a new log. LevelDB does not sync the previous log,
+   *     even with {@code sync} (google/leveldb issue 193), so a loss of power could take the end of
+   *     that log and leave these changes: the caller must {@link #sync} before the next write.
    * @throws IOException when it is unknown whether the changes were written
    */
   boolean write(Changes writes, boolean sync) throws IOException;
@@ -36,6 +36,23 @@ public interface EngineDatabase extends Closeable {
 
   /** The size on the disk in bytes; 0 when it cannot be determined. */
   long diskBytes();
+
+  /** The size of the newest log in bytes. Its rows are in no table yet. */
+  long logBytes();
+
+  /** About how many bytes the tables of a level have. */
+  long levelBytes(int level);
+
+  /** About how many bytes the tables have for a range, with dead rows. */
+  long tableBytes(KeyRange range);
+
+  /**
+   * Begins a new log, writes the rows of the old one to a table, and merges the tables of a range
+   * down to the lowest level that has any. Writes may run meanwhile, another compaction may not.
+   *
+   * @throws IOException when it fails; a failure may also show only at the next write
+   */
+  void compact(KeyRange range) throws IOException;
 
   /**
    * Whether the power may have failed while this database was last open. Its newest unsynced writes

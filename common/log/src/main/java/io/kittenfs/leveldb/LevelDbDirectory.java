@@ -4,17 +4,22 @@ import io.kittenfs.files.BootId;
 import io.kittenfs.files.RunningFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
-import org.iq80.leveldb.DBIterator;
+import org.iq80.leveldb.Range;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 
 /** An open LevelDB directory, for either implementation of LevelDB. */
 final class LevelDbDirectory implements EngineDatabase {
+  /** A line of LevelDB's statistics begins with a level, its number of tables, and their MiB. */
+  private static final Pattern LEVEL_STATS =
+      Pattern.compile(
+          "^ *(\\d) +\\d+ +(\\d+) ", Pattern.MULTILINE | Pattern.UNICODE_CHARACTER_CLASS);
+
   private final Path directory;
   private final DB db;
   private final LogFollower follower;
@@ -104,41 +109,43 @@ final class LevelDbDirectory implements EngineDatabase {
 
   @Override
   public EngineIterator iterator() {
-    DBIterator iterator = db.iterator(new ReadOptions().fillCache(false).verifyChecksums(true));
-    try {
-      iterator.seekToFirst();
-      return new LevelDbIterator(iterator);
-    } catch (RuntimeException e) {
-      iterator.close();
-      throw e;
-    }
-  }
-
-  private record LevelDbIterator(DBIterator iterator) implements EngineIterator {
-    @Override
-    public void seek(byte[] key) {
-      iterator.seek(key);
-    }
-
-    @Override
-    public Map.Entry<byte[], byte[]> next() {
-      return iterator.hasNext() ? iterator.next() : null;
-    }
-
-    @Override
-    public Map.Entry<byte[], byte[]> peek() {
-      return iterator.hasNext() ? iterator.peekNext() : null;
-    }
-
-    @Override
-    public void close() {
-      iterator.close();
-    }
+    return new LevelDbIterator(
+        db.iterator(new ReadOptions().fillCache(false).verifyChecksums(true)));
   }
 
   @Override
   public long diskBytes() {
     return size.bytes();
+  }
+
+  @Override
+  public long logBytes() {
+    return follower.bytes();
+  }
+
+  @Override
+  public long levelBytes(int level) {
+    return LEVEL_STATS
+        .matcher(db.getProperty("leveldb.stats"))
+        .results()
+        .filter(line -> Integer.parseInt(line.group(1)) == level)
+        .mapToLong(line -> Long.parseLong(line.group(2)) << 20)
+        .sum();
+  }
+
+  @Override
+  public long tableBytes(KeyRange range) {
+    return db.getApproximateSizes(new Range(range.from(), range.to()))[0];
+  }
+
+  @Override
+  public void compact(KeyRange range) throws IOException {
+    try {
+      db.compactRange(range.from(), range.to());
+    } catch (DBException e) {
+      failed = true;
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.kittenfs.leveldb;
 
 import java.io.Closeable;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -12,7 +14,7 @@ import java.nio.file.StandardOpenOption;
  * Detects that LevelDB began a new log, which LevelDB does not report. After each write it reads
  * the next header of the newest log that it knows: if the write is not there, it went to a new log.
  * This is exact and costs one read of a few bytes; listing the directory would cost more with every
- * table. Used by one thread at a time.
+ * table. Used by one thread at a time, except for {@link #bytes}.
  *
  * <p>A log consists of blocks of 32 KiB, and a block of chunks, which never cross its end:
  * checksum(4) length(2, little-endian) type(1) data. If a batch has several chunks, only the last
@@ -29,7 +31,7 @@ final class LogFollower implements Closeable {
   private final ByteBuffer header =
       ByteBuffer.allocateDirect(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private FileChannel log;
-  private long end;
+  private volatile long end;
 
   /** Starts with the newest log of a database that was just opened. */
   LogFollower(Path directory) throws IOException {
@@ -47,8 +49,22 @@ final class LogFollower implements Closeable {
     return true;
   }
 
+  /** The size of the log of the latest write. */
+  long bytes() {
+    return end;
+  }
+
+  private FileChannel openNewest() throws IOException {
+    try {
+      return FileChannel.open(LogFiles.newest(directory), StandardOpenOption.READ);
+    } catch (NoSuchFileException | FileNotFoundException e) {
+      // A compaction has just replaced the log. The next one cannot begin before this write ends.
+      return FileChannel.open(LogFiles.newest(directory), StandardOpenOption.READ);
+    }
+  }
+
   private void open() throws IOException {
-    log = FileChannel.open(LogFiles.newest(directory), StandardOpenOption.READ);
+    log = openNewest();
     end = 0;
     while (skipBatch()) {
       // The next write will be after the last batch.

@@ -46,7 +46,14 @@ final class PendingWrites implements Transaction {
   @Override
   public byte[] get(byte[] key) {
     Optional<byte[]> pending = changes.get(key);
-    return pending == null ? database.get(key) : pending.orElse(null);
+    if (pending != null) {
+      return pending.orElse(null);
+    }
+    byte[] stored = database.get(key);
+    if (stored != null) {
+      changes.noteStored(key, stored);
+    }
+    return stored;
   }
 
   @Override

@@ -45,4 +45,24 @@ public class ForwardingDatabase implements EngineDatabase {
   public void close() throws IOException {
     database.close();
   }
+
+  @Override
+  public long logBytes() {
+    return database.logBytes();
+  }
+
+  @Override
+  public long levelBytes(int level) {
+    return database.levelBytes(level);
+  }
+
+  @Override
+  public long tableBytes(KeyRange range) {
+    return database.tableBytes(range);
+  }
+
+  @Override
+  public void compact(KeyRange range) throws IOException {
+    database.compact(range);
+  }
 }

@@ -149,6 +149,25 @@ final class MemoryDatabase implements EngineDatabase {
   }
 
   @Override
+  public long logBytes() {
+    return 0;
+  }
+
+  @Override
+  public long levelBytes(int level) {
+    return 0;
+  }
+
+  @Override
+  public long tableBytes(KeyRange range) {
+    return 0;
+  }
+
+  /** There are no tables. */
+  @Override
+  public void compact(KeyRange range) {}
+
+  @Override
   public boolean isAfterPowerLoss() {
     synchronized (engine) {
       return afterPowerLoss;

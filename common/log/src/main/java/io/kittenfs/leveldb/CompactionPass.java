@@ -1,0 +1,100 @@
+package io.kittenfs.leveldb;
+
+import io.kittenfs.error.KittenException;
+import java.io.IOException;
+
+/**
+ * Goes through a family of rows once, range by range. Reads the live rows of each range, and
+ * compacts it if its tables are larger than those need. Corrects the {@link DeadBytes} by what it
+ * finds. Not thread-safe.
+ */
+public final class CompactionPass {
+  private final Database database;
+  private final Compactor compactor;
+  private final byte family;
+  private final double minDeadShare;
+  private KeyRange rest;
+  private boolean hasBegun;
+  private boolean hasWritten;
+
+  /** The dead bytes that were counted before this pass, and that it has not freed. */
+  private long expected;
+
+  /** The dead bytes in ranges that were not worth a compaction. */
+  private long skipped;
+
+  /**
+   * No live row lies between the last range and this key. LevelDB reads all dead rows up to the
+   * next live one, however far that is, so this is found out only once.
+   */
+  private byte[] nextLive;
+
+  CompactionPass(Database database, Compactor compactor, byte family, double minDeadShare) {
+    this.database = database;
+    this.compactor = compactor;
+    this.family = family;
+    this.minDeadShare = minDeadShare;
+    this.rest = KeyRange.ofFamily(family);
+    this.nextLive = rest.from();
+  }
+
+  /**
+   * Runs the next step.
+   *
+   * @return whether it was the last
+   * @throws KittenException INTERNAL when rows cannot be read; their range is not compacted
+   */
+  public boolean step() throws IOException {
+    if (!hasBegun) {
+      expected = database.deadBytes().of(family);
+      hasWritten = database.hasNewRows();
+      compactor.flush();
+      hasBegun = true;
+      return false;
+    }
+    if (!rest.isEmpty()) {
+      KeyRange range = rest.head(Compactor.MAX_STEP_BYTES, compactor::tableBytes);
+      compactIfWorthIt(range);
+      rest = rest.after(range);
+      return false;
+    }
+    if (hasWritten) {
+      compactor.removeOldTables();
+    }
+    database.deadBytes().add(family, skipped - expected);
+    return true;
+  }
+
+  private void compactIfWorthIt(KeyRange range) throws IOException {
+    long size = compactor.tableBytes(range);
+    long dead = Math.max(0, size - liveBytes(range));
+    if (dead <= minDeadShare * size) {
+      skipped += dead;
+      return;
+    }
+    compactor.compact(range);
+    hasWritten = true;
+    long freed = Math.min(dead, expected);
+    expected -= freed;
+    database.deadBytes().add(family, -freed);
+  }
+
+  private long liveBytes(KeyRange range) {
+    if (range.endsBefore(nextLive)) {
+      return 0;
+    }
+    TableSize size = new TableSize();
+    try (Cursor cursor = database.cursor()) {
+      cursor.seek(nextLive);
+      while (cursor.next()) {
+        if (range.endsBefore(cursor.key())) {
+          nextLive = cursor.key();
+          return size.bytes();
+        }
+        size.add(cursor.key(), cursor.value());
+      }
+    }
+    nextLive = rest.to();
+    return size.bytes();
+  }
+}

@@ -1,0 +1,81 @@
+package io.kittenfs.leveldb;
+
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Compacts a database in steps that need little room. Used by one thread at a time; at most one
+ * exists for a database.
+ */
+public final class Compactor {
+  /** LevelDB in Java rewrites a whole range before it removes any of its old tables. */
+  static final long MAX_STEP_BYTES = 32 << 20;
+
+  /** A step also rewrites tables that reach beyond its range. */
+  private static final long STEP_ROOM = MAX_STEP_BYTES + (16 << 20);
+
+  private static final KeyRange NO_ROWS = new KeyRange(new byte[1], new byte[1]);
+
+  private final Database database;
+  private BooleanSupplier oldTablesAreUnused = () -> true;
+
+  /** For an open database. */
+  public Compactor(Database database) {
+    this.database = database;
+  }
+
+  /** About how many bytes the tables have for a range, with dead rows. */
+  public long tableBytes(KeyRange range) {
+    return database.ask(engine -> engine.tableBytes(range));
+  }
+
+  /** The newest bytes, which LevelDB will rewrite all at once. */
+  public long unmergedBytes() {
+    return database.ask(engine -> engine.logBytes() + engine.levelBytes(0));
+  }
+
+  /**
+   * How much free space the next step may take while it runs.
+   *
+   * @param liveBytes the size of the database without its dead rows
+   */
+  public long roomNeeded(long liveBytes) {
+    long merged =
+        Math.max(STEP_ROOM, unmergedBytes() + database.ask(engine -> engine.levelBytes(1)));
+    return Math.min(merged, liveBytes + database.ask(EngineDatabase::logBytes));
+  }
+
+  /**
+   * Whether a cursor still keeps the tables that the last step replaced. Further steps would then
+   * take space instead of freeing it.
+   */
+  public boolean isBlocked() {
+    return !oldTablesAreUnused.getAsBoolean();
+  }
+
+  /** Merges the newest rows into the tables. Writes nothing if there are none. */
+  public void flush() throws IOException {
+    if (database.hasNewRows()) {
+      compact(NO_ROWS);
+    }
+  }
+
+  /** Removes the tables that cursors have kept. LevelDB looks for them only after a compaction. */
+  void removeOldTables() throws IOException {
+    compact(NO_ROWS);
+  }
+
+  void compact(KeyRange range) throws IOException {
+    database.compact(range);
+    oldTablesAreUnused = database.endOfOpenCursors();
+  }
+
+  /**
+   * Prepares to remove the dead rows of a family.
+   *
+   * @param minDeadShare ranges with a smaller share of dead bytes stay as they are
+   */
+  public CompactionPass pass(byte family, double minDeadShare) {
+    return new CompactionPass(database, this, family, minDeadShare);
+  }
+}

@@ -1,0 +1,79 @@
+package io.kittenfs.leveldb;
+
+import com.google.common.primitives.Bytes;
+import java.util.Arrays;
+import java.util.function.ToLongFunction;
+
+/**
+ * The keys from one key up to, but not including, another. Arrays are shared: do not modify them.
+ */
+public final class KeyRange {
+  private final byte[] from;
+  private final byte[] to;
+
+  KeyRange(byte[] from, byte[] to) {
+    this.from = from;
+    this.to = to;
+  }
+
+  /** All keys that begin with this ASCII character. */
+  public static KeyRange ofFamily(byte family) {
+    return new KeyRange(new byte[] {family}, new byte[] {(byte) (family + 1)});
+  }
+
+  byte[] from() {
+    return from;
+  }
+
+  byte[] to() {
+    return to;
+  }
+
+  boolean isEmpty() {
+    return endsBefore(from);
+  }
+
+  /** Whether this key lies behind the range. */
+  boolean endsBefore(byte[] key) {
+    return Arrays.compareUnsigned(key, to) >= 0;
+  }
+
+  /** What is left after its beginning. */
+  KeyRange after(KeyRange head) {
+    return new KeyRange(head.to, to);
+  }
+
+  /**
+   * Its beginning, with between half of a size and that size. It is smaller if that is all, and
+   * larger if the versions of a single key are. Finds the end byte by byte, without reading rows.
+   *
+   * @param sizeOf returns 0 for an empty range
+   */
+  KeyRange head(long maxBytes, ToLongFunction<KeyRange> sizeOf) {
+    KeyRange head = this;
+    byte[] prefix = {};
+    while (sizeOf.applyAsLong(head) > maxBytes) {
+      int tooSmall = -1;
+      int enough = 256;
+      while (enough - tooSmall > 1) {
+        int middle = (tooSmall + enough) / 2;
+        KeyRange candidate = new KeyRange(from, append(prefix, middle));
+        if (sizeOf.applyAsLong(candidate) > maxBytes / 2) {
+          enough = middle;
+          head = head.endsBefore(candidate.to) ? head : candidate;
+        } else {
+          tooSmall = middle;
+        }
+      }
+      if (tooSmall < 0) {
+        break;
+      }
+      prefix = append(prefix, tooSmall);
+    }
+    return head;
+  }
+
+  private static byte[] append(byte[] key, int last) {
+    return Bytes.concat(key, new byte[] {(byte) last});
+  }
+}
