@@ -1,6 +1,7 @@
 package io.kittenfs.files;
 
 import com.google.common.base.Suppliers;
+import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tasks.Scheduler;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -29,18 +32,28 @@ public final class SpaceGuard {
   private final long minFree;
   private final List<Reserve> reserves = new CopyOnWriteArrayList<>();
 
-  /**
-   * The deleted values of one store, whose files can give way to new values. Safe for many threads.
-   */
-  public interface Reserve {
-    /** The size of the files that are only kept for undo. */
-    long bytes();
+  /** Whether a thread is choosing kept values to give up. Two would give up twice as many. */
+  private final AtomicBoolean isChoosing = new AtomicBoolean();
 
-    /** Whether files are about to be removed; hastens that. */
+  /** The space of one store that can give way to new values. Safe for many threads. */
+  public interface Reserve {
+    /** The size of the values that are only kept for undo. */
+    long keptBytes();
+
+    /** Whether kept values or files are about to be removed; hastens that. */
     boolean isRemoving();
 
-    /** A time up to which the older values were deleted, in milliseconds; empty without values. */
-    OptionalLong olderHalf();
+    /** The size of the dead rows that a compaction would free. */
+    long deadBytes();
+
+    /** Begins to free those; returns false if there are none, or if it cannot. */
+    boolean reclaimNow();
+
+    /**
+     * The time up to which kept values must go to free this much, in milliseconds; empty without
+     * values.
+     */
+    OptionalLong cutoffFor(long bytes);
 
     /** Begins to remove the values that were deleted up to a time. */
     void giveUp(long upToMillis);
@@ -67,12 +80,34 @@ public final class SpaceGuard {
         minFree);
   }
 
-  /**
-   * Whether less than three times the space is free that has to stay so. Data that is only kept for
-   * a while should go then.
-   */
+  /** The free bytes of the disk. */
+  public long free() {
+    return usableBytes.getAsLong();
+  }
+
+  /** How many bytes can be written before writes are refused; negative while they are. */
+  public long room() {
+    return free() - minFree;
+  }
+
+  /** Whether writes are refused. */
+  public boolean isFull() {
+    return room() < 0;
+  }
+
+  /** Whether less than twice the space is free that has to stay so. */
   public boolean isShort() {
-    return usableBytes.getAsLong() / 3 < minFree;
+    return room() < minFree;
+  }
+
+  /** The size of the dead rows of all stores, which are removed before the disk is full. */
+  public long deadBytes() {
+    return reserves.stream().mapToLong(Reserve::deadBytes).sum();
+  }
+
+  /** The size of the values that all stores keep for undo. */
+  public long keptBytes() {
+    return reserves.stream().mapToLong(Reserve::keptBytes).sum();
   }
 
   /**
@@ -81,54 +116,118 @@ public final class SpaceGuard {
    * @throws KittenException DISK_FULL otherwise
    */
   public void check(long more) {
-    if (usableBytes.getAsLong() - more < minFree) {
-      throw new KittenException(
-          ErrorCode.DISK_FULL,
-          "The disk that would store this is nearly full (less than "
-              + minFree / MEBIBYTE
-              + " MiB would be left), so nothing was stored. Delete something, add disk space, or"
-              + " lower --min-free; reads and deletes still work.");
+    if (room() < more) {
+      throw full("Delete something, add disk space, or lower --min-free");
     }
   }
 
-  /** Adds the deleted values of a store on this disk. */
+  private KittenException full(String remedy) {
+    return new KittenException(
+        ErrorCode.DISK_FULL,
+        "The disk that would store this is nearly full (less than "
+            + minFree / MEBIBYTE
+            + " MiB would be left), so nothing was stored. "
+            + remedy
+            + "; reads and deletes still work.");
+  }
+
+  /** Adds the reserve of a store on this disk. */
   public void add(Reserve reserve) {
     reserves.add(reserve);
   }
 
-  /** Removes those of a store that closes. */
+  /** Removes that of a store that closes. */
   public void remove(Reserve reserve) {
     reserves.remove(reserve);
   }
 
   /**
-   * As {@link #check}, but deleted values give way first, beginning with the oldest. They stay if
-   * that would not be enough. May wait for some seconds.
+   * As {@link #check}, but dead rows give way first, and then kept values, beginning with the
+   * oldest. Those stay if that would not be enough. May wait for some seconds.
    */
   public void makeRoom(long more, Scheduler scheduler) {
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
-    while (usableBytes.getAsLong() - more < minFree
-        && scheduler.nanoTime() - end < 0
-        && giveWay(more)) {
+    while (room() < more) {
+      if (!alone(() -> giveWay(more))) {
+        check(more);
+        return;
+      }
+      if (scheduler.nanoTime() - end >= 0) {
+        throw full("The space of deleted values is being freed. Try again shortly");
+      }
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
-    check(more);
+  }
+
+  /**
+   * Gives up the oldest kept values, as far as space would be {@linkplain #isShort short} even
+   * without the dead rows. So writes seldom have to wait for that.
+   *
+   * @return whether to call this again soon
+   */
+  public boolean relieve() {
+    return isShort()
+        && shortage() > 0
+        && keptBytes() > 0
+        && alone(() -> isRemoving() || giveUp(shortage()));
+  }
+
+  private long shortage() {
+    long dead = deadBytes();
+    long free = free();
+    // Removing dead rows needs some room, too.
+    return Math.max(LongMath.saturatedAdd(minFree, minFree - free - dead), minFree / 4 - free);
+  }
+
+  /** Makes a choice; returns true instead while another thread does. */
+  private boolean alone(BooleanSupplier choice) {
+    if (!isChoosing.compareAndSet(false, true)) {
+      return true;
+    }
+    try {
+      return choice.getAsBoolean();
+    } finally {
+      isChoosing.set(false);
+    }
+  }
+
+  private boolean isRemoving() {
+    return reserves.stream().anyMatch(Reserve::isRemoving);
   }
 
   /** Returns whether space is about to become free. */
   private boolean giveWay(long more) {
     // In the order in which a value leaves, so that one that is leaving is counted at least once.
-    long kept = reserves.stream().mapToLong(Reserve::bytes).sum();
-    if (reserves.stream().anyMatch(Reserve::isRemoving)) {
+    long kept = keptBytes();
+    if (isRemoving()) {
       return true;
     }
-    long left = usableBytes.getAsLong() - more;
-    if (left >= minFree || left + kept < minFree) {
+    long dead = deadBytes();
+    long missing = LongMath.saturatedSubtract(more, room());
+    if (missing <= 0 || missing > dead + kept) {
       return false;
     }
+    boolean isReclaiming = false;
+    for (Reserve reserve : reserves) {
+      isReclaiming |= reserve.reclaimNow();
+    }
+    return giveUp(missing - dead) || isReclaiming;
+  }
+
+  /**
+   * Gives up the oldest kept values, about this many bytes at most; returns whether there were any.
+   */
+  private boolean giveUp(long bytes) {
+    if (bytes <= 0) {
+      return false;
+    }
+    List<Reserve> keeping = reserves.stream().filter(reserve -> reserve.keptBytes() > 0).toList();
     OptionalLong upTo =
-        reserves.stream().flatMapToLong(reserve -> reserve.olderHalf().stream()).min();
-    upTo.ifPresent(time -> reserves.forEach(reserve -> reserve.giveUp(time)));
-    return true;
+        keeping.stream()
+            .flatMapToLong(
+                reserve -> reserve.cutoffFor(Math.max(1, bytes / keeping.size())).stream())
+            .min();
+    upTo.ifPresent(time -> keeping.forEach(reserve -> reserve.giveUp(time)));
+    return upTo.isPresent();
   }
 }

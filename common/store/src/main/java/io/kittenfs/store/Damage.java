@@ -66,6 +66,11 @@ final class Damage {
     return isUnverified;
   }
 
+  /** Whether a table of the database may be unreadable, and not only the file of a value. */
+  boolean mayAffectTables() {
+    return isUnverified || found != null || values.containsValue(UNKNOWN);
+  }
+
   /** Notes the end of a complete verification, which has recorded all damage. */
   void verified() {
     isUnverified = false;

@@ -177,6 +177,11 @@ final class Janitor implements Leadership, AutoCloseable {
     wake();
   }
 
+  /** Whether kept values are being given up. */
+  boolean isForgetting() {
+    return unwantedUpTo.get() != NEVER && !isClosed() && options.keepDeleted().get().isPresent();
+  }
+
   int pendingSweeps() {
     return pendingSweeps;
   }
@@ -210,9 +215,13 @@ final class Janitor implements Leadership, AutoCloseable {
       sweep.forget(Layer.ANSWERS, now - OnceCommand.REMEMBERED.toMillis());
       forgotAt = now;
     }
-    long upTo = unwantedUpTo.getAndSet(NEVER);
+    long upTo = unwantedUpTo.get();
     if (upTo != NEVER) {
-      sweep.forget(Layer.KEPT, upTo);
+      try {
+        sweep.forget(Layer.KEPT, upTo);
+      } finally {
+        unwantedUpTo.compareAndSet(upTo, NEVER);
+      }
     }
   }
 

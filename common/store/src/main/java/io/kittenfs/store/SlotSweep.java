@@ -18,9 +18,11 @@ import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,6 +37,9 @@ import java.util.function.UnaryOperator;
  */
 final class SlotSweep {
   private static final int KEY_BYTES_MAX = 64;
+
+  /** The most records that are read to find a cutoff. */
+  private static final int MAX_CUTOFF_RECORDS = 20_000;
 
   private final Database database;
   private final StoreView view;
@@ -86,22 +91,47 @@ final class SlotSweep {
   }
 
   /**
-   * When the oldest of the values that are kept was deleted or replaced, in milliseconds since
-   * 1970; empty if there is none.
+   * The time up to which kept values must go to free this many bytes, in milliseconds since 1970;
+   * an earlier one if they are very many. Empty if none is kept.
    */
-  OptionalLong oldestDeletion() {
-    LongSummaryStatistics first = new LongSummaryStatistics();
+  OptionalLong cutoffFor(long bytes) {
+    Queue<byte[]> oldestOfEachSlot = new PriorityQueue<>(Comparator.comparingLong(RowKeys::timeOf));
     sweep(
         RowKeys.timesOfOthers(),
         SlotSweep::generation,
         key -> {
           if (isWritable(key, Layer.KEPT)) {
-            first.accept(RowKeys.timeOf(key));
+            oldestOfEachSlot.add(key);
           }
           return false;
         },
         none -> {});
-    return first.getCount() == 0 ? OptionalLong.empty() : OptionalLong.of(first.getMin());
+    OptionalLong cutoff = OptionalLong.empty();
+    try (Cursor cursor = database.cursor()) {
+      long freed = 0;
+      for (int i = 0; i < MAX_CUTOFF_RECORDS && freed < bytes && !oldestOfEachSlot.isEmpty(); i++) {
+        byte[] key = oldestOfEachSlot.remove();
+        cutoff = OptionalLong.of(RowKeys.timeOf(key));
+        freed += StoreTotals.MIN_RECORD_OVERHEAD + valueBytes(key);
+        cursor.seek(Arrays.copyOf(key, key.length + 1));
+        if (cursor.nextWithin(generation(key))) {
+          oldestOfEachSlot.add(cursor.key());
+        }
+      }
+    }
+    return cutoff;
+  }
+
+  private long valueBytes(byte[] timeKey) {
+    try {
+      return view.record(
+              RowKeys.slotOf(timeKey), RowKeys.generationOf(timeKey), RowKeys.hashOf(timeKey))
+          .map(record -> record.metadata().size())
+          .orElse(0L);
+    } catch (KittenException e) {
+      // A record that cannot be read cannot be removed either.
+      return 0;
+    }
   }
 
   private static byte[] generation(byte[] timeKey) {

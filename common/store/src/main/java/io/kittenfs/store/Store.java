@@ -23,6 +23,7 @@ import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.wire.SpaceUse;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -401,6 +402,12 @@ public final class Store implements Closeable {
         parts.database.openCursors(),
         parts.janitor.pinnedBlobs() + parts.reaper.pending(),
         parts.janitor.pendingSweeps());
+  }
+
+  /** What takes the space of this store. */
+  public SpaceUse spaceUse() {
+    return StoreTotals.of(parts.database.residentRows())
+        .spaceUse(parts.database.diskBytes(), parts.reclaimer.dueBytes());
   }
 
   /** When this copy last changed, by the clock of the leader then; 1970 before the first change. */

@@ -55,7 +55,8 @@ final class StoreParts implements Closeable {
   final ExportPins pins = new ExportPins();
   final BlobFiles files;
   final RandomGenerator random;
-  private final KeptValues kept;
+  final Reclaimer reclaimer;
+  private final StoreReserve reserve;
   private final Verification verification;
   private final Scheduler scheduler;
   private final StoreDatabases databases;
@@ -114,13 +115,15 @@ final class StoreParts implements Closeable {
     this.view = new StoreView(database::get);
     this.slotReader = new SlotReader(database, view, options.slots());
     this.janitor = new Janitor(slotReader, options, log, pins, moves, clock);
-    this.kept = new KeptValues(slotReader, log, janitor, reaper, peers, clock, space, upkeep);
+    this.reclaimer = new Reclaimer(database, space, damage, upkeep);
+    this.reserve =
+        new StoreReserve(database, log, janitor, reaper, reclaimer, peers, clock, space, upkeep);
     this.staleness = new Staleness(log, peers, view, clock);
 
     this.submitter = new Submitter(log, clock, janitor);
     this.reader = new StoreReader(options.slots(), database, view, keeper, log, clock, damage);
     this.blobs = new SharedBlobs(database, files, values, reaper, reader);
-    this.writer = new StoreWriter(options, view, reader, values, submitter, space);
+    this.writer = new StoreWriter(options, view, reader, values, submitter, space, reclaimer);
 
     this.slots =
         new Slots(
@@ -167,7 +170,8 @@ final class StoreParts implements Closeable {
     parts.reaper.start();
     parts.keeper.start();
     parts.verification.start();
-    parts.kept.start();
+    parts.reclaimer.start();
+    parts.reserve.start();
     return parts;
   }
 
@@ -235,7 +239,8 @@ final class StoreParts implements Closeable {
         reaper;
         keeper;
         verification;
-        kept) {
+        reclaimer;
+        reserve) {
       janitor.close();
     }
   }

@@ -48,6 +48,7 @@ final class StoreWriter {
   private final StagedValues values;
   private final Submitter submitter;
   private final SpaceGuard space;
+  private final Reclaimer reclaimer;
   private final Supplier<Optional<Duration>> keepDeleted;
   private final BooleanSupplier areAllUpgraded;
 
@@ -57,8 +58,10 @@ final class StoreWriter {
       StoreReader reader,
       StagedValues values,
       Submitter submitter,
-      SpaceGuard space) {
+      SpaceGuard space,
+      Reclaimer reclaimer) {
     this.space = space;
+    this.reclaimer = reclaimer;
     this.slots = options.slots();
     this.keepDeleted = options.keepDeleted();
     this.areAllUpgraded = options.areAllUpgraded();
@@ -125,12 +128,12 @@ final class StoreWriter {
   /** As {@link Store#putNow}. */
   CompletableFuture<Stored> begin(Key key, PutRequest request) {
     checkWritable(key, request);
+    space.check(0);
     return submitter.begin(command(key, request, submitter.nowMillis()));
   }
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
-    space.check(0);
     request.ttl().ifPresent(StoreWriter::checkTtl);
     view.writable(key.hash().slot(slots));
   }
@@ -186,6 +189,15 @@ final class StoreWriter {
     return keepDeleted.get().filter(time -> !time.isZero()).isPresent();
   }
 
+  /**
+   * Keeping a small value writes it once more, and deletions must not fill the rest of a full disk.
+   */
+  private boolean hasRoomToKeep(KeyHash hash) {
+    return !space.isFull()
+        || reader.record(hash).flatMap(StoredRecord::blob).isPresent()
+        || reclaimer.makesRoomToKeep();
+  }
+
   private static void checkTtl(Duration ttl) {
     if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
       throw invalid("The time to live must be 1 ms to 100 years. Nothing was stored.");
@@ -202,7 +214,7 @@ final class StoreWriter {
     if (forever) {
       return submit(change, new DeleteCommand(slot, hash, condition, now));
     }
-    if (keeps()) {
+    if (keeps() && hasRoomToKeep(hash)) {
       return submit(change, new KeepingCommand<>(new DeleteCommand(slot, hash, condition, now)));
     }
     // For a key without a value, this command would delete and report the value that is kept.

@@ -237,7 +237,7 @@ class DeletedValuesTest {
     }
     assertThat(deleted("")).hasSize(8);
     // Four of them are too many.
-    disk.set(3 * MIN_FREE + 4 * LARGE - 1);
+    disk.set(2 * MIN_FREE + 4 * LARGE - 1);
     await().until(() -> deleted("").size() < 4);
     assertThat(deleted("")).isNotEmpty().contains("key7").doesNotContain("key0");
     put("new", LARGE);

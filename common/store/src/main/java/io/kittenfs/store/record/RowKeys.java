@@ -41,6 +41,11 @@ public final class RowKeys {
     return new byte[] {'s', 'g', 'm'};
   }
 
+  /** The first key bytes of all other rows. The records come first. */
+  public static byte[] diskFamilies() {
+    return new byte[] {'r', 'n', 'k', 'e', 'x', 'c', 'b', 'd'};
+  }
+
   /** The key of the last version that the store has given or taken over, 8 bytes. */
   public static byte[] version() {
     return "mversion".getBytes(StandardCharsets.US_ASCII);

@@ -3,45 +3,55 @@ package io.kittenfs.store;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
-import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.RowKeys;
-import io.kittenfs.store.record.StoreView;
 import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.TaskQueue;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Gives up deleted and replaced values early, when the disk of this copy needs their space. Only
- * the leader can remove them, so any other copy asks it to. Thread-safe.
+ * The space that a store can give back when its disk needs it: first that of dead rows, then that
+ * of the values kept for undo. Only the leader can remove those, so any other copy asks it to.
+ * Thread-safe.
  */
-final class KeptValues implements SpaceGuard.Reserve, AutoCloseable {
-  private final SlotReader slots;
+final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  private final Database database;
   private final CommandLog log;
   private final Janitor janitor;
   private final BlobReaper reaper;
+  private final Reclaimer reclaimer;
   private final BlobPeers peers;
   private final StoreClock clock;
   private final SpaceGuard space;
   private final Job task;
 
-  KeptValues(
-      SlotReader slots,
+  StoreReserve(
+      Database database,
       CommandLog log,
       Janitor janitor,
       BlobReaper reaper,
+      Reclaimer reclaimer,
       BlobPeers peers,
       StoreClock clock,
       SpaceGuard space,
       Upkeep upkeep) {
-    this.slots = slots;
+    this.database = database;
     this.log = log;
     this.janitor = janitor;
     this.reaper = reaper;
+    this.reclaimer = reclaimer;
     this.peers = peers;
     this.clock = clock;
     this.space = space;
-    this.task = upkeep.job("kept-values", this::run);
+    this.task =
+        new TaskQueue(upkeep.scheduler(), "kept-values")
+            .job(upkeep.pause(), () -> space.relieve() ? POLL_INTERVAL : upkeep.pause());
   }
 
   void start() {
@@ -49,28 +59,27 @@ final class KeptValues implements SpaceGuard.Reserve, AutoCloseable {
     task.start();
   }
 
-  /** The older half goes, then half of the rest a second later. */
-  private boolean run() {
-    if (space.isShort()) {
-      olderHalf().ifPresent(this::giveUp);
-    }
-    return false;
+  @Override
+  public long keptBytes() {
+    Counters kept = orElse(Counters.ZERO, () -> StoreTotals.of(database.residentRows()).kept());
+    return kept.bytes() + kept.keys() * StoreTotals.MIN_RECORD_OVERHEAD;
   }
 
   @Override
-  public long bytes() {
-    StoreView view = new StoreView(slots.database()::get);
-    return orElse(
-        0L,
-        () ->
-            slots.overview().all().stream()
-                .filter(slot -> slot.aside() > 0)
-                .mapToLong(slot -> view.counters(slot.slot(), Layer.KEPT).blobBytes())
-                .sum());
+  public long deadBytes() {
+    return reclaimer.reclaimableBytes();
+  }
+
+  @Override
+  public boolean reclaimNow() {
+    return reclaimer.hurry();
   }
 
   @Override
   public boolean isRemoving() {
+    if (janitor.isForgetting()) {
+      return true;
+    }
     if (janitor.pinnedBlobs() == 0 && orElse(false, this::hasDeadBlobs)) {
       janitor.wake();
       return true;
@@ -79,19 +88,16 @@ final class KeptValues implements SpaceGuard.Reserve, AutoCloseable {
   }
 
   private boolean hasDeadBlobs() {
-    try (Cursor cursor = slots.database().cursor()) {
+    try (Cursor cursor = database.cursor()) {
       cursor.seek(RowKeys.deadBlobs());
       return cursor.nextWithin(RowKeys.deadBlobs());
     }
   }
 
   @Override
-  public OptionalLong olderHalf() {
-    long now = clock.source().millis();
-    SlotSweep sweep = new SlotSweep(slots.database(), log, clock, task::isClosed);
-    return orElse(OptionalLong.empty(), sweep::oldestDeletion).stream()
-        .map(oldest -> Math.max(oldest, oldest + (now - oldest) / 2))
-        .findAny();
+  public OptionalLong cutoffFor(long bytes) {
+    SlotSweep sweep = new SlotSweep(database, log, clock, task::isClosed);
+    return orElse(OptionalLong.empty(), () -> sweep.cutoffFor(bytes));
   }
 
   @Override
