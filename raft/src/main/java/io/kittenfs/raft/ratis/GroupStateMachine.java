@@ -190,6 +190,13 @@ final class GroupStateMachine extends BaseStateMachine {
     stopped = true;
   }
 
+  /** Shortens the log, if that is possible. Any one thread may call this. */
+  void compactLog() {
+    if (!stopped) {
+      compaction.compact(delivered);
+    }
+  }
+
   private void apply(LogPosition position, int bytes, Runnable delivery) {
     if (stopped || position.index() <= delivered.index()) {
       return;

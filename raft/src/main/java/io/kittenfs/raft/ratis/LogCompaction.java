@@ -6,25 +6,27 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * Decides when entries are removed from the log of a group, and which. Ratis would decide by their
- * number ({@code log.purge.preservation.log.num}), which does not reflect their size. Used only by
- * the thread that applies entries.
+ * number ({@code log.purge.preservation.log.num}), which does not reflect their size. One thread
+ * calls {@link #applied}, another one {@link #compact}.
  */
 final class LogCompaction {
+  /** On a full disk, this many files are kept for members that lack entries. */
+  private static final int SEGMENTS_ON_FULL_DISK = 2;
+
   private final RatisSettings.Compaction settings;
-  private final LongSupplier nanoTime;
+  private final BooleanSupplier isDiskFull;
   private final LogFiles files;
   private final Events events;
   private final Supplier<Map<String, Long>> commits;
   private final LongConsumer purge;
   private long bytes;
-  private boolean applied;
-  private long firstApplied;
+  private volatile long purged = -1;
 
   /**
    * @param commits the index that each other member is known to have committed, by its name;
@@ -34,14 +36,14 @@ final class LogCompaction {
    */
   LogCompaction(
       RatisSettings.Compaction settings,
-      LongSupplier nanoTime,
+      BooleanSupplier isDiskFull,
       LogFiles files,
       Events events,
       Supplier<Map<String, Long>> commits,
       LongConsumer purge)
       throws IOException {
     this.settings = settings;
-    this.nanoTime = nanoTime;
+    this.isDiskFull = isDiskFull;
     this.files = files;
     this.events = events;
     this.commits = commits;
@@ -51,28 +53,26 @@ final class LogCompaction {
 
   /** Records that the entry at this position was applied, and compacts the log if that is due. */
   void applied(LogPosition position, int entryBytes) {
-    long now = nanoTime.getAsLong();
-    if (!applied) {
-      applied = true;
-      firstApplied = now;
-    }
     bytes += entryBytes;
-    if (bytes >= settings.everyBytes() || now - firstApplied >= settings.every().toNanos()) {
-      applied = false;
+    if (bytes >= settings.everyBytes()) {
       bytes = 0;
       compact(position);
     }
   }
 
-  /**
-   * A complete copy may have arrived meanwhile, while Ratis still applies older entries, so the
-   * lower position limits what is removed.
-   */
-  private void compact(LogPosition applied) {
-    LogPosition durable = events.makeDurable();
+  /** Removes the files that nobody needs. Writes nothing if there are none. */
+  void compact(LogPosition applied) {
     try {
-      purge.accept(
-          removable(Math.min(Positions.ratisIndex(durable), Positions.ratisIndex(applied))));
+      long wanted = removable(Positions.ratisIndex(applied));
+      if (wanted > purged
+          && files.segments().stream()
+              .anyMatch(segment -> segment.end().orElse(Long.MAX_VALUE) <= wanted)) {
+        // A complete copy may have arrived, while Ratis still applies older entries. So either
+        // position may be the lower one.
+        long upTo = Math.min(wanted, Positions.ratisIndex(events.makeDurable()) - 1);
+        purge.accept(upTo);
+        purged = upTo;
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -82,12 +82,12 @@ final class LogCompaction {
    * Keeps one more entry, because a request of a leader begins with the position before its
    * entries.
    */
-  private long removable(long durable) throws IOException {
-    long needed = durable;
+  private long removable(long applied) throws IOException {
+    long needed = applied;
     for (long commit : commits.get().values()) {
       needed = Math.min(needed, commit);
     }
-    return Math.min(durable - 1, Math.max(needed - 1, tooOld()));
+    return Math.min(applied - 1, Math.max(needed - 1, tooOld()));
   }
 
   /**
@@ -96,11 +96,15 @@ final class LogCompaction {
    */
   private long tooOld() throws IOException {
     List<LogFiles.Segment> segments = files.segments();
+    long limit =
+        isDiskFull.getAsBoolean()
+            ? Math.min(settings.keptBytes(), SEGMENTS_ON_FULL_DISK * settings.segmentBytes())
+            : settings.keptBytes();
     long kept = 0;
     for (int i = segments.size() - 1; i >= 0; i--) {
       LogFiles.Segment segment = segments.get(i);
       kept += segment.bytes();
-      if (kept > settings.keptBytes() && !segment.isOpen()) {
+      if (kept > limit && !segment.isOpen()) {
         return segment.end().getAsLong();
       }
     }

@@ -8,6 +8,7 @@ import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
+import io.kittenfs.tasks.TaskQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,7 @@ final class RatisGroup implements Consensus {
   private final Runnable led;
   private final LogFiles files;
   private final RunningFile running;
+  private final TaskQueue compactions;
   private final LoggedMembers members = new LoggedMembers(RatisGroup::ledTerm);
   private volatile GroupStateMachine machine;
   private volatile LeadershipNotices notices;
@@ -53,6 +55,7 @@ final class RatisGroup implements Consensus {
     this.server = server;
     this.directory = node.directoryOf(group.uuid());
     this.led = led;
+    this.compactions = node.queue("log-compaction-" + group.id());
     this.files = new LogFiles(directory);
     this.running = new RunningFile(directory, BootId.read());
   }
@@ -158,6 +161,7 @@ final class RatisGroup implements Consensus {
     // Ratis closes the log of a member as soon as it hears from the others that it is none any
     // more.
     server.division().ifPresent(part -> members.of(part.getRaftConf(), part));
+    compactions.every(node.compactionInterval(), machine::compactLog);
   }
 
   /** This member's part in the elections of the group. */
@@ -304,6 +308,7 @@ final class RatisGroup implements Consensus {
   }
 
   private void closeServer() throws IOException {
+    compactions.close();
     Optional<RaftServer.Division> division = division();
     division.ifPresent(part -> members.of(part.getRaftConf(), part));
     server.close();

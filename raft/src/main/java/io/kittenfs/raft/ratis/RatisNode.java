@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -202,10 +203,14 @@ public final class RatisNode implements ConsensusNode {
     return new TaskQueue(scheduler, name);
   }
 
+  Duration compactionInterval() {
+    return settings.compaction().every();
+  }
+
   LogCompaction compaction(LogFiles files, Consensus.Events events, GroupServer part)
       throws IOException {
     return new LogCompaction(
-        settings.compaction(), scheduler::nanoTime, files, events, part::commits, part::purge);
+        settings.compaction(), settings.isDiskFull(), files, events, part::commits, part::purge);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.kittenfs.model.PeerId;
 import io.kittenfs.tls.NodeTls;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * The settings of a node for its replicated groups. Immutable.
@@ -18,6 +19,7 @@ import java.time.Duration;
  * @param compaction when a log is shortened
  * @param tls the TLS configuration between members, if this node has a certificate; otherwise they
  *     use plain connections
+ * @param isDiskFull whether the disk refuses writes; little is kept for absent members then
  */
 public record RatisSettings(
     Path directory,
@@ -27,14 +29,15 @@ public record RatisSettings(
     Duration electionMin,
     Duration electionMax,
     Compaction compaction,
-    NodeTls tls) {
+    NodeTls tls,
+    BooleanSupplier isDiskFull) {
 
   /**
    * When a log is shortened, and how much of it is kept.
    *
    * @param segmentBytes the maximum size of a file of the log; only whole files are removed
    * @param everyBytes the size of new entries after which the log is shortened
-   * @param every the longest time after the first new entry until it is shortened
+   * @param every the time after which it is shortened anyway, also without new entries
    * @param keptBytes the maximum size that is kept for members that lack entries, however long they
    *     are away; a member that lacks more receives a complete copy
    */
@@ -49,7 +52,7 @@ public record RatisSettings(
       return new Compaction(
           Math.min(16 * MEBIBYTE, keptBytes / 8),
           Math.min(256 * MEBIBYTE, keptBytes / 4),
-          Duration.ofMinutes(10),
+          Duration.ofSeconds(1),
           keptBytes);
     }
   }

@@ -28,7 +28,7 @@ class DeliveryInOrderTest {
     LogCompaction compaction =
         new LogCompaction(
             RatisSettings.Compaction.USUAL,
-            () -> 0,
+            () -> false,
             new LogFiles(group),
             copy,
             Map::of,

@@ -27,12 +27,13 @@ class LogCompactionTest {
   private final CopyInMemory copy = new CopyInMemory();
   private final Map<String, Long> commits = new HashMap<>();
   private final List<Long> purged = new ArrayList<>();
-  private long now;
+  private boolean isDiskFull;
 
   @BeforeEach
   void make() throws IOException {
     Files.createDirectory(group.resolve("current"));
     copy.committed(LAST);
+    segment("log_0-19", 0);
   }
 
   private void segment(String name, int bytes) throws IOException {
@@ -41,11 +42,7 @@ class LogCompactionTest {
 
   private LogCompaction compaction(RatisSettings.Compaction settings) throws IOException {
     return new LogCompaction(
-        settings, () -> now, new LogFiles(group), copy, () -> commits, purged::add);
-  }
-
-  private void pass(Duration time) {
-    now += time.toNanos();
+        settings, () -> isDiskFull, new LogFiles(group), copy, () -> commits, purged::add);
   }
 
   @Test
@@ -62,40 +59,26 @@ class LogCompactionTest {
 
   @Test
   void whatWasThereAtTheStartCounts() throws IOException {
-    segment("log_0-9", 600);
-    segment("log_inprogress_10", 399);
+    segment("log_0-19", 600);
+    segment("log_inprogress_20", 399);
     compaction(SETTINGS).applied(LAST, 1);
 
     assertThat(purged).hasSize(1);
   }
 
   @Test
-  void itIsDueSomeTimeAfterTheFirstEntry() throws IOException {
-    LogCompaction compaction = compaction(SETTINGS);
-    pass(Duration.ofHours(1));
-    compaction.applied(LAST, 1);
-    pass(Duration.ofMinutes(9));
-    compaction.applied(LAST, 1);
-    assertThat(purged).isEmpty();
-
-    pass(Duration.ofMinutes(1));
-    compaction.applied(LAST, 1);
-    assertThat(purged).containsExactly(79L);
-  }
-
-  @Test
-  void aMemberThatIsBehindFindsWhatItLacksHoweverLongItIsAway() throws IOException {
+  void aMemberThatIsBehindFindsWhatItLacks() throws IOException {
     LogCompaction compaction = compaction(SETTINGS);
     commits.put("a", 70L);
     commits.put("b", 90L);
     compaction.applied(LAST, 1000);
     commits.put("a", 75L);
     compaction.applied(LAST, 1000);
-    pass(Duration.ofDays(99));
+
     compaction.applied(LAST, 1000);
 
     // One more entry is kept, because the leader names it when it sends the next one.
-    assertThat(purged).containsExactly(69L, 74L, 74L);
+    assertThat(purged).containsExactly(69L, 74L);
   }
 
   @Test
@@ -115,6 +98,31 @@ class LogCompactionTest {
   void whatRatisHasNotAppliedStaysThoughTheDatabaseHasIt() throws IOException {
     compaction(SETTINGS).applied(new LogPosition(1, 41), 1000);
 
+    assertThat(purged).containsExactly(39L);
+  }
+
+  @Test
+  void nothingIsDoneWhileEveryFileIsNeeded() throws IOException {
+    commits.put("a", 15L);
+    LogCompaction compaction = compaction(SETTINGS);
+    compaction.compact(LAST);
+    assertThat(purged).isEmpty();
+    commits.put("a", 80L);
+    compaction.compact(LAST);
+    assertThat(purged).containsExactly(79L);
+  }
+
+  @Test
+  void aFullDiskKeepsOnlyTwoFilesForAnAbsentMember() throws IOException {
+    segment("log_20-39", 100);
+    segment("log_40-59", 100);
+    segment("log_inprogress_60", 100);
+    commits.put("a", 5L);
+    LogCompaction compaction = compaction(SETTINGS);
+    compaction.compact(LAST);
+    assertThat(purged).isEmpty();
+    isDiskFull = true;
+    compaction.compact(LAST);
     assertThat(purged).containsExactly(39L);
   }
 }

@@ -146,7 +146,8 @@ final class Members implements Closeable {
             timeout,
             timeout.plusMillis(500),
             compactions.apply(index),
-            tls);
+            tls,
+            () -> false);
     nodes[index] =
         new RatisNode(
             settings, peer -> Optional.ofNullable(address(index, peer)), new SystemScheduler());

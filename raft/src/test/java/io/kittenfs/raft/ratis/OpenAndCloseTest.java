@@ -57,7 +57,8 @@ class OpenAndCloseTest {
               Duration.ofSeconds(1),
               Duration.ofSeconds(2),
               RatisSettings.Compaction.USUAL,
-              new NodeTls(TlsFiles.NONE));
+              new NodeTls(TlsFiles.NONE),
+              () -> false);
       assertThatThrownBy(() -> new RatisNode(settings, peer -> null, new SystemScheduler()))
           .isInstanceOf(BindException.class);
     }

@@ -76,7 +76,8 @@ public final class Rehearsal {
             ELECTION,
             ELECTION.multipliedBy(2),
             RatisSettings.Compaction.USUAL,
-            new NodeTls(TlsFiles.NONE));
+            new NodeTls(TlsFiles.NONE),
+            () -> false);
     RatisNode node =
         new RatisNode(
             settings, peer -> Optional.ofNullable(addresses.get(peer)), new SystemScheduler());

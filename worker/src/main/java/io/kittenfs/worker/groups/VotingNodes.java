@@ -92,7 +92,8 @@ public record VotingNodes(
             MIN_ELECTION_TIMEOUT,
             MAX_ELECTION_TIMEOUT,
             RatisSettings.Compaction.keeping(logKept),
-            tls),
+            tls,
+            stores.space()::isFull),
         this::address,
         stores.scheduler());
   }

@@ -61,7 +61,8 @@ class CopyOrdersTest {
                 Duration.ofMillis(1500),
                 Duration.ofSeconds(2),
                 RatisSettings.Compaction.USUAL,
-                new NodeTls(TlsFiles.NONE)),
+                new NodeTls(TlsFiles.NONE),
+                () -> false),
             peer -> Optional.empty(),
             new SystemScheduler());
     CopyDirectories directories =
@@ -72,7 +73,7 @@ class CopyOrdersTest {
             new LocalCopies(directories, node, null, new Member.Vote(SELF, node.port(), 1)),
             replicas,
             CopyOrdersTest::closed,
-            new SpaceForCopies(() -> 0, 0),
+            new SpaceForCopies(() -> 0, () -> 0, 0),
             System::nanoTime,
             () -> {});
   }
