@@ -87,6 +87,7 @@ final class Status extends ClientCommand {
               disk(worker),
               worker.path("url").asText());
     }
+    printSpace(now.path("workers"));
     JsonNode rebalance = now.path("rebalance");
     if (rebalance.path("state").asText().equals("running")) {
       out()
@@ -102,6 +103,27 @@ final class Status extends ClientCommand {
       out().println(rebalance.path("waiting_for").asText());
     }
     out().flush();
+  }
+
+  /** Workers of earlier releases, and those that have not reported yet, are left out. */
+  private void printSpace(JsonNode workers) {
+    String separator = System.lineSeparator();
+    for (JsonNode worker : workers) {
+      JsonNode space = worker.path("space");
+      if (space.isObject()) {
+        out()
+            .printf(
+                "%sDisk of worker %d: %s values, %s kept for undo, %s logs, %s being freed, %s other%n",
+                separator,
+                worker.path("index").asInt(),
+                size(space.path("values").asLong()),
+                size(space.path("kept").asLong()),
+                size(space.path("logs").asLong()),
+                size(space.path("reclaiming").asLong()),
+                size(space.path("other").asLong()));
+        separator = "";
+      }
+    }
   }
 
   private static String disk(JsonNode worker) {

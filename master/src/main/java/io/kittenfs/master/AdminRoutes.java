@@ -15,6 +15,7 @@ import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.SpaceUse;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -146,6 +148,7 @@ final class AdminRoutes {
    * @param uptimeSeconds since the process started
    * @param storeSize bytes that the registry occupies on the disk
    * @param total sums over all workers, as of their last heartbeats
+   * @param space what takes the space on all their disks
    */
   record Stats(
       MasterStatus status,
@@ -153,16 +156,22 @@ final class AdminRoutes {
       String fsync,
       long uptimeSeconds,
       long storeSize,
-      UsageStats total) {}
+      UsageStats total,
+      SpaceUse space) {}
 
   private Stats stats(MasterStore store) {
+    List<WorkerStatus> workers = store.facts().statuses();
     return new Stats(
         store.status(),
         engine,
         fsync,
         Duration.between(started, clock.instant()).toSeconds(),
         store.diskBytes(),
-        total(store.facts().statuses()));
+        total(workers),
+        workers.stream()
+            .map(WorkerStatus::space)
+            .filter(Objects::nonNull)
+            .reduce(SpaceUse.NONE, SpaceUse::plus));
   }
 
   /**
@@ -198,6 +207,7 @@ final class AdminRoutes {
       Long clockSkewMs,
       Long diskFree,
       Long diskTotal,
+      SpaceUse space,
       Boolean diskNearlyFull,
       Long corrupt) {
     static WorkerFigures of(WorkerStatus status, DiskSpace disk) {
@@ -213,6 +223,7 @@ final class AdminRoutes {
           status.clockSkewMs(),
           status.diskFree(),
           status.diskTotal(),
+          status.space(),
           disk == null ? null : disk.nearlyFull(),
           disk == null ? null : disk.corrupt());
     }

@@ -267,7 +267,12 @@ final class ClusterProblems {
               + disk.free() / MEBIBYTE
               + " MiB left"
               + (disk.full() ? ", and refuses writes." : "."),
-          "Delete keys or other files until three times --min-free is free, or start a worker on"
+          (disk.use() == null || disk.use().reclaiming() < MEBIBYTE
+                  ? ""
+                  : "Wait: about "
+                      + disk.use().reclaiming() / MEBIBYTE
+                      + " MiB of deleted values are being freed. If that is not enough: ")
+              + "Delete keys or other files until three times --min-free is free, or start a worker on"
               + " another disk and POST /workers/"
               + index
               + "/drain.");

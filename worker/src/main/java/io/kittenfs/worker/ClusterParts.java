@@ -23,6 +23,7 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
+import io.kittenfs.wire.SpaceUse;
 import io.kittenfs.wire.Traffic;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.worker.groups.Copies;
@@ -104,7 +105,11 @@ final class ClusterParts implements Closeable {
 
     this.startsWithoutMaster = settings.startWithoutMaster();
     this.disk =
-        new DiskWatch(usableBytes, stores.data().toFile()::getTotalSpace, settings.minFree());
+        new DiskWatch(
+            usableBytes,
+            () -> stores.space().keptBytes() + stores.space().deadBytes(),
+            stores.data().toFile()::getTotalSpace,
+            settings.minFree());
     this.maps = new MapCache(identity::view);
     this.copies = new Copies(identity, maps::group);
 
@@ -112,7 +117,7 @@ final class ClusterParts implements Closeable {
     this.keeper =
         new CopyKeeper(
             copies,
-            new SpaceForCopies(usableBytes, settings.minFree()),
+            new SpaceForCopies(usableBytes, stores.space()::deadBytes, settings.minFree()),
             new VotingNodes(
                 settings.http().host(),
                 settings.raftPort(),
@@ -231,6 +236,18 @@ final class ClusterParts implements Closeable {
     return figures;
   }
 
+  /** What takes the space on the disk. */
+  SpaceUse spaceUse(OpenableStore own) {
+    SpaceUse use = own.ask(Store::spaceUse).orElse(SpaceUse.NONE);
+    for (Copy copy : copies.all()) {
+      use = use.plus(copy.ask(Store::spaceUse).orElse(SpaceUse.NONE));
+    }
+    for (Copy copy : copies.replicated()) {
+      use = use.plus(SpaceUse.ofLogs(keeper.logBytes(copy.group().id())));
+    }
+    return use;
+  }
+
   /** How many values on the disk are damaged and have no other copy. */
   long corrupt(OpenableStore own) {
     return own.ask(Store::damagedValues).orElse(0L)
@@ -246,7 +263,7 @@ final class ClusterParts implements Closeable {
         keeper.vote().orElse(null),
         keeper.reports(mover::destinations),
         NodeVersion.text(),
-        disk.look().with(corrupt(own), hasFailed(own)),
+        disk.look().with(corrupt(own), hasFailed(own)).with(spaceUse(own)),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null));
   }

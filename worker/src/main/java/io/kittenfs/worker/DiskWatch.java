@@ -5,22 +5,25 @@ import java.util.function.LongSupplier;
 
 /**
  * Measures how full the disk is. It is nearly full from the moment when less than twice {@code
- * --min-free} is free until three times as much is; the gap prevents repeated warnings. Writes are
- * refused below {@code --min-free}. Used by one thread.
+ * --min-free} is free, or can be freed, until three times as much is; the gap prevents repeated
+ * warnings. Writes are refused below {@code --min-free}. Used by one thread.
  */
 final class DiskWatch {
   private final LongSupplier free;
+  private final LongSupplier reserve;
   private final LongSupplier total;
   private final long minFree;
   private boolean nearlyFull;
 
   /**
    * @param free returns the free bytes on the disk
+   * @param reserve returns the bytes of dead rows and kept values, which give way by themselves
    * @param total returns the size of the disk in bytes
    * @param minFree free bytes below which writes are refused; 0 for never
    */
-  DiskWatch(LongSupplier free, LongSupplier total, long minFree) {
+  DiskWatch(LongSupplier free, LongSupplier reserve, LongSupplier total, long minFree) {
     this.free = free;
+    this.reserve = reserve;
     this.total = total;
     this.minFree = minFree;
   }
@@ -28,7 +31,9 @@ final class DiskWatch {
   /** Measures the disk now. */
   DiskSpace look() {
     long now = free.getAsLong();
-    nearlyFull = now / (nearlyFull ? 3 : 2) < minFree;
+    int factor = nearlyFull ? 3 : 2;
+    nearlyFull =
+        now < minFree || (now / factor < minFree && (now + reserve.getAsLong()) / factor < minFree);
     return new DiskSpace(now, total.getAsLong(), nearlyFull, now < minFree);
   }
 }

@@ -50,6 +50,7 @@ record WorkerFacts(
         Duration.between(startedAt, stores.clock().instant()).toSeconds(),
         stores.data().toFile().getUsableSpace(),
         stores.data().toFile().getTotalSpace(),
+        cluster.spaceUse(own),
         cluster.corrupt(own),
         own.uses(),
         own.ask(store -> WorkerStats.NodeLocal.of(store.stats()))

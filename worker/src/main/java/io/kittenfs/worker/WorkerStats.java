@@ -6,6 +6,7 @@ import io.kittenfs.store.SlotStatus;
 import io.kittenfs.store.StoreStats;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.wire.GroupStatus;
+import io.kittenfs.wire.SpaceUse;
 import java.time.Instant;
 import java.util.List;
 
@@ -23,6 +24,7 @@ import java.util.List;
  * @param uptimeSeconds how long ago that was
  * @param diskFree free bytes on the disk of its data directory
  * @param diskTotal size of this disk in bytes
+ * @param space what takes the space there
  * @param corrupt damaged values on this disk that have no other copy
  * @param openStreams requests that use the store now
  * @param nodeLocal figures of the node-local keys
@@ -44,6 +46,7 @@ record WorkerStats(
     long uptimeSeconds,
     long diskFree,
     long diskTotal,
+    SpaceUse space,
     long corrupt,
     int openStreams,
     @JsonUnwrapped NodeLocal nodeLocal,

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.annotation.Nulls;
  * @param full whether the worker refuses writes because of that; not written when false
  * @param failed whether a store refuses writes until the worker restarts, because an earlier one
  *     failed; not written when false
+ * @param use what takes the space; null, and not written, if the worker does not report it
  */
 public record DiskSpace(
     long free,
@@ -24,14 +25,20 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long corrupt,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean full,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean failed) {
+        boolean failed,
+    @JsonInclude(JsonInclude.Include.NON_NULL) SpaceUse use) {
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false);
+    this(free, total, nearlyFull, 0, full, false, null);
   }
 
   /** This state with these faults. */
   public DiskSpace with(long damagedValues, boolean hasFailed) {
-    return new DiskSpace(free, total, nearlyFull, damagedValues, full, hasFailed);
+    return new DiskSpace(free, total, nearlyFull, damagedValues, full, hasFailed, use);
+  }
+
+  /** This state with these figures. */
+  public DiskSpace with(SpaceUse figures) {
+    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, figures);
   }
 }

@@ -35,6 +35,7 @@ import java.util.UUID;
  * @param diskFree the free space on its disk in bytes, as of the last heartbeat; null while it is
  *     unknown
  * @param diskTotal the size of its disk in bytes; null while it is unknown
+ * @param space what takes the space there, as of the last heartbeat; null while it is unknown
  */
 public record WorkerStatus(
     int index,
@@ -54,7 +55,8 @@ public record WorkerStatus(
     Instant since,
     String version,
     Long diskFree,
-    Long diskTotal) {
+    Long diskTotal,
+    SpaceUse space) {
 
   /** Its URL and identity. */
   public NodeAddress address() {

@@ -798,6 +798,16 @@ components:
         keys: {type: integer}
         disk_free: {type: [integer, "null"]}
         disk_total: {type: [integer, "null"]}
+        space: {$ref: "#/components/schemas/Space"}
+    Space:
+      type: [object, "null"]
+      description: What takes the space on a worker's disk, in bytes; null while it is unknown.
+      properties:
+        values: {type: integer, description: of all its copies}
+        kept: {type: integer, description: deleted and replaced values that are kept for undo}
+        logs: {type: integer, description: of replicated groups}
+        reclaiming: {type: integer, description: an estimate of what is about to be freed}
+        other: {type: integer, description: "keys, indexes, and dead rows that are too few for a compaction"}
     Event:
       type: object
       required: [id, time, type, level, text]
@@ -907,6 +917,7 @@ components:
         slots_importing: {type: [integer, "null"], description: being copied here}
         disk_free: {type: integer}
         disk_total: {type: integer}
+        space: {$ref: "#/components/schemas/Space"}
         corrupt: {type: integer, description: damaged values without another copy}
         open_streams: {type: integer, description: requests that use the store}
         replicas: {type: integer, description: copies of each value that the cluster should keep}

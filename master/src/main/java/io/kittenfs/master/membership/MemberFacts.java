@@ -235,6 +235,7 @@ public record MemberFacts(
         since(),
         version().orElse(null),
         disk == null ? null : disk.free(),
-        disk == null ? null : disk.total());
+        disk == null ? null : disk.total(),
+        disk == null ? null : disk.use());
   }
 }

@@ -13,6 +13,7 @@ public final class SpaceForCopies {
   private static final long MEBIBYTE = 1 << 20;
 
   private final LongSupplier usableBytes;
+  private final LongSupplier deadBytes;
   private final long minFree;
   private volatile boolean isEnough = true;
 
@@ -21,10 +22,12 @@ public final class SpaceForCopies {
 
   /**
    * @param usableBytes returns the free bytes on the disk, called at each check
+   * @param deadBytes returns the bytes that open stores are about to free
    * @param minFree free bytes below which writes are refused; 0 for never
    */
-  public SpaceForCopies(LongSupplier usableBytes, long minFree) {
+  public SpaceForCopies(LongSupplier usableBytes, LongSupplier deadBytes, long minFree) {
     this.usableBytes = usableBytes;
+    this.deadBytes = deadBytes;
     this.minFree = minFree;
   }
 
@@ -40,7 +43,9 @@ public final class SpaceForCopies {
     if (free < minFree && makeSpace.getAsBoolean()) {
       free = usableBytes.getAsLong();
     }
-    isEnough = free >= (wasEnough ? minFree / 2 : enoughAgain());
+    // Closed copies free nothing, so they stay open a little longer while they have dead rows.
+    long closesBelow = Math.max(minFree / 4, minFree / 2 - deadBytes.getAsLong());
+    isEnough = free >= (wasEnough ? closesBelow : enoughAgain());
     return isEnough != wasEnough;
   }
 

@@ -10,7 +10,7 @@ class SpaceForCopiesTest {
   private static final long MIN_FREE = 400 << 20;
 
   private final AtomicLong free = new AtomicLong(MIN_FREE);
-  private final SpaceForCopies space = new SpaceForCopies(free::get, MIN_FREE);
+  private final SpaceForCopies space = new SpaceForCopies(free::get, () -> 0, MIN_FREE);
 
   private void assertUnchangedAt(long bytes) {
     boolean before = space.isEnough();
@@ -73,8 +73,17 @@ class SpaceForCopiesTest {
 
   @Test
   void withoutAFloorThereIsAlwaysEnough() {
-    SpaceForCopies always = new SpaceForCopies(() -> 0, 0);
+    SpaceForCopies always = new SpaceForCopies(() -> 0, () -> 0, 0);
     assertThat(always.look(() -> false)).isFalse();
     assertThat(always.isEnough()).isTrue();
+  }
+
+  @Test
+  void copiesWithDeadRowsStayOpenDownToAQuarter() {
+    SpaceForCopies reclaiming = new SpaceForCopies(free::get, () -> MIN_FREE, MIN_FREE);
+    free.set(MIN_FREE / 4);
+    assertThat(reclaiming.look(() -> false)).isFalse();
+    free.decrementAndGet();
+    assertThat(reclaiming.look(() -> false)).isTrue();
   }
 }
