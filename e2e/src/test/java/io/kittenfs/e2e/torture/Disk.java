@@ -76,10 +76,21 @@ final class Disk implements AutoCloseable {
   /** Uses up all free space, to the last byte. */
   void fill() throws IOException {
     wasFull = true;
-    long most = Files.getFileStore(root).getUsableSpace() - REST;
+    long most = freeBytes() - REST;
     Commands.run("fallocate", "-l", Long.toString(most), filler().toString());
     // fallocate is fast, but leaves some blocks. dd uses them up, so it fails in the end.
     Commands.works("dd", "if=/dev/zero", "of=" + filler() + "2", "bs=4k", "status=none");
+  }
+
+  /** Makes the disk smaller for good, so that this much is free. */
+  void leaveFree(long bytes) throws IOException {
+    Commands.run(
+        "fallocate", "-l", Long.toString(freeBytes() - bytes), root.resolve("ballast").toString());
+    Commands.run("sync", "--file-system", root.toString());
+  }
+
+  long freeBytes() throws IOException {
+    return Files.getFileStore(root).getUsableSpace();
   }
 
   /** Whether the disk has ever been full. */

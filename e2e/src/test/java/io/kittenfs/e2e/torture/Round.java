@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -68,7 +69,9 @@ final class Round {
       name(cluster);
       traffic.fill(urls(cluster));
       traffic.start(() -> urls(cluster), seed);
-      torture(cluster, machines, traffic, random, faults);
+      Optional<SmallValues> filling =
+          fillsDisks() ? Optional.of(new SmallValues(cluster, machines)) : Optional.empty();
+      torture(cluster, machines, traffic, filling, random, faults);
       name(cluster);
       progress.accept("all faults are over, the cluster recovers");
       recover(cluster, machines, traffic);
@@ -76,11 +79,22 @@ final class Round {
       progress.accept("reading all keys");
       traffic.checkAll(urls(cluster));
       compareCopies(cluster, traffic);
+      if (filling.isPresent()) {
+        filling.get().check();
+      }
     } catch (Exception | AssertionError e) {
       problems.add(describe(e));
     }
     return new RoundResult(
         seed, copies, nodes, incidents, history.operations(), violations(), problems);
+  }
+
+  /**
+   * Two of seven seeds, so that this meets both numbers of copies, and replaces each lasting fault
+   * equally often.
+   */
+  private boolean fillsDisks() {
+    return means.disks() && Math.floorMod(seed, 7) >= 5;
   }
 
   private Cluster start(Path directory, Machines machines) throws Exception {
@@ -111,14 +125,22 @@ final class Round {
   }
 
   private void torture(
-      Cluster cluster, Machines machines, Traffic traffic, Random random, Duration time)
+      Cluster cluster,
+      Machines machines,
+      Traffic traffic,
+      Optional<SmallValues> filling,
+      Random random,
+      Duration time)
       throws Exception {
     FaultSchedule schedule = new FaultSchedule(history, random, progress);
     try {
       MomentaryFaults momentary = new MomentaryFaults(cluster, machines, random);
       Fault lasting =
-          new LastingFaults(cluster, machines.network(), copies, traffic::expectDamage, random)
-              .choose(seed);
+          filling.isPresent()
+              ? filling.get().fault(random)
+              : new LastingFaults(
+                      cluster, machines.network(), copies, traffic::expectDamage, random)
+                  .choose(seed);
       long third = time.toNanos() / 3;
       schedule.run(momentary, traffic, third);
       schedule.begin(lasting);
