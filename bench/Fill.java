@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 
 /**
  * Stores values, and fails unless all are stored. Arguments: the path of the keys, to which a number
- * is appended, the number of values, their size in bytes, and local ports, which are used in turn.
+ * is appended before any query, the number of values, their size in bytes, and local ports, which
+ * are used in turn.
  */
 public final class Fill {
   private static final int THREADS = 16;
@@ -31,7 +32,7 @@ public final class Fill {
           for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
             String node = "http://127.0.0.1:" + arguments[3 + i % (arguments.length - 3)];
             HttpRequest put =
-                HttpRequest.newBuilder(URI.create(node + prefix + i))
+                HttpRequest.newBuilder(URI.create(node + prefix.replaceFirst("(?=[?]|$)", Integer.toString(i))))
                     .PUT(BodyPublishers.ofByteArray(value))
                     .build();
             int status = client.send(put, BodyHandlers.discarding()).statusCode();

@@ -84,6 +84,11 @@ start_worker_of() { # MASTER_PORT NAME
   until curl -fs "http://127.0.0.1:$port/getindex" | grep -q '[0-9]'; do sleep 0.05; done
 }
 
+await_ready() { # PORT
+  curl -fs --retry 120 --retry-delay 1 "http://127.0.0.1:$1/ready" >/dev/null ||
+    { echo "error: the node at port $1 is not ready after two minutes" >&2; exit 1; }
+}
+
 owners() { # PORT: the owner of each slot, one per line
   curl -fs "http://127.0.0.1:$1/map" | sed 's/.*"slots":\[\([^]]*\)\].*/\1/' | tr ',' '\n'
 }
