@@ -14,6 +14,9 @@ public final class Compactor {
   /** A step also rewrites tables that reach beyond its range. */
   private static final long STEP_ROOM = MAX_STEP_BYTES + (16 << 20);
 
+  /** LevelDB compacts this level by itself until it has 10 MiB. */
+  private static final long MAX_FIRST_LEVEL_BYTES = 16 << 20;
+
   private static final KeyRange NO_ROWS = new KeyRange(new byte[1], new byte[1]);
 
   private final Database database;
@@ -51,6 +54,15 @@ public final class Compactor {
    */
   public boolean isBlocked() {
     return !oldTablesAreUnused.getAsBoolean();
+  }
+
+  /**
+   * Whether LevelDB is behind with its own compactions. Steps go before those, so with new rows
+   * each would need more room than the last.
+   */
+  public boolean isBehind() {
+    return database.hasNewRows()
+        && database.ask(engine -> engine.levelBytes(1)) > MAX_FIRST_LEVEL_BYTES;
   }
 
   /** Merges the newest rows into the tables. Writes nothing if there are none. */

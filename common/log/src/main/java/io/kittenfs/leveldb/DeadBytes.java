@@ -31,7 +31,7 @@ public final class DeadBytes {
         .forEach(
             (key, value) -> {
               OptionalInt before = writes.sizeBefore(key);
-              long emptyRow = TableSize.ROW_OVERHEAD + key.remaining();
+              long emptyRow = (long) TableSize.ROW_OVERHEAD + key.remaining();
               if (value.isEmpty()) {
                 add(key.get(0), 2 * emptyRow + before.orElse(0));
               } else if (before.isPresent()) {

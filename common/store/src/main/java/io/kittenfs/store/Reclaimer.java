@@ -55,7 +55,7 @@ final class Reclaimer implements AutoCloseable {
   /** Under load, the pause after a step is this many times as long as the step. */
   private static final int PAUSE_FACTOR = 9;
 
-  private static final Duration CURSOR_POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final int MAX_CURSOR_POLLS = 100;
 
   private final Database database;
@@ -215,9 +215,12 @@ final class Reclaimer implements AutoCloseable {
     }
     if (compactor.isBlocked()) {
       isStalled = ++cursorPolls > MAX_CURSOR_POLLS;
-      return isStalled ? interval : CURSOR_POLL_INTERVAL;
+      return isStalled ? interval : POLL_INTERVAL;
     }
     cursorPolls = 0;
+    if (space.isShort() && compactor.isBehind()) {
+      return POLL_INTERVAL;
+    }
     isStalled = !hasRoom();
     if (isStalled) {
       return interval;
