@@ -32,8 +32,9 @@ final class DiskWatch {
   DiskSpace look() {
     long now = free.getAsLong();
     int factor = nearlyFull ? 3 : 2;
+    boolean isTight = now - minFree < (nearlyFull ? minFree / 2 : 0);
     nearlyFull =
-        now < minFree || (now / factor < minFree && (now + reserve.getAsLong()) / factor < minFree);
+        isTight || (now / factor < minFree && (now + reserve.getAsLong()) / factor < minFree);
     return new DiskSpace(now, total.getAsLong(), nearlyFull, now < minFree);
   }
 }

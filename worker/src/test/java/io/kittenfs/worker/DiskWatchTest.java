@@ -45,5 +45,7 @@ class DiskWatchTest {
     DiskWatch disk = new DiskWatch(free::get, () -> 500, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 100)).isFalse();
     assertThat(isNearlyFull(disk, 99)).isTrue();
+    assertThat(isNearlyFull(disk, 149)).isTrue();
+    assertThat(isNearlyFull(disk, 150)).isFalse();
   }
 }
