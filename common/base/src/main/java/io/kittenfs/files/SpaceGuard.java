@@ -49,6 +49,9 @@ public final class SpaceGuard {
     /** Begins to free those; returns false if there are none, or if it cannot. */
     boolean reclaimNow();
 
+    /** The space that a compaction takes for the moment; lists files. */
+    long temporaryBytes();
+
     /**
      * The time up to which kept values must go to free this much, in milliseconds; empty without
      * values.
@@ -167,14 +170,18 @@ public final class SpaceGuard {
    */
   public boolean relieve() {
     return isShort()
-        && shortage() > 0
+        && shortage(0) > 0
         && keptBytes() > 0
-        && alone(() -> isRemoving() || giveUp(shortage()));
+        && alone(
+            () ->
+                isRemoving()
+                    || giveUp(
+                        shortage(reserves.stream().mapToLong(Reserve::temporaryBytes).sum())));
   }
 
-  private long shortage() {
+  private long shortage(long temporary) {
     long dead = deadBytes();
-    long free = free();
+    long free = LongMath.saturatedAdd(free(), temporary);
     // Removing dead rows needs some room, too.
     return Math.max(LongMath.saturatedAdd(minFree, minFree - free - dead), minFree / 4 - free);
   }

@@ -341,6 +341,11 @@ public final class Database implements Closeable {
     return db.diskBytes();
   }
 
+  /** As {@link EngineDatabase#temporaryBytes}. */
+  public long temporaryBytes() {
+    return ask(EngineDatabase::temporaryBytes);
+  }
+
   /** Waits for running calls, ends the cursors and closes the database. Idempotent. */
   @Override
   public void close() throws IOException {

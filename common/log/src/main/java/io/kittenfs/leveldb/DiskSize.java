@@ -32,14 +32,19 @@ final class DiskSize {
     if (stale || answered == QUESTIONS) {
       stale = false;
       answered = 0;
-      bytes = list();
+      bytes = list("*");
     }
     answered++;
     return bytes;
   }
 
-  private long list() {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+  /** The size of the tables in bytes, determined now. */
+  long tableBytes() {
+    return list("*.{sst,ldb}");
+  }
+
+  private long list(String glob) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
       long sum = 0;
       for (Path file : files) {
         sum += file.toFile().length();

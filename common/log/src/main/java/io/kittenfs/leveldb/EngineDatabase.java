@@ -40,6 +40,9 @@ public interface EngineDatabase extends Closeable {
   /** The size of the newest log in bytes. Its rows are in no table yet. */
   long logBytes();
 
+  /** The size of the tables that a compaction is writing, or has replaced. Lists the files. */
+  long temporaryBytes();
+
   /** About how many bytes the tables of a level have. */
   long levelBytes(int level);
 

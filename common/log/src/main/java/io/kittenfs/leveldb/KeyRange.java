@@ -8,6 +8,9 @@ import java.util.function.ToLongFunction;
  * The keys from one key up to, but not including, another. Arrays are shared: do not modify them.
  */
 public final class KeyRange {
+  /** The keys of all families. */
+  static final KeyRange ALL = new KeyRange(new byte[1], new byte[] {(byte) 0xff});
+
   private final byte[] from;
   private final byte[] to;
 

@@ -124,6 +124,11 @@ final class LevelDbDirectory implements EngineDatabase {
   }
 
   @Override
+  public long temporaryBytes() {
+    return Math.max(0, size.tableBytes() - tableBytes(KeyRange.ALL));
+  }
+
+  @Override
   public long levelBytes(int level) {
     return LEVEL_STATS
         .matcher(db.getProperty("leveldb.stats"))

@@ -31,7 +31,8 @@ final class LogFollower implements Closeable {
   private final ByteBuffer header =
       ByteBuffer.allocateDirect(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private FileChannel log;
-  private volatile long end;
+  private long end;
+  private volatile long bytes;
 
   /** Starts with the newest log of a database that was just opened. */
   LogFollower(Path directory) throws IOException {
@@ -51,7 +52,7 @@ final class LogFollower implements Closeable {
 
   /** The size of the log of the latest write. */
   long bytes() {
-    return end;
+    return bytes;
   }
 
   private FileChannel openNewest() throws IOException {
@@ -66,6 +67,7 @@ final class LogFollower implements Closeable {
   private void open() throws IOException {
     log = openNewest();
     end = 0;
+    bytes = 0;
     while (skipBatch()) {
       // The next write will be after the last batch.
     }
@@ -84,6 +86,7 @@ final class LogFollower implements Closeable {
         end += left;
       }
       if (type == WHOLE || type == LAST) {
+        bytes = end;
         return true;
       }
     }

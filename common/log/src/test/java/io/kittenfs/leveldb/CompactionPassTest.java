@@ -112,6 +112,7 @@ class CompactionPassTest {
     try (Cursor cursor = database.cursor()) {
       assertThat(pass.step()).isFalse();
       assertThat(compactor.isBlocked()).isTrue();
+      assertThat(database.temporaryBytes()).isGreaterThan(30L * VALUE.length());
       assertThat(cursor.get(TestDatabases.bytes("r1"))).hasSize(VALUE.length());
     }
     assertThat(compactor.isBlocked()).isFalse();

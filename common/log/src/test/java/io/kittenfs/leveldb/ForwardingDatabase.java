@@ -52,6 +52,11 @@ public class ForwardingDatabase implements EngineDatabase {
   }
 
   @Override
+  public long temporaryBytes() {
+    return database.temporaryBytes();
+  }
+
+  @Override
   public long levelBytes(int level) {
     return database.levelBytes(level);
   }

@@ -154,6 +154,11 @@ final class MemoryDatabase implements EngineDatabase {
   }
 
   @Override
+  public long temporaryBytes() {
+    return 0;
+  }
+
+  @Override
   public long levelBytes(int level) {
     return 0;
   }

@@ -71,6 +71,11 @@ final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   }
 
   @Override
+  public long temporaryBytes() {
+    return orElse(0L, database::temporaryBytes);
+  }
+
+  @Override
   public boolean reclaimNow() {
     return reclaimer.hurry();
   }
