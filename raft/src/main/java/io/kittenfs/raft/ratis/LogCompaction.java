@@ -60,13 +60,14 @@ final class LogCompaction {
     }
   }
 
-  /** Removes the files that nobody needs. Writes nothing if there are none. */
+  /**
+   * Removes the files that nobody needs. Writes nothing while they are small, like those that
+   * elections leave.
+   */
   void compact(LogPosition applied) {
     try {
       long wanted = removable(Positions.ratisIndex(applied));
-      if (wanted > purged
-          && files.segments().stream()
-              .anyMatch(segment -> segment.end().orElse(Long.MAX_VALUE) <= wanted)) {
+      if (wanted > purged && bytesUpTo(wanted) >= settings.segmentBytes() / 2) {
         // A complete copy may have arrived, while Ratis still applies older entries. So either
         // position may be the lower one.
         long upTo = Math.min(wanted, Positions.ratisIndex(events.makeDurable()) - 1);
@@ -76,6 +77,13 @@ final class LogCompaction {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private long bytesUpTo(long index) throws IOException {
+    return files.segments().stream()
+        .filter(segment -> segment.end().orElse(Long.MAX_VALUE) <= index)
+        .mapToLong(LogFiles.Segment::bytes)
+        .sum();
   }
 
   /**

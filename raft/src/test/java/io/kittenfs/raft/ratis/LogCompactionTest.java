@@ -33,7 +33,7 @@ class LogCompactionTest {
   void make() throws IOException {
     Files.createDirectory(group.resolve("current"));
     copy.committed(LAST);
-    segment("log_0-19", 0);
+    segment("log_0-19", 50);
   }
 
   private void segment(String name, int bytes) throws IOException {
@@ -48,7 +48,7 @@ class LogCompactionTest {
   @Test
   void itIsDueAfterSoManyBytes() throws IOException {
     LogCompaction compaction = compaction(SETTINGS);
-    compaction.applied(LAST, 999);
+    compaction.applied(LAST, 949);
     assertThat(purged).isEmpty();
 
     compaction.applied(LAST, 1);
@@ -124,5 +124,12 @@ class LogCompactionTest {
     isDiskFull = true;
     compaction.compact(LAST);
     assertThat(purged).containsExactly(39L);
+  }
+
+  @Test
+  void smallFilesStay() throws IOException {
+    segment("log_0-19", 49);
+    compaction(SETTINGS).compact(LAST);
+    assertThat(purged).isEmpty();
   }
 }

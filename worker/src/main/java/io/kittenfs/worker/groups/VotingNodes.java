@@ -93,7 +93,7 @@ public record VotingNodes(
             MAX_ELECTION_TIMEOUT,
             RatisSettings.Compaction.keeping(logKept),
             tls,
-            stores.space()::isFull),
+            () -> stores.space().isFull()),
         this::address,
         stores.scheduler());
   }
