@@ -9,10 +9,10 @@ import java.util.function.BooleanSupplier;
  */
 public final class Compactor {
   /** LevelDB in Java rewrites a whole range before it removes any of its old tables. */
-  static final long MAX_STEP_BYTES = 32 << 20;
+  static final long MAX_STEP_BYTES = 16 << 20;
 
   /** A step also rewrites tables that reach beyond its range. */
-  private static final long STEP_ROOM = MAX_STEP_BYTES + (16 << 20);
+  private static final long STEP_ROOM = MAX_STEP_BYTES + (32 << 20);
 
   /** LevelDB compacts this level by itself until it has 10 MiB. */
   private static final long MAX_FIRST_LEVEL_BYTES = 16 << 20;
