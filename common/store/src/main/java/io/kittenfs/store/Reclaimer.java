@@ -16,11 +16,11 @@ import io.kittenfs.tasks.TaskQueue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +70,7 @@ final class Reclaimer implements AutoCloseable {
   /** The size of the tables of each family, as of the last run. */
   private final Map<Byte, Long> tableBytes = new ConcurrentHashMap<>();
 
-  /** Whether a write has been waiting for room since there was last nothing to do. */
+  /** Whether a write has been waiting for room since the last passes were planned. */
   private volatile boolean isAwaited;
 
   /** Whether it lacks room, or has been waiting for a cursor for a while. */
@@ -78,8 +78,10 @@ final class Reclaimer implements AutoCloseable {
 
   private volatile boolean hasFailed;
 
+  /** Only the task changes it. */
+  private final Queue<CompactionPass> passes = new ConcurrentLinkedQueue<>();
+
   // Only the task uses these.
-  private final Queue<CompactionPass> passes = new ArrayDeque<>();
   private long waitingSince;
   private long pauseEndsAt;
   private long measuredAt;
@@ -118,7 +120,7 @@ final class Reclaimer implements AutoCloseable {
 
   /** The bytes that are about to be freed. */
   long dueBytes() {
-    return bytesDueWith(room());
+    return bytesDueWith(passes.isEmpty() ? room() : 0);
   }
 
   /** The bytes that would be freed if the disk were full. */
@@ -257,10 +259,10 @@ final class Reclaimer implements AutoCloseable {
   private void plan(long now, boolean yields) {
     discountWhatIsGone();
     long room = room();
+    isAwaited = false;
     List<Byte> due = familiesDueWith(room).toList();
     if (due.isEmpty()) {
       waitingSince = now;
-      isAwaited = false;
       isStalled = false;
       hasWarned = false;
     } else if (!yields || now - waitingSince >= MAX_DELAY.toNanos()) {
