@@ -2,11 +2,11 @@ package io.kittenfs.worker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kittenfs.model.SpaceUse;
 import io.kittenfs.store.SlotStatus;
 import io.kittenfs.store.StoreStats;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.wire.GroupStatus;
-import io.kittenfs.wire.SpaceUse;
 import java.time.Instant;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.SpaceUse;
 import java.time.Instant;
 import java.util.UUID;
 

@@ -1,11 +1,11 @@
 package io.kittenfs.store;
 
+import io.kittenfs.model.SpaceUse;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
-import io.kittenfs.wire.SpaceUse;
 import java.util.Map;
 import java.util.NavigableMap;
 

@@ -1,4 +1,4 @@
-package io.kittenfs.wire;
+package io.kittenfs.model;
 
 /**
  * What takes the space on a worker's disk, in bytes. Stores that are closed do not count.
