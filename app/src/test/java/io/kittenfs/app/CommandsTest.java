@@ -136,7 +136,10 @@ class CommandsTest {
   @Test
   void statusSaysWhetherAllIsWell() {
     assertThat(run("status")).isZero();
-    assertThat(cluster.out()).contains("All keys can be read and written.", "http://127.0.0.1:");
+    assertThat(cluster.out())
+        .contains("All keys can be read and written.", "http://127.0.0.1:")
+        .containsPattern(
+            "Disk of worker 0: .*B values, .*B kept for undo, 0 B logs, .*B being freed");
     assertThat(run("status", "--json")).isZero();
     assertThat(cluster.out()).startsWith("{\"problems\":[]");
   }

@@ -14,6 +14,7 @@ import io.kittenfs.master.registry.RegisterOutcome;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupOrder;
@@ -97,7 +98,19 @@ final class HeartbeatHandler {
   private HeartbeatOutcome withoutIndex(ClusterView view, String session) {
     return new HeartbeatOutcome.Reply(
         new HeartbeatReply(
-            null, view, null, session, null, null, null, null, null, clock(null), null, null));
+            null,
+            view,
+            null,
+            session,
+            null,
+            null,
+            null,
+            null,
+            null,
+            clock(null),
+            null,
+            null,
+            List.of()));
   }
 
   private HeartbeatReply.Clock clock(Long median) {
@@ -123,7 +136,16 @@ final class HeartbeatHandler {
         groupOrders(now, index, whole, clocks),
         clock(clocks.median()),
         directory.keepDeleted() ? keepDeleted.toMillis() : null,
-        directory.commonFormat().orElse(null));
+        directory.commonFormat().orElse(null),
+        fullGroups(now, whole));
+  }
+
+  private List<Integer> fullGroups(RegistrySnapshot now, Heartbeat heartbeat) {
+    return heartbeat.groups().stream()
+        .flatMap(report -> now.view().group(report.group()).stream())
+        .filter(group -> MemberFacts.noMajorityHasRoom(group, directory::member))
+        .map(Group::id)
+        .toList();
   }
 
   /** Elections come last, because the leader steps down for them. */
@@ -138,7 +160,7 @@ final class HeartbeatHandler {
                 clocks,
                 group -> members.isWhole(directory.facts(), group),
                 this::outdated,
-                worker -> directory.member(worker).filter(MemberFacts::isFull).isPresent())
+                worker -> directory.member(worker).filter(MemberFacts::wasRecentlyFull).isPresent())
             .all();
     Stream<GroupOrder> elections =
         heartbeat.groups().stream()

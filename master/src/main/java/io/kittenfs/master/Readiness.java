@@ -39,7 +39,7 @@ final class Readiness {
             () ->
                 about(
                     facts::lacksSpace,
-                    "take no writes: the disk is full where %s is led. Reads still work."))
+                    "take no writes: the disk is full where %s is stored. Reads still work."))
         .or(
             () ->
                 about(

@@ -36,7 +36,19 @@ class ViewChangesTest {
     void hear(ViewChanges.News news) {
       view =
           new HeartbeatReply(
-                  0, news.view(), news.since(), "s", null, null, null, null, null, null, null, null)
+                  0,
+                  news.view(),
+                  news.since(),
+                  "s",
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  List.of())
               .viewAfter(view);
       heard = Optional.of(new Heartbeat.AcknowledgedView("s", view.version()));
     }

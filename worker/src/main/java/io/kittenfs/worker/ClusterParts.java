@@ -72,6 +72,7 @@ final class ClusterParts implements Closeable {
   private final boolean startsWithoutMaster;
   private final SlotEvents events = new SlotEvents();
   private final DiskWatch disk;
+  private final FullGroups fullGroups;
 
   private final NodeTls tls;
   private final Scheduler scheduler;
@@ -110,6 +111,7 @@ final class ClusterParts implements Closeable {
             () -> stores.space().keptBytes() + stores.space().deadBytes(),
             stores.data().toFile()::getTotalSpace,
             settings.minFree());
+    this.fullGroups = new FullGroups(scheduler::nanoTime);
     this.maps = new MapCache(identity::view);
     this.copies = new Copies(identity, maps::group);
 
@@ -134,7 +136,8 @@ final class ClusterParts implements Closeable {
                         () -> addresses(group),
                         () -> copies.leaderElsewhere(group.id()),
                         this::sendBlob,
-                        ReplicationLimits.DEFAULT),
+                        ReplicationLimits.DEFAULT,
+                        () -> fullGroups.contains(group.id())),
                 tellMaster),
             settings.bodies().withoutImports());
     this.scrubs = new Scrubs(copies, keeper, identity, nodes.http(), scheduler);
@@ -270,6 +273,7 @@ final class ClusterParts implements Closeable {
 
   void replied(HeartbeatReply reply) {
     saidToBeDown = reply.down();
+    fullGroups.set(reply.fullGroups());
     keeper.changeSolo(reply);
     mover.accept(reply.orders());
     keeper.replied(reply);

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.client.Request;
@@ -52,6 +53,7 @@ final class HttpBlobPeers implements BlobPeers {
   private final Supplier<Optional<NodeAddress>> leader;
   private final Executor executor;
   private final ReplicationLimits limits;
+  private final BooleanSupplier areFull;
 
   /** Members that did not answer when they were last asked for a file. They are asked last. */
   private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
@@ -62,6 +64,7 @@ final class HttpBlobPeers implements BlobPeers {
    * @param leader returns the member that leads the group; empty while it is unknown or this worker
    * @param executor runs uploads and requests, also of other groups. It may refuse them, which
    *     limits how many requests of this node wait for uploads
+   * @param areFull as {@link #areFull}
    */
   HttpBlobPeers(
       NodeHttp http,
@@ -69,13 +72,20 @@ final class HttpBlobPeers implements BlobPeers {
       Supplier<CopyAddresses> others,
       Supplier<Optional<NodeAddress>> leader,
       Executor executor,
-      ReplicationLimits limits) {
+      ReplicationLimits limits,
+      BooleanSupplier areFull) {
+    this.areFull = areFull;
     this.http = http;
     this.group = group;
     this.others = others;
     this.leader = leader;
     this.executor = executor;
     this.limits = limits;
+  }
+
+  @Override
+  public boolean areFull() {
+    return areFull.getAsBoolean();
   }
 
   @Override

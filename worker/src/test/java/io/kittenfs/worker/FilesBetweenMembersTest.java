@@ -88,7 +88,8 @@ class FilesBetweenMembersTest {
                 Math.max(1, (members.length + 1) / 2), List.of(members), List.of(), List.of()),
         () -> List.of(members).stream().findFirst(),
         on,
-        limits);
+        limits,
+        () -> false);
   }
 
   private void replicate(HttpBlobPeers peers) {

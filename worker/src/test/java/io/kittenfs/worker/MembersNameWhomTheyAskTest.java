@@ -80,7 +80,8 @@ class MembersNameWhomTheyAskTest {
                 () -> new CopyAddresses(1, List.of(node), List.of(), List.of()),
                 () -> Optional.of(node),
                 MoreExecutors.directExecutor(),
-                ReplicationLimits.DEFAULT));
+                ReplicationLimits.DEFAULT,
+                () -> false));
   }
 
   @Test

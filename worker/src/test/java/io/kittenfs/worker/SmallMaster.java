@@ -142,7 +142,8 @@ final class SmallMaster implements AutoCloseable {
             null,
             null,
             Duration.ofDays(1).toMillis(),
-            null));
+            null,
+            List.of()));
   }
 
   private synchronized void worker(Exchange exchange) throws IOException {

@@ -33,6 +33,8 @@ import java.util.Map;
  *     it received
  * @param commonFormat the lowest {@link Heartbeat#format} of all workers; null, and not written,
  *     until all have reported. A worker keeps the last one that it received
+ * @param fullGroups the worker's replicated groups in which no majority has room; not written when
+ *     there are none
  */
 public record HeartbeatReply(
     Integer index,
@@ -46,7 +48,8 @@ public record HeartbeatReply(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<GroupOrder> groups,
     @JsonInclude(JsonInclude.Include.NON_NULL) Clock clock,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> fullGroups) {
   /**
    * The maximum number of orders in a reply: what a new cluster of two workers moves when the
    * second one joins.
@@ -75,6 +78,7 @@ public record HeartbeatReply(
     revoked = revoked == null ? List.of() : List.copyOf(revoked);
     orders = orders == null ? List.of() : List.copyOf(orders);
     down = down == null ? Map.of() : Map.copyOf(down);
+    fullGroups = fullGroups == null ? List.of() : List.copyOf(fullGroups);
     groups = groups == null ? List.of() : List.copyOf(groups);
   }
 

@@ -19,6 +19,11 @@ public interface BlobPeers {
   /** Whether the store can have other copies; never changes. */
   boolean hasOthers();
 
+  /** Whether so many disks are known to be full that no majority has room. Does not block. */
+  default boolean areFull() {
+    return false;
+  }
+
   /**
    * Sends a file to the other copies, and waits until a majority of all copies, including this one,
    * has it durably. Copies that are still receiving it then get a moment more.

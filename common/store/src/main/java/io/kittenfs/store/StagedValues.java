@@ -116,6 +116,26 @@ final class StagedValues {
    */
   void checkSpace() {
     room.require(0);
+    checkOtherCopies();
+  }
+
+  /** As {@link BlobPeers#areFull}. */
+  boolean areOtherCopiesFull() {
+    return peers.areFull();
+  }
+
+  /**
+   * Checks that a majority of the copies has room, as far as that is known. Does not wait.
+   *
+   * @throws KittenException DISK_FULL otherwise
+   */
+  void checkOtherCopies() {
+    if (areOtherCopiesFull()) {
+      throw new KittenException(
+          ErrorCode.DISK_FULL,
+          "Too many of the disks that would store this are nearly full, so nothing was stored. Delete"
+              + " something, add disk space, or lower --min-free; reads and deletes still work.");
+    }
   }
 
   /**

@@ -129,6 +129,7 @@ final class StoreWriter {
   CompletableFuture<Stored> begin(Key key, PutRequest request) {
     checkWritable(key, request);
     space.check(0);
+    values.checkOtherCopies();
     return submitter.begin(command(key, request, submitter.nowMillis()));
   }
 
@@ -193,9 +194,10 @@ final class StoreWriter {
    * Keeping a small value writes it once more, and deletions must not fill the rest of a full disk.
    */
   private boolean hasRoomToKeep(KeyHash hash) {
-    return !space.isFull()
+    boolean othersHaveRoom = !values.areOtherCopiesFull();
+    return (othersHaveRoom && !space.isFull())
         || reader.record(hash).flatMap(StoredRecord::blob).isPresent()
-        || reclaimer.makesRoomToKeep();
+        || (othersHaveRoom && reclaimer.makesRoomToKeep());
   }
 
   private static void checkTtl(Duration ttl) {
@@ -232,6 +234,7 @@ final class StoreWriter {
   Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
     // Making room could remove the very value that is wanted.
     space.check(0);
+    values.checkOtherCopies();
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
     return submit(

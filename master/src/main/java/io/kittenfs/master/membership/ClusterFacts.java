@@ -219,9 +219,10 @@ public record ClusterFacts(
         && leader(group.id()).filter(it -> it.state() == MemberState.UP).isPresent();
   }
 
-  /** Whether the leader of this group refuses writes because its disk is full. */
+  /** Whether a group refuses writes, because its leader or too many members are full. */
   public boolean lacksSpace(Group group) {
-    return leader(group.id()).filter(MemberFacts::isFull).isPresent();
+    return leader(group.id()).filter(MemberFacts::isFull).isPresent()
+        || MemberFacts.noMajorityHasRoom(group, this::member);
   }
 
   /** Whether this solo group refuses writes because the disk of its worker failed. */

@@ -48,13 +48,15 @@ public final class Liveness {
    * @param figures its figures, with the time of the heartbeat
    * @param absences the absences of its copies, by the id of the group
    * @param upSince since when it has sent heartbeats without a break
+   * @param fullAt when it last reported a full disk; {@link Instant#MIN} for never
    */
   record Heard(
       Heartbeat heartbeat,
       SlotReport slots,
       SavedFigures figures,
       Map<Integer, Absence> absences,
-      Instant upSince) {}
+      Instant upSince,
+      Instant fullAt) {}
 
   /**
    * Starts without any heartbeat.
@@ -93,7 +95,15 @@ public final class Liveness {
             RegistrySnapshot.groupOf(index, heartbeat).isPresent() ? heartbeat.slots() : null,
             new SavedFigures(heartbeat.figures(), now),
             absences,
-            was == MemberState.UP ? before.upSince() : now));
+            was == MemberState.UP ? before.upSince() : now,
+            fullAt(heartbeat, before, now)));
+  }
+
+  private static Instant fullAt(Heartbeat heartbeat, Heard before, Instant now) {
+    if (heartbeat.disk() != null && heartbeat.disk().full()) {
+      return now;
+    }
+    return before == null ? Instant.MIN : before.fullAt();
   }
 
   private MemberState state(Heard last, Instant now) {

@@ -2,6 +2,7 @@ package io.kittenfs.master.membership;
 
 import io.kittenfs.master.registry.SavedFigures;
 import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.PeerId;
@@ -10,10 +11,12 @@ import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.WorkerStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +35,7 @@ public record MemberFacts(
     Liveness.Heard last,
     SavedFigures lastKnown,
     Instant started) {
+  private static final Duration RECENTLY_FULL = Duration.ofSeconds(30);
 
   /** Whether it has not reported to this master yet and still has time to do so. */
   public boolean isPending() {
@@ -158,6 +162,25 @@ public record MemberFacts(
   /** Whether it refuses writes for lack of space. */
   public boolean isFull() {
     return told(Heartbeat::disk).filter(DiskSpace::full).isPresent();
+  }
+
+  /**
+   * Whether it does, or did a moment ago. Compactions make a disk cross the limit back and forth,
+   * and leaders must not change each time.
+   */
+  public boolean wasRecentlyFull() {
+    return last != null && last.fullAt().isAfter(last.figures().lastSeen().minus(RECENTLY_FULL));
+  }
+
+  /** Whether a group would need a full member for each write. */
+  public static boolean noMajorityHasRoom(Group group, IntFunction<Optional<MemberFacts>> workers) {
+    List<MemberFacts> active =
+        group.members().stream()
+            .flatMap(member -> workers.apply(member).stream())
+            .filter(member -> member.copyOf(group.id()).filter(GroupReport::takesPart).isPresent())
+            .toList();
+    long full = active.stream().filter(MemberFacts::isFull).count();
+    return full > 0 && 2 * (active.size() - full) <= group.members().size();
   }
 
   /** The newest format that it reads; 0 before its first heartbeat to this master. */

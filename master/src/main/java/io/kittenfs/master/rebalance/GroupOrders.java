@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *     member stays, and a former one keeps its copy
  * @param outdated returns the outdated claims, as {@link ClusterFacts#outdated} does, given the id
  *     of a group and its claims
- * @param isFull whether a worker refuses writes for lack of space
+ * @param isFull whether a worker refuses writes for lack of space, or did a moment ago
  */
 public record GroupOrders(
     RegistrySnapshot now,

@@ -25,7 +25,7 @@ final class LeaderPlacement {
    * @param reports returns the last report of a member on its copy; empty when the member is not up
    * @param clocks the clocks of all workers, which matter because a leader's clock determines the
    *     versions of values
-   * @param isFull whether a worker refuses writes for lack of space
+   * @param isFull whether a worker refuses writes for lack of space, or did a moment ago
    */
   static Optional<Integer> successor(
       Group group,
@@ -44,21 +44,11 @@ final class LeaderPlacement {
                         : isUpToDate(reports.apply(member), own))
             .filter(member -> clocks.mayLead(member, member == leader))
             .toList();
-    // Only a leader refuses writes. One with room would fill the others until they close their
-    // copies, and without a majority no key could be deleted.
-    long withRoom =
-        group.members().stream()
-            .filter(member -> !isFull.test(member))
-            .filter(member -> reports.apply(member).filter(GroupReport::takesPart).isPresent())
-            .count();
-    List<Integer> full = fit.stream().filter(isFull::test).toList();
-    boolean mustRefuse = !full.isEmpty() && 2 * withRoom <= group.members().size();
-    if (mustRefuse || full.equals(fit)) {
-      return full.contains(leader) ? Optional.empty() : full.stream().findFirst();
-    }
     return fit.stream()
         .filter(member -> !isFull.test(member))
         .findFirst()
+        // Without room anywhere, only a leader that has to go hands over.
+        .or(() -> fit.contains(leader) ? Optional.empty() : fit.stream().findFirst())
         .filter(member -> member != leader);
   }
 

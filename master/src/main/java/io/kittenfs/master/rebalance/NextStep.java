@@ -217,7 +217,7 @@ sealed interface NextStep {
             leader,
             copies,
             facts.clocks(),
-            worker -> facts.member(worker).filter(MemberFacts::isFull).isPresent())
+            worker -> facts.member(worker).filter(MemberFacts::wasRecentlyFull).isPresent())
         .isPresent();
   }
 

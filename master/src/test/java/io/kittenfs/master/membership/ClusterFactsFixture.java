@@ -211,7 +211,8 @@ public final class ClusterFactsFixture {
             closed.contains(index) ? null : Samples.slotReport(List.of()),
             FIGURES,
             absences,
-            Instant.EPOCH);
+            Instant.EPOCH,
+            Instant.MIN);
     return new MemberFacts(
         member, state, pending.contains(index) ? null : last, FIGURES, Instant.EPOCH);
   }

@@ -124,15 +124,11 @@ class LeaderPlacementTest {
   }
 
   @Test
-  void aFullMemberLeadsOnlyIfNoMajorityHasRoom() {
+  void aFullLeaderHandsOverOnlyToAMemberWithRoom() {
     group.members().forEach(member -> up(member, 5_000, null));
-    full.add(1);
-    assertThat(successorOf(1)).get().isIn(0, 2);
-
-    full.add(0);
-    assertThat(successorOf(0)).isEmpty();
-    assertThat(successorOf(1)).isEmpty();
-    assertThat(successorOf(2)).get().isIn(0, 1);
+    full.addAll(List.of(0, 1));
+    assertThat(successorOf(1)).contains(2);
+    assertThat(successorOf(2)).isEmpty();
 
     full.add(2);
     assertThat(successorOf(1)).isEmpty();

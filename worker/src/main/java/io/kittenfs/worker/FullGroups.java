@@ -1,0 +1,34 @@
+package io.kittenfs.worker;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * The groups in which no majority has room, as the master last said. Their leaders refuse writes.
+ * Otherwise a leader with room would fill the other members until they close their copies, and then
+ * no key could be deleted. Thread-safe.
+ */
+final class FullGroups {
+  /** Without a master, nobody would report that there is room again. */
+  private static final Duration VALID = Duration.ofSeconds(10);
+
+  private final LongSupplier nanoTime;
+  private volatile Report last = new Report(List.of(), 0);
+
+  private record Report(List<Integer> groups, long atNanos) {}
+
+  FullGroups(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  void set(List<Integer> groups) {
+    last = new Report(groups, nanoTime.getAsLong());
+  }
+
+  boolean contains(int group) {
+    Report report = last;
+    return report.groups().contains(group)
+        && nanoTime.getAsLong() - report.atNanos() < VALID.toNanos();
+  }
+}
