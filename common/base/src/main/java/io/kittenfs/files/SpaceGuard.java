@@ -52,6 +52,9 @@ public final class SpaceGuard {
     /** The space that a compaction takes for the moment; lists files. */
     long temporaryBytes();
 
+    /** The extra space that an overdue compaction will take. Asked at each write. */
+    long backlogBytes();
+
     /**
      * The time up to which kept values must go to free this much, in milliseconds; empty without
      * values.
@@ -90,7 +93,15 @@ public final class SpaceGuard {
 
   /** How many bytes can be written before writes are refused; negative while they are. */
   public long room() {
-    return free() - minFree;
+    return free() - minFree - backlogBytes();
+  }
+
+  private long backlogBytes() {
+    long sum = 0;
+    for (Reserve reserve : reserves) {
+      sum += reserve.backlogBytes();
+    }
+    return sum;
   }
 
   /** Whether writes are refused. */
@@ -156,7 +167,7 @@ public final class SpaceGuard {
         return;
       }
       if (scheduler.nanoTime() - end >= 0) {
-        throw full("The space of deleted values is being freed. Try again shortly");
+        throw full("A compaction is making room. Try again shortly");
       }
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
@@ -209,12 +220,13 @@ public final class SpaceGuard {
     if (isRemoving()) {
       return true;
     }
-    long dead = deadBytes();
+    long backlog = backlogBytes();
+    long dead = deadBytes() + backlog;
     long missing = LongMath.saturatedSubtract(more, room());
     if (missing <= 0 || missing > dead + kept) {
       return false;
     }
-    boolean isReclaiming = false;
+    boolean isReclaiming = backlog > 0;
     for (Reserve reserve : reserves) {
       isReclaiming |= reserve.reclaimNow();
     }

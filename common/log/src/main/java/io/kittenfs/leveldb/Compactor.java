@@ -17,6 +17,9 @@ public final class Compactor {
   /** LevelDB compacts this level by itself until it has 10 MiB. */
   private static final long MAX_FIRST_LEVEL_BYTES = 16 << 20;
 
+  /** Three write buffers of the native engine. From the fourth on, LevelDB merges them. */
+  private static final long USUAL_LEVEL_ZERO_BYTES = 100 << 20;
+
   private static final KeyRange NO_ROWS = new KeyRange(new byte[1], new byte[1]);
 
   private final Database database;
@@ -63,6 +66,14 @@ public final class Compactor {
   public boolean isBehind() {
     return database.hasNewRows()
         && database.ask(engine -> engine.levelBytes(1)) > MAX_FIRST_LEVEL_BYTES;
+  }
+
+  /**
+   * How much more room than usual LevelDB's next merge will take, because writes are ahead of it.
+   * Any thread may ask.
+   */
+  public long backlogBytes() {
+    return Math.max(0, database.ask(engine -> engine.levelBytes(0)) - USUAL_LEVEL_ZERO_BYTES);
   }
 
   /** Merges the newest rows into the tables. Writes nothing if there are none. */

@@ -128,7 +128,12 @@ final class Reclaimer implements AutoCloseable {
     return bytesDueWith(0);
   }
 
-  /** Frees those at once, for a write that waits. Returns false if it cannot. */
+  /** As {@link Compactor#backlogBytes}. */
+  long backlogBytes() {
+    return compactor.backlogBytes();
+  }
+
+  /** Frees all dead rows at once, for a write that waits. Returns false if it cannot. */
   boolean hurry() {
     if (reclaimableBytes() == 0) {
       return false;

@@ -30,6 +30,7 @@ final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   private final StoreClock clock;
   private final SpaceGuard space;
   private final Job task;
+  private volatile long backlog;
 
   StoreReserve(
       Database database,
@@ -51,7 +52,18 @@ final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
     this.space = space;
     this.task =
         new TaskQueue(upkeep.scheduler(), "kept-values")
-            .job(upkeep.pause(), () -> space.relieve() ? POLL_INTERVAL : upkeep.pause());
+            .job(upkeep.pause(), () -> run() ? POLL_INTERVAL : upkeep.pause());
+  }
+
+  /** Returns whether to run again soon. */
+  private boolean run() {
+    backlog = orElse(0L, reclaimer::backlogBytes);
+    return space.relieve() || backlog > 0;
+  }
+
+  @Override
+  public long backlogBytes() {
+    return backlog;
   }
 
   void start() {
