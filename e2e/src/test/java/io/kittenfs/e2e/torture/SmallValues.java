@@ -3,6 +3,8 @@ package io.kittenfs.e2e.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.cluster.Cluster;
@@ -32,7 +34,7 @@ final class SmallValues {
   private static final long MIN_FREE = 256_000_000;
 
   /** What the values may take of a disk. One worker has twice as much. */
-  private static final long ROOM = 160_000_000;
+  private static final long ROOM = 200_000_000;
 
   /** A few refusals can come from a compaction that is under way. */
   private static final int REFUSALS_OF_A_FULL_DISK = 200;
@@ -144,13 +146,23 @@ final class SmallValues {
     for (Node worker : cluster.workers()) {
       await("the space of " + worker.name() + " comes back")
           .atMost(Round.RECOVERY)
-          .until(() -> disk(worker).freeBytes() > MIN_FREE + ROOM / 4);
+          .untilAsserted(() -> checkSpace(worker));
     }
     assertThat(stored).as("values that filled the disks").isNotEmpty();
     SideBySide.forEach(
         Lists.partition(List.copyOf(stored), stored.size() / CLIENTS + 1),
         keys -> keys.forEach(this::check));
     assertThat(listsNoDeletedKey()).as("no deleted key is listed").isTrue();
+  }
+
+  /** The other clients have stored values meanwhile, so the free space alone says little. */
+  private void checkSpace(Node worker) throws InterruptedException, IOException {
+    String stats = worker.send("GET", "/stats").body();
+    JsonNode space = new ObjectMapper().readTree(stats).required("space");
+    assertThat(space.required("reclaiming").asLong() + space.required("other").asLong())
+        .as(stats)
+        .isLessThan(ROOM / 8);
+    assertThat(disk(worker).freeBytes()).as(stats).isGreaterThan(MIN_FREE);
   }
 
   private void check(String key) {
