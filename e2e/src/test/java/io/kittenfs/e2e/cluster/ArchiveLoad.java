@@ -26,6 +26,7 @@ final class ArchiveLoad {
   private final Tolerance tolerance;
   private final AtomicInteger next = new AtomicInteger();
   private final Queue<Integer> stored = new ConcurrentLinkedQueue<>();
+  private volatile boolean hasEnded;
 
   /**
    * @param tolerance which requests may be refused
@@ -45,6 +46,18 @@ final class ArchiveLoad {
 
   /** Stores one more value, then pauses. */
   void turn(String node) {
+    if (!hasEnded) {
+      store(node);
+    }
+    LockSupport.parkNanos(PAUSE_NANOS);
+  }
+
+  /** Stores no further values. */
+  void end() {
+    hasEnded = true;
+  }
+
+  private void store(String node) {
     int number = next.getAndIncrement();
     Request put = new Request.Put(value(number), new Condition.Always());
     Answer answer = sender.send(node, name(number), put, SIZE);
@@ -55,7 +68,6 @@ final class ArchiveLoad {
     } else {
       tolerance.unanswered(put + " on " + node);
     }
-    LockSupport.parkNanos(PAUSE_NANOS);
   }
 
   /** Reads all acknowledged values. */

@@ -164,6 +164,11 @@ public final class Traffic implements AutoCloseable {
     archive.turn(all.get(archivist % all.size()));
   }
 
+  /** Stores no more large values that stay for good, which would fill a small disk. */
+  public void endArchive() {
+    archive.end();
+  }
+
   private void expire(List<String> nodes, Random random) {
     if (sameClocks) {
       expiring.turn(nodes, random);

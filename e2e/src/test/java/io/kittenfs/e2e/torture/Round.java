@@ -143,6 +143,9 @@ final class Round {
                   .choose(seed);
       long third = time.toNanos() / 3;
       schedule.run(momentary, traffic, third);
+      if (filling.isPresent()) {
+        traffic.endArchive();
+      }
       schedule.begin(lasting);
       schedule.run(momentary, traffic, third);
       schedule.end(lasting);

@@ -34,7 +34,7 @@ final class SmallValues {
   private static final long MIN_FREE = 256_000_000;
 
   /** What the values may take of a disk. One worker has twice as much. */
-  private static final long ROOM = 200_000_000;
+  private static final long ROOM = 160_000_000;
 
   /** A few refusals can come from a compaction that is under way. */
   private static final int REFUSALS_OF_A_FULL_DISK = 200;
