@@ -20,9 +20,7 @@ public interface BlobPeers {
   boolean hasOthers();
 
   /** Whether so many disks are known to be full that no majority has room. Does not block. */
-  default boolean areFull() {
-    return false;
-  }
+  boolean areFull();
 
   /**
    * Sends a file to the other copies, and waits until a majority of all copies, including this one,

@@ -11,6 +11,11 @@ import java.util.concurrent.CompletableFuture;
 /** Stands for the other copies of a store that has none. */
 final class NoBlobPeers implements BlobPeers {
   @Override
+  public boolean areFull() {
+    return false;
+  }
+
+  @Override
   public boolean hasOthers() {
     return false;
   }

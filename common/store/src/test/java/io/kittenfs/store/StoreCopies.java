@@ -205,6 +205,11 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
+    public boolean areFull() {
+      return false;
+    }
+
+    @Override
     public boolean hasOthers() {
       return true;
     }

@@ -152,6 +152,11 @@ class CopyOfLeaderTest {
     private Runnable afterRows = () -> {};
 
     @Override
+    public boolean areFull() {
+      return false;
+    }
+
+    @Override
     public boolean hasOthers() {
       return true;
     }
