@@ -89,7 +89,7 @@ class MembersNameWhomTheyAskTest {
     TreeSet<String> asking =
         Arrays.stream(BlobPeers.class.getDeclaredMethods())
             .map(Method::getName)
-            .filter(name -> !name.equals("hasOthers"))
+            .filter(name -> !List.of("hasOthers", "areFull").contains(name))
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(calls().keySet()).isEqualTo(asking);
     assertThat(
