@@ -109,6 +109,7 @@ final class ClusterParts implements Closeable {
         new DiskWatch(
             usableBytes,
             () -> stores.space().keptBytes() + stores.space().deadBytes(),
+            stores.space()::backlogBytes,
             stores.data().toFile()::getTotalSpace,
             settings.minFree());
     this.fullGroups = new FullGroups(scheduler::nanoTime);

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 final class DiskWatch {
   private final LongSupplier free;
   private final LongSupplier reserve;
+  private final LongSupplier backlog;
   private final LongSupplier total;
   private final long minFree;
   private boolean nearlyFull;
@@ -18,12 +19,19 @@ final class DiskWatch {
   /**
    * @param free returns the free bytes on the disk
    * @param reserve returns the bytes of dead rows and kept values, which give way by themselves
+   * @param backlog returns the free bytes that overdue compactions need
    * @param total returns the size of the disk in bytes
    * @param minFree free bytes below which writes are refused; 0 for never
    */
-  DiskWatch(LongSupplier free, LongSupplier reserve, LongSupplier total, long minFree) {
+  DiskWatch(
+      LongSupplier free,
+      LongSupplier reserve,
+      LongSupplier backlog,
+      LongSupplier total,
+      long minFree) {
     this.free = free;
     this.reserve = reserve;
+    this.backlog = backlog;
     this.total = total;
     this.minFree = minFree;
   }
@@ -32,9 +40,10 @@ final class DiskWatch {
   DiskSpace look() {
     long now = free.getAsLong();
     int factor = nearlyFull ? 3 : 2;
-    boolean isTight = now - minFree < (nearlyFull ? minFree / 2 : 0);
+    long room = now - minFree - backlog.getAsLong();
+    boolean isTight = room < (nearlyFull ? minFree / 2 : 0);
     nearlyFull =
         isTight || (now / factor < minFree && (now + reserve.getAsLong()) / factor < minFree);
-    return new DiskSpace(now, total.getAsLong(), nearlyFull, now < minFree);
+    return new DiskSpace(now, total.getAsLong(), nearlyFull, room < 0);
   }
 }

@@ -17,7 +17,7 @@ class DiskWatchTest {
 
   @Test
   void itIsNearlyFullBelowTwiceMinFreeUntilThreeTimesThatIsFree() {
-    DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 9000, 100);
+    DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 200)).isFalse();
     assertThat(disk.look()).isEqualTo(Samples.diskSpace(200, 9000, false));
     assertThat(isNearlyFull(disk, 199)).isTrue();
@@ -28,7 +28,7 @@ class DiskWatchTest {
 
   @Test
   void itIsFullBelowMinFree() {
-    DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 9000, 100);
+    DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     free.set(100);
     assertThat(disk.look().full()).isFalse();
     free.set(99);
@@ -37,15 +37,23 @@ class DiskWatchTest {
 
   @Test
   void itNeverIsWithoutMinFree() {
-    assertThat(isNearlyFull(new DiskWatch(free::get, () -> 0, () -> 9000, 0), 0)).isFalse();
+    assertThat(isNearlyFull(new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 0), 0))
+        .isFalse();
   }
 
   @Test
   void whatGivesWayByItselfCountsAsFreeUntilWritesAreRefused() {
-    DiskWatch disk = new DiskWatch(free::get, () -> 500, () -> 9000, 100);
+    DiskWatch disk = new DiskWatch(free::get, () -> 500, () -> 0, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 100)).isFalse();
     assertThat(isNearlyFull(disk, 99)).isTrue();
     assertThat(isNearlyFull(disk, 149)).isTrue();
     assertThat(isNearlyFull(disk, 150)).isFalse();
+  }
+
+  @Test
+  void itIsFullWhileACompactionNeedsTheRest() {
+    free.set(1000);
+    assertThat(new DiskWatch(free::get, () -> 0, () -> 901, () -> 9000, 100).look().full())
+        .isTrue();
   }
 }

@@ -96,7 +96,8 @@ public final class SpaceGuard {
     return free() - minFree - backlogBytes();
   }
 
-  private long backlogBytes() {
+  /** The free bytes that overdue compactions need, and that writes may not take. */
+  public long backlogBytes() {
     long sum = 0;
     for (Reserve reserve : reserves) {
       sum += reserve.backlogBytes();
@@ -167,7 +168,7 @@ public final class SpaceGuard {
         return;
       }
       if (scheduler.nanoTime() - end >= 0) {
-        throw full("A compaction is making room. Try again shortly");
+        throw full("The space of deleted values is being freed. Try again shortly");
       }
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }

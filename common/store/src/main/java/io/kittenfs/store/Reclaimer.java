@@ -128,9 +128,9 @@ final class Reclaimer implements AutoCloseable {
     return bytesDueWith(0);
   }
 
-  /** As {@link Compactor#backlogBytes}. */
+  /** As {@link Compactor#backlogBytes}; 0 after a failure, since no compaction will come. */
   long backlogBytes() {
-    return compactor.backlogBytes();
+    return hasFailed || damage.found().isPresent() ? 0 : compactor.backlogBytes();
   }
 
   /** Frees all dead rows at once, for a write that waits. Returns false if it cannot. */
@@ -307,7 +307,8 @@ final class Reclaimer implements AutoCloseable {
     if (lacksRoom && !hasWarned && !passes.isEmpty()) {
       hasWarned = true;
       LOGGER.warn(
-          "Freeing the space of deleted values needs {} MiB for a moment, but only {} MiB are free. If this lasts, delete more keys or other files.",
+          "Freeing the space of deleted values needs {} MiB for a moment, but only {} MiB are"
+              + " free. If this lasts, delete more keys or other files.",
           (needed >> 20) + 1,
           free >> 20);
     }
