@@ -66,8 +66,9 @@ final class LogCompaction {
    */
   void compact(LogPosition applied) {
     try {
-      long wanted = removable(Positions.ratisIndex(applied));
-      if (wanted > purged && bytesUpTo(wanted) >= settings.segmentBytes() / 2) {
+      List<LogFiles.Segment> segments = files.segments();
+      long wanted = removable(segments, Positions.ratisIndex(applied));
+      if (wanted > purged && bytesUpTo(segments, wanted) >= settings.segmentBytes() / 2) {
         // A complete copy may have arrived, while Ratis still applies older entries. So either
         // position may be the lower one.
         long upTo = Math.min(wanted, Positions.ratisIndex(events.makeDurable()) - 1);
@@ -79,8 +80,8 @@ final class LogCompaction {
     }
   }
 
-  private long bytesUpTo(long index) throws IOException {
-    return files.segments().stream()
+  private static long bytesUpTo(List<LogFiles.Segment> segments, long index) {
+    return segments.stream()
         .filter(segment -> segment.end().orElse(Long.MAX_VALUE) <= index)
         .mapToLong(LogFiles.Segment::bytes)
         .sum();
@@ -90,20 +91,19 @@ final class LogCompaction {
    * Keeps one more entry, because a request of a leader begins with the position before its
    * entries.
    */
-  private long removable(long applied) throws IOException {
+  private long removable(List<LogFiles.Segment> segments, long applied) {
     long needed = applied;
     for (long commit : commits.get().values()) {
       needed = Math.min(needed, commit);
     }
-    return Math.min(applied - 1, Math.max(needed - 1, tooOld()));
+    return Math.min(applied - 1, Math.max(needed - 1, tooOld(segments)));
   }
 
   /**
    * The index up to which entries are removed even if a member lacks them; negative when there is
    * room.
    */
-  private long tooOld() throws IOException {
-    List<LogFiles.Segment> segments = files.segments();
+  private long tooOld(List<LogFiles.Segment> segments) {
     long limit =
         isDiskFull.getAsBoolean()
             ? Math.min(settings.keptBytes(), SEGMENTS_ON_FULL_DISK * settings.segmentBytes())
