@@ -52,7 +52,7 @@ final class Downloads {
           });
     }
     OwnExchange own = new OwnExchange(exchange, request, InputStream::nullInputStream);
-    if (!keys.values(key).getNow(own, key).join()) {
+    if (!keys.values(key).getNow(own, key)) {
       return QuickRoute.NEEDS_THREAD;
     }
     own.passOn();

@@ -66,7 +66,10 @@ final class PeerRoutes {
   /** Adds the routes. */
   void addTo(Routes routes) {
     routes
-        .getValue("/local/kv", this::getNow, answering(this::get))
+        .getValue(
+            "/local/kv",
+            (exchange, key, none) -> QuickRoute.result(getNow(exchange, key)),
+            answering(this::get))
         .readValue("/local/kv", this::getNow)
         .getList("/local/kv", exchange -> answer(exchange, this::list))
         .putKey(
@@ -145,10 +148,9 @@ final class PeerRoutes {
     return address.worker().map(id -> named.with(who + "_uuid", id)).orElse(named);
   }
 
-  private CompletableFuture<Boolean> getNow(Exchange exchange, Key key, byte[] none)
-      throws IOException {
+  private boolean getNow(Exchange exchange, Key key) throws IOException {
     if (ReadConsistency.of(exchange).maxStale().isPresent()) {
-      return QuickRoute.NEEDS_THREAD;
+      return false;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
     return values(key).getNow(exchange, key);

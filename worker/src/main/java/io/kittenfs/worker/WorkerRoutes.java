@@ -8,6 +8,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
@@ -73,7 +74,10 @@ final class WorkerRoutes {
             "ttl",
             TimeParameters.MODIFIED,
             TimeParameters.EXPIRES)
-        .getValue("/get", (exchange, key, none) -> values.getNow(exchange, key), values::get)
+        .getValue(
+            "/get",
+            (exchange, key, none) -> QuickRoute.result(values.getNow(exchange, key)),
+            values::get)
         .deleteKey("/delete", values::delete);
     routes
         .openTo(Access.READERS)

@@ -124,16 +124,12 @@ public final class KvRoutes {
       return QuickRoute.NEEDS_THREAD;
     }
     return isHere(key) && !takesAnyCopy
-        ? values(key).getNow(exchange, key)
+        ? QuickRoute.result(values(key).getNow(exchange, key))
         : proxy.forwardNow(exchange, key, none);
   }
 
-  private CompletableFuture<Boolean> getPlain(AsyncExchange exchange, Key key, byte[] none)
-      throws IOException {
-    if (KeyPages.areAskedFor(exchange, key)) {
-      return QuickRoute.NEEDS_THREAD;
-    }
-    return isHere(key) ? values(key).getNow(exchange, key) : proxy.readSmall(exchange, key);
+  private boolean getPlain(Exchange exchange, Key key) throws IOException {
+    return isHere(key) && !KeyPages.areAskedFor(exchange, key) && values(key).getNow(exchange, key);
   }
 
   private CompletableFuture<Boolean> putNow(AsyncExchange exchange, Key key, byte[] body)

@@ -4,7 +4,6 @@ import com.google.common.collect.Iterables;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.ReplayableBody;
-import io.kittenfs.client.SmallValue;
 import io.kittenfs.client.routed.ClusterClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -15,7 +14,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.RequestId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.util.BufferUtil;
 
 /**
  * Forwards requests to the owner of their key, and its responses to the client, with constant
@@ -114,13 +111,6 @@ final class RequestProxy {
         });
   }
 
-  /** Answers a GET without conditions if the owner has a small value; see {@link QuickRoute}. */
-  CompletableFuture<Boolean> readSmall(Exchange exchange, Key key) {
-    return client
-        .readSmall(key)
-        .thenApply(value -> value.isPresent() && answer(exchange, value.get()));
-  }
-
   private static void describe(Exchange exchange, int status, HttpFields fields) {
     exchange.status(status);
     for (HttpField field : fields) {
@@ -166,16 +156,6 @@ final class RequestProxy {
       }
     }
     return headers;
-  }
-
-  private static boolean answer(Exchange exchange, SmallValue value) {
-    describe(exchange, 200, value.fields());
-    try {
-      BufferUtil.writeTo(value.body(), exchange.output());
-      return true;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Sends another request for a client, which gets the owner's response. */

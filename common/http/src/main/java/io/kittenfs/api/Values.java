@@ -14,9 +14,9 @@ public interface Values {
   /**
    * As {@link #get}, without waiting for the disk or the client.
    *
-   * @return as a {@link io.kittenfs.http.QuickRoute} does, and already completed
+   * @return whether the response is in the exchange; if not, nothing happened
    */
-  CompletableFuture<Boolean> getNow(Exchange exchange, Key key) throws IOException;
+  boolean getNow(Exchange exchange, Key key) throws IOException;
 
   /** Stores the value that a client sends. */
   void put(Exchange exchange, Key key, PutHead head, BodySource body) throws IOException;

@@ -2,11 +2,8 @@ package io.kittenfs.client;
 
 import io.kittenfs.model.NodeUrl;
 import java.io.Closeable;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.client.Request;
-import org.eclipse.jetty.http.HttpFields;
 
 /** The connections of a node to other nodes. Thread-safe. */
 public interface Connections extends Closeable {
@@ -15,10 +12,6 @@ public interface Connections extends Closeable {
 
   /** Sets the deadline and the longest silence of a request that is about to be sent. */
   Request prepare(Request request, Timeouts timeouts);
-
-  /** As {@link NodeHttp#readSmall}, with these header fields. */
-  CompletableFuture<Optional<SmallValue>> readSmall(
-      NodeUrl node, Target target, HttpFields.Mutable fields);
 
   /** Runs what follows the response to a request and takes long, but does not wait. */
   Executor executor(Request request);

@@ -7,10 +7,7 @@ import io.kittenfs.tls.NodeTls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +22,6 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpCookieStore;
-import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
@@ -53,10 +49,10 @@ public final class JettyConnections implements Connections {
   private static final long CONNECT_MILLIS = 1_000;
 
   private final UnaryOperator<InetSocketAddress> network;
-  private final Supplier<ClientConnector> plain = Suppliers.memoize(() -> connector(new NoTls()));
-  private final Supplier<HttpClient> http = Suppliers.memoize(() -> start(plain.get()));
+
+  private final Supplier<HttpClient> http = Suppliers.memoize(() -> start(connector(new NoTls())));
   private final Supplier<HttpClient> https;
-  private final Map<NodeUrl, SmallReads> smallReads = new ConcurrentHashMap<>();
+
   private final Queue<HttpClient> started = new ConcurrentLinkedQueue<>();
 
   /**
@@ -181,24 +177,6 @@ public final class JettyConnections implements Connections {
     if (result.getResponse().getStatus() == 0) {
       dropIdle(result.getRequest());
     }
-  }
-
-  @Override
-  public CompletableFuture<Optional<SmallValue>> readSmall(
-      NodeUrl node, Target target, HttpFields.Mutable fields) {
-    return node.scheme() == NodeUrl.Scheme.HTTP
-        ? smallReads(node).read(target, fields)
-        : CompletableFuture.completedFuture(Optional.empty());
-  }
-
-  private SmallReads smallReads(NodeUrl node) {
-    return smallReads.computeIfAbsent(
-        node,
-        url -> {
-          // The client starts the connector.
-          HttpClient unused = http.get();
-          return new SmallReads(url, plain.get());
-        });
   }
 
   private HttpClient client(String scheme) {

@@ -75,20 +75,10 @@ public final class NodeHttp implements Closeable {
         .headers(fields -> identify(node, fields));
   }
 
-  private HttpFields.Mutable identify(NodeAddress node, HttpFields.Mutable fields) {
+  private void identify(NodeAddress node, HttpFields.Mutable fields) {
     cluster.get().ifPresent(id -> fields.put(NodeIdentity.CLUSTER, id.toString()));
     node.worker().ifPresent(id -> fields.put(NodeIdentity.WORKER, id.toString()));
     credentials.ifPresent(value -> fields.put(HttpHeader.AUTHORIZATION, value));
-    return fields;
-  }
-
-  /**
-   * Sends a GET by a shortcut that serves only small values, and only nodes without TLS.
-   *
-   * @return never fails; empty if the caller must ask in the usual way
-   */
-  public CompletableFuture<Optional<SmallValue>> readSmall(NodeAddress node, Target target) {
-    return connections.readSmall(node.url(), target, identify(node, HttpFields.build()));
   }
 
   /** A command without a body. */

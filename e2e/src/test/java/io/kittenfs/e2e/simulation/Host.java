@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.client.Connections;
-import io.kittenfs.client.SmallValue;
-import io.kittenfs.client.Target;
 import io.kittenfs.client.Timeouts;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.ExchangeInMemory;
@@ -29,14 +27,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.eclipse.jetty.client.Request;
-import org.eclipse.jetty.http.HttpFields;
 
 /** A simulated machine with a disk and a port, which runs one process at a time. */
 final class Host {
@@ -244,12 +240,6 @@ final class Host {
     public Request prepare(Request request, Timeouts timeouts) {
       ((SimulatedRequest) request).limit(timeouts);
       return request;
-    }
-
-    @Override
-    public CompletableFuture<Optional<SmallValue>> readSmall(
-        NodeUrl node, Target target, HttpFields.Mutable fields) {
-      return CompletableFuture.completedFuture(Optional.empty());
     }
 
     @Override

@@ -183,17 +183,17 @@ public final class ValueRoutes implements Values {
 
   /** Answers GET and HEAD with a small value; see {@link QuickRoute}. */
   @Override
-  public CompletableFuture<Boolean> getNow(Exchange exchange, Key key) throws IOException {
+  public boolean getNow(Exchange exchange, Key key) throws IOException {
     Optional<OpenValue> found = stores.call(store -> store.getNow(key));
     if (found.isEmpty()) {
-      return QuickRoute.NEEDS_THREAD;
+      return false;
     }
     if (exchange.method().equals("HEAD")) {
       ValueResponse.head(exchange, found.get().metadata());
     } else {
       ValueResponse.send(exchange, found.get());
     }
-    return QuickRoute.ANSWERED;
+    return true;
   }
 
   /**

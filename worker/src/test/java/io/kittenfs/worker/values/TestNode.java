@@ -1,5 +1,6 @@
 package io.kittenfs.worker.values;
 
+import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
@@ -59,7 +60,9 @@ public final class TestNode implements AutoCloseable {
               routes
                   .putKey("/put", values::putNow, values::put, "ttl")
                   .getValue(
-                      "/get", (exchange, key, none) -> values.getNow(exchange, key), values::get)
+                      "/get",
+                      (exchange, key, none) -> QuickRoute.result(values.getNow(exchange, key)),
+                      values::get)
                   .deleteKey("/delete", values::delete)
                   .putKey("/waiting/put", values::put, "ttl")
                   .getValue("/waiting/get", values::get);

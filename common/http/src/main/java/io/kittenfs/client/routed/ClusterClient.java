@@ -3,7 +3,6 @@ package io.kittenfs.client.routed;
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.SmallValue;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -112,15 +111,6 @@ public final class ClusterClient {
    */
   public CompletableFuture<Boolean> trySend(KvRequest request, byte[] body, Answer answer) {
     return first.send(request, body, answer);
-  }
-
-  /**
-   * Asks the owner of a key for a small value once, without waiting.
-   *
-   * @return never fails; empty if the caller should continue with {@link #trySend}
-   */
-  public CompletableFuture<Optional<SmallValue>> readSmall(Key key) {
-    return first.readSmall(key);
   }
 
   /** The scheduler through which callers wait for other nodes. */

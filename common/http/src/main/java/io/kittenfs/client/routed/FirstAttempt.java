@@ -2,12 +2,9 @@ package io.kittenfs.client.routed;
 
 import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.SmallValue;
-import io.kittenfs.client.Target;
 import io.kittenfs.client.Timeouts;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,6 +37,8 @@ final class FirstAttempt {
    * limit.
    */
   private static final Duration BODY = Duration.ofMinutes(1);
+
+  private static final int SMALL_RESPONSE_BYTES = 8 << 10;
 
   /** Statuses after which a {@link RoutedCall} tries more, or reports more. */
   private static final Set<Integer> NOTHING_HAPPENED =
@@ -77,19 +76,6 @@ final class FirstAttempt {
       sent.body(new BytesRequestContent((String) null, body));
     }
     return new Call(request, sent, route.get(), answer).send();
-  }
-
-  /** As {@link ClusterClient#readSmall}. */
-  CompletableFuture<Optional<SmallValue>> readSmall(Key key) {
-    return known
-        .maps()
-        .route(key.slot())
-        .filter(route -> !isToBeAvoided(route))
-        .map(
-            route ->
-                http.readSmall(
-                    route.address(), Target.of(KvRequest.VALUES).with("key", key.text())))
-        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
   }
 
   private Optional<SlotRoute> route(KvRequest request) {
@@ -154,7 +140,7 @@ final class FirstAttempt {
         failed(NodeHttp.Sent.ALL);
       } else {
         // A smaller response arrives whole before the client has to take any of it.
-        if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SmallValue.LONGEST) {
+        if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SMALL_RESPONSE_BYTES) {
           NodeHttp.allowSilence(sent, BODY);
         }
         isTaken = true;

@@ -2,7 +2,6 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.model.RequestThread;
 import java.nio.ByteBuffer;
-import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
@@ -32,14 +31,6 @@ final class Http1Connections extends HttpConnectionFactory {
         new ReadByOne(getHttpConfiguration(), connector, endPoint), connector, endPoint);
   }
 
-  /** Whether a connection is read, or waits for another node. */
-  private enum Reading {
-    ON,
-    SUSPENDED,
-    /** Suspended, and more has arrived from the client. */
-    DUE
-  }
-
   /**
    * Prevents a race in Jetty, which answers an invalid request on a second thread. A third may wait
    * for the next request before the first has returned its read buffer, and then use or return a
@@ -50,7 +41,6 @@ final class Http1Connections extends HttpConnectionFactory {
     private final Object reading = new Object();
     private boolean isHandedOver;
     private boolean skipsRead;
-    private Reading state = Reading.ON;
 
     private final Callback next =
         new Callback() {
@@ -113,39 +103,6 @@ final class Http1Connections extends HttpConnectionFactory {
       fillInterested(next);
     }
 
-    /**
-     * Reads nothing until {@link #resume}. The selector keeps watching: to tell it later, another
-     * thread would have to wake it.
-     */
-    void suspend() {
-      state = Reading.SUSPENDED;
-      awaitNext();
-    }
-
-    /** Continues after the response to the last request was sent. */
-    void resume() {
-      synchronized (reading) {
-        boolean isDue = state == Reading.DUE;
-        state = Reading.ON;
-        if (isDue) {
-          onFillable();
-        }
-      }
-    }
-
-    /** Continues with the last request, which Jetty has to answer. */
-    void resume(ByteBuffer request) {
-      synchronized (reading) {
-        boolean isWatched = state == Reading.SUSPENDED;
-        handOver(request);
-        resume();
-        if (isWatched) {
-          // Does nothing if the selector is about to call, or the connection was closed.
-          ((AbstractEndPoint) getEndPoint()).getFillInterest().fillable();
-        }
-      }
-    }
-
     /** Answers some of its requests. */
     RepeatedReads reads() {
       return reads;
@@ -168,9 +125,7 @@ final class Http1Connections extends HttpConnectionFactory {
     private void read(boolean mayHaveArrived) {
       // Nothing in there blocks: work that may wait has separate threads.
       synchronized (reading) {
-        if (state != Reading.ON) {
-          state = Reading.DUE;
-        } else if (isOff || !reads.answer(mayHaveArrived)) {
+        if (isOff || !reads.answer(mayHaveArrived)) {
           super.onFillable();
           isHandedOver = false;
         }

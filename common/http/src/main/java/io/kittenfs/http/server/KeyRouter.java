@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.KeyRoute;
+import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.request.KeyPath;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -38,7 +38,7 @@ final class KeyRouter {
   private final Map<String, Map<String, QuickRoute>> quickRoutes = new HashMap<>();
 
   /** Reads of values that are on this node, by the start of their path. */
-  private final Map<String, QuickRoute> reads = new HashMap<>();
+  private final Map<String, MemoryRead> reads = new HashMap<>();
 
   /** The same for requests that name no key. */
   private final Map<String, Map<String, Route>> lists = new HashMap<>();
@@ -69,7 +69,7 @@ final class KeyRouter {
     quickRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
   }
 
-  void addRead(String path, QuickRoute route) {
+  void addRead(String path, MemoryRead route) {
     reads.put(path, route);
   }
 
@@ -111,21 +111,19 @@ final class KeyRouter {
   }
 
   /**
-   * Answers a read with a small value. Completes with whether the response is in the exchange; if
-   * not, nothing happened. Never fails: the usual way tells the client why.
+   * Answers a read with a small value. Returns whether the response is in the exchange; if not,
+   * nothing happened. Never fails: the usual way tells the client why.
    */
-  CompletableFuture<Boolean> read(ReadExchange exchange, String prefix) {
-    QuickRoute route = reads.get(prefix);
+  boolean read(ReadExchange exchange, String prefix) {
+    MemoryRead route = reads.get(prefix);
     if (route == null) {
-      return QuickRoute.NEEDS_THREAD;
+      return false;
     }
     try {
       guards.check(exchange, prefix);
-      return route
-          .answer(exchange, KeyPath.of(exchange, prefix), new byte[0])
-          .handle((isAnswered, failure) -> failure == null && isAnswered && exchange.isValue());
+      return route.answer(exchange, KeyPath.of(exchange, prefix)) && exchange.isValue();
     } catch (IOException | RuntimeException | Error e) {
-      return QuickRoute.NEEDS_THREAD;
+      return false;
     }
   }
 

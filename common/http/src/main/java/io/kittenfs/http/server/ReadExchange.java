@@ -1,7 +1,6 @@
 package io.kittenfs.http.server;
 
 import com.google.common.base.Suppliers;
-import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.model.RequestId;
@@ -13,14 +12,12 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpGenerator;
-import org.eclipse.jetty.io.Content;
 
 /** A GET without a body, and the response to it, in memory. Used by one thread at a time. */
-final class ReadExchange extends InternalExchange implements AsyncExchange {
+final class ReadExchange extends InternalExchange {
   private static final byte[] OK = "HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /** More than the fields of any response take. */
@@ -87,11 +84,6 @@ final class ReadExchange extends InternalExchange implements AsyncExchange {
   public void send(ReadableByteChannel rest) throws IOException {
     isTooLarge = true;
     rest.close();
-  }
-
-  @Override
-  public CompletableFuture<Boolean> send(Content.Source rest) {
-    throw new UnsupportedOperationException("only whole values are read here");
   }
 
   @Override

@@ -7,9 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.ByteBufferPool;
@@ -23,8 +20,7 @@ import org.eclipse.jetty.util.Callback;
  * more than the rest. Takes only a GET of a plain key whose header fields are, byte for byte, those
  * of an earlier request on this connection that Jetty parsed and that was answered. So nothing here
  * interprets HTTP. The request passes the same guards and the same route. Everything else is left
- * to Jetty. Used by the thread that reads from the connection, and by the one that reads the
- * response of another node.
+ * to Jetty. Used by the thread that reads from the connection.
  */
 final class RepeatedReads {
   private static final byte[] VERSION = bytes(" HTTP/1.1\r\n");
@@ -49,12 +45,6 @@ final class RepeatedReads {
             NodeIdentity.WORKER));
   }
 
-  /**
-   * The owner is asked twice for a value that is missing or large. So after two such misses within
-   * this many requests, Jetty gets the next ones. A single miss is usually a slot that has moved.
-   */
-  private static final int PAUSE = 100;
-
   /** A route whose values are read, and how the first line of such a request begins. */
   private record Route(String path, byte[] start) {}
 
@@ -67,12 +57,6 @@ final class RepeatedReads {
 
   /** Fields that may be repeated; null when there are none. */
   private volatile Known known;
-
-  /** How many more requests are left to Jetty. */
-  private final AtomicInteger pause = new AtomicInteger();
-
-  /** How many requests were answered since the last miss, up to {@link #PAUSE}. */
-  private final AtomicInteger hits = new AtomicInteger(PAUSE);
 
   /** Fields as they were sent, and as parsed from these very bytes. */
   private record Known(byte[] sent, HttpFields fields) {}
@@ -138,10 +122,7 @@ final class RepeatedReads {
   }
 
   private boolean answer(byte[] sent, long begun) {
-    if (pause.get() > 0) {
-      pause.decrementAndGet();
-      return false;
-    }
+
     Route route = sent.length > 5 && sent[5] == 'l' ? OF_NODES : OF_CLIENTS;
     int fields = fields(sent, route.start());
     if (fields == 0) {
@@ -159,36 +140,14 @@ final class RepeatedReads {
     EndPoint client = connection.getEndPoint();
     ReadExchange exchange =
         new ReadExchange(target, same.fields(), client.getRemoteSocketAddress());
-    CompletableFuture<Boolean> answer = keys.read(exchange, route.path());
-    if (!answer.isDone()) {
-      connection.suspend();
-      Future<?> unused =
-          answer
-              .thenAccept(
-                  isAnswered -> {
-                    if (isAnswered) {
-                      hits.updateAndGet(count -> Math.min(PAUSE, count + 1));
-                      send(exchange, route, begun, connection::resume);
-                    } else {
-                      pause.set(hits.getAndSet(0) < PAUSE ? PAUSE : 0);
-                      connection.resume(ByteBuffer.wrap(sent));
-                    }
-                  })
-              .exceptionally(this::close);
-    } else if (answer.join()) {
-      send(exchange, route, begun, connection::awaitNext);
-    } else {
+    if (!keys.read(exchange, route.path())) {
       // Jetty's way may find that the fields are no longer accepted.
       known = null;
       last = same.sent();
       return false;
     }
+    send(exchange, route, begun);
     return true;
-  }
-
-  private Void close(Throwable failure) {
-    connection.getEndPoint().close(failure);
-    return null;
   }
 
   /**
@@ -239,7 +198,7 @@ final class RepeatedReads {
     return false;
   }
 
-  private void send(ReadExchange exchange, Route route, long begun, Runnable next) {
+  private void send(ReadExchange exchange, Route route, long begun) {
     metrics.answered(route.path(), begun, exchange.length());
     RetainableByteBuffer response =
         connection.getConnector().getByteBufferPool().acquire(exchange.longest(), true);
@@ -252,7 +211,7 @@ final class RepeatedReads {
         Callback.from(
             () -> {
               response.release();
-              next.run();
+              connection.awaitNext();
             },
             failure -> {
               response.release();

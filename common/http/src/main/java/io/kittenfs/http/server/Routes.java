@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.KeyRoute;
+import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
@@ -169,8 +170,13 @@ public final class Routes {
    * Adds a shorter way to GET small values, in addition to {@link #getValue}, for requests without
    * conditions or further parameters.
    */
-  public Routes readValue(String path, QuickRoute route) {
-    keys.addRead(path, checked(route));
+  public Routes readValue(String path, MemoryRead route) {
+    keys.addRead(
+        path,
+        (exchange, key) -> {
+          control.require(exchange, access, key.text());
+          return route.answer(exchange, key);
+        });
     return this;
   }
 

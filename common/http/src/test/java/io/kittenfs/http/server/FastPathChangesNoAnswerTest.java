@@ -81,9 +81,10 @@ class FastPathChangesNoAnswerTest {
                     FastPathChangesNoAnswerTest::echo)
                 .readValue(
                     "/kv",
-                    (exchange, key, none) -> {
+                    (exchange, key) -> {
                       FAST_READS.increment();
-                      return answer(exchange, key);
+                      echo(exchange, key);
+                      return true;
                     }));
   }
 

@@ -2,7 +2,6 @@ package io.kittenfs.http.server;
 
 import static io.kittenfs.http.OneConnection.get;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.OneConnection;
@@ -12,16 +11,13 @@ import io.kittenfs.model.NodeIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -29,9 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * connection. Here, the response names the way.
  */
 class RepeatedReadsTest {
-  /** Reads that wait, as if for another node. */
-  private static final BlockingQueue<CompletableFuture<Boolean>> ASKED =
-      new LinkedBlockingQueue<>();
 
   private static HttpService service;
   private OneConnection connection;
@@ -51,18 +44,12 @@ class RepeatedReadsTest {
                     .readValue("/kv", RepeatedReadsTest::read));
   }
 
-  private static CompletableFuture<Boolean> read(Exchange exchange, Key key, byte[] none)
-      throws IOException {
+  private static boolean read(Exchange exchange, Key key) throws IOException {
     if (key.text().equals("elsewhere")) {
-      return QuickRoute.NEEDS_THREAD;
+      return false;
     }
-    if (!key.text().equals("later")) {
-      return answer(exchange, "short");
-    }
-    write(exchange, "later");
-    CompletableFuture<Boolean> answer = new CompletableFuture<>();
-    ASKED.add(answer);
-    return answer;
+    write(exchange, "short");
+    return true;
   }
 
   @AfterAll
@@ -117,47 +104,6 @@ class RepeatedReadsTest {
   void aConnectionThatIsKeptAliveDoes() throws IOException {
     assertThat(way(get("/kv/a", "Connection: Keep-Alive"))).isEqualTo("usual");
     assertThat(way(get("/kv/a", "Connection: Keep-Alive"))).isEqualTo("short");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, later", "false, usual"})
-  void aRequestWaitsBehindOneForAnotherNode(boolean isAnswered, String first) throws Exception {
-    assertThat(way(get("/kv/a"))).isEqualTo("usual");
-    connection.send(get("/kv/later"));
-    CompletableFuture<Boolean> answer = ASKED.take();
-    connection.send(get("/kv/a"));
-    connection.end();
-    answer.complete(isAnswered);
-
-    assertThat(connection.receive()).endsWith(first);
-    assertThat(connection.receive()).containsPattern("(short|usual)$");
-  }
-
-  @Test
-  void oneMissAtAnotherNodeCausesNoPause() throws Exception {
-    assertThat(way(get("/kv/a"))).isEqualTo("usual");
-    connection.send(get("/kv/later"));
-    CompletableFuture<Boolean> asked = ASKED.take();
-    await().until(() -> asked.getNumberOfDependents() > 0);
-    asked.complete(false);
-    assertThat(connection.receive()).endsWith("usual");
-    assertThat(way(get("/kv/a"))).isEqualTo("short");
-  }
-
-  @Test
-  void afterAnotherNodeWasAskedInVainTwiceJettyAnswersForAWhile() throws Exception {
-    assertThat(way(get("/kv/a"))).isEqualTo("usual");
-    int usual = 0;
-    // The short way may not wait yet when the answer arrives, and then makes no pause.
-    while (usual == 0) {
-      connection.send(get("/kv/later"));
-      ASKED.take().complete(false);
-      assertThat(connection.receive()).endsWith("usual");
-      while (usual < 1000 && way(get("/kv/a")).equals("usual")) {
-        usual++;
-      }
-    }
-    assertThat(usual).isEqualTo(100);
   }
 
   @ParameterizedTest
