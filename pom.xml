@@ -20,8 +20,10 @@
     <module>common/log</module>
     <module>common/store</module>
     <module>common/http</module>
+    <module>common/cluster</module>
     <module>common/cli</module>
     <module>raft</module>
+    <module>kv</module>
     <module>s3</module>
     <module>worker</module>
     <module>master</module>
@@ -96,6 +98,16 @@
       </dependency>
       <dependency>
         <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-kv</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
         <artifactId>kittenfs-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -148,6 +160,20 @@
       <dependency>
         <groupId>io.kittenfs</groupId>
         <artifactId>kittenfs-http</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-cluster</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-kv</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

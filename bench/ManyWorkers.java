@@ -1,5 +1,5 @@
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.cluster.Jitter;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotRange;

@@ -52,5 +52,10 @@
       <artifactId>kittenfs-http</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-kv</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

@@ -82,6 +82,16 @@
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-cluster</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-kv</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-raft</artifactId>
       <type>test-jar</type>
     </dependency>

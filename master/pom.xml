@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-kv</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-base</artifactId>
       <type>test-jar</type>
     </dependency>
@@ -43,6 +47,11 @@
     <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-http</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-kv</artifactId>
       <type>test-jar</type>
     </dependency>
   </dependencies>

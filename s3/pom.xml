@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.kittenfs</groupId>
-      <artifactId>kittenfs-http</artifactId>
+      <artifactId>kittenfs-kv</artifactId>
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
@@ -30,6 +30,11 @@
     <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-http</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-cluster</artifactId>
       <type>test-jar</type>
     </dependency>
   </dependencies>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-kv</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-raft</artifactId>
     </dependency>
     <dependency>
@@ -54,6 +58,16 @@
     <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-http</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-cluster</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-kv</artifactId>
       <type>test-jar</type>
     </dependency>
     <dependency>

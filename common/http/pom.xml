@@ -13,7 +13,7 @@
 
   <artifactId>kittenfs-http</artifactId>
   <name>KittenFS http</name>
-  <description>Server, requests to other nodes, and the routes of the cluster's keys</description>
+  <description>The server, access rights, and requests to other nodes</description>
 
   <dependencies>
     <dependency>
@@ -57,18 +57,6 @@
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-tls</artifactId>
-    </dependency>
-    <!-- Reads the description of the routes in tests. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <!-- Looks for inputs that a parser was not made for. -->
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer-junit</artifactId>
-      <version>0.30.0</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

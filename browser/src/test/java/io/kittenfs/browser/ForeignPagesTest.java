@@ -4,8 +4,8 @@ import static io.kittenfs.http.access.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.kittenfs.api.DescribedRoutes;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.kv.DescribedRoutes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -48,7 +48,8 @@ class PackageArrowsTest {
             "error")
         .from("tls", "files", "tasks", "error")
         .from("client", "tls", "wire", "model", "tasks", "error")
-        .from("client.routed", "client", "wire", "model", "tasks", "error")
+        .from("keys", "http.request", "wire", "model", "error")
+        .from("cluster", "keys", "http.request", "client", "wire", "model", "tasks", "error")
         .from("http", "wire", "model", "error")
         .from("http.request", "http", "model", "error")
         .from("http.access", "http", "http.request", "model", "error")
@@ -65,9 +66,10 @@ class PackageArrowsTest {
             "tasks",
             "error")
         .from(
-            "api",
+            "kv",
             "client",
-            "client.routed",
+            "cluster",
+            "keys",
             "http",
             "http.access",
             "http.request",
@@ -82,9 +84,10 @@ class PackageArrowsTest {
         .from("raft.ratis", "raft", "log", "tls", "files", "model", "tasks", "error")
         .from(
             "s3",
-            "api",
+            "kv",
             "client",
-            "client.routed",
+            "cluster",
+            "keys",
             "http",
             "http.access",
             "http.request",
@@ -94,7 +97,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker.values",
-            "api",
+            "kv",
             "http",
             "http.request",
             "store",
@@ -106,9 +109,10 @@ class PackageArrowsTest {
         .from(
             "worker.moves",
             "worker.values",
-            "api",
+            "kv",
             "client",
-            "client.routed",
+            "cluster",
+            "keys",
             "http",
             "http.server",
             "store",
@@ -120,7 +124,8 @@ class PackageArrowsTest {
         .from(
             "worker.registration",
             "client",
-            "client.routed",
+            "cluster",
+            "keys",
             "files",
             "wire",
             "model",
@@ -132,7 +137,7 @@ class PackageArrowsTest {
             "worker.values",
             "raft",
             "raft.ratis",
-            "api",
+            "kv",
             "client",
             "metrics",
             "store",
@@ -156,9 +161,10 @@ class PackageArrowsTest {
             "s3",
             "cli",
             "machine",
-            "api",
+            "kv",
             "client",
-            "client.routed",
+            "cluster",
+            "keys",
             "http",
             "http.access",
             "http.request",
@@ -198,9 +204,10 @@ class PackageArrowsTest {
             "s3",
             "cli",
             "machine",
-            "api",
+            "kv",
             "client",
-            "client.routed",
+            "cluster",
+            "keys",
             "http",
             "http.access",
             "http.request",

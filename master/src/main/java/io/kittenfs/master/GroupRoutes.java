@@ -2,7 +2,6 @@ package io.kittenfs.master;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.client.NodeUnreachableException;
@@ -12,6 +11,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.GroupStatus;
 import io.kittenfs.model.Group;

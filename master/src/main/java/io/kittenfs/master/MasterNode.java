@@ -1,6 +1,5 @@
 package io.kittenfs.master;
 
-import io.kittenfs.api.Openable;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -9,6 +8,7 @@ import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.tasks.Openable;
 import io.kittenfs.wire.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.kittenfs.master;
 
-import io.kittenfs.api.Conditions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -8,6 +7,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;

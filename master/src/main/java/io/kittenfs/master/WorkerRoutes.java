@@ -2,11 +2,10 @@ package io.kittenfs.master;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.api.Bulkhead;
-import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
@@ -14,6 +13,7 @@ import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.ClusterMap;

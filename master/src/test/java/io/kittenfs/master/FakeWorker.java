@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;

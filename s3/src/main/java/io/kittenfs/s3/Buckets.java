@@ -1,14 +1,14 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.client.KvRequest;
-import io.kittenfs.client.ReplayableBody;
-import io.kittenfs.client.routed.ClusterClient;
-import io.kittenfs.client.routed.ClusterListing;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.ClusterListing;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.time.Instant;
@@ -51,7 +51,7 @@ final class Buckets {
       try {
         objects.store(
             key(bucket),
-            List.of(Map.entry(KvRequest.RAW_BODY, "raw"), Map.entry("If-None-Match", "*")),
+            List.of(Map.entry(KvProtocol.RAW_BODY, "raw"), Map.entry("If-None-Match", "*")),
             Map.of(),
             ReplayableBody.of(new byte[0]));
       } catch (S3Error refusal) {
@@ -100,7 +100,7 @@ final class Buckets {
     if (!isEmpty(bucket)) {
       throw new S3Error(409, "BucketNotEmpty", "The bucket has objects. Delete them first.");
     }
-    objects.delete(key(bucket), Map.of(KvRequest.FOREVER, "true"), List.of());
+    objects.delete(key(bucket), Map.of(KvProtocol.FOREVER, "true"), List.of());
     exchange.status(204);
   }
 

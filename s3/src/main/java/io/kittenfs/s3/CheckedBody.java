@@ -1,9 +1,9 @@
 package io.kittenfs.s3;
 
 import com.google.common.primitives.Longs;
-import io.kittenfs.client.ReplayableBody;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.BodySource;
+import io.kittenfs.keys.ReplayableBody;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

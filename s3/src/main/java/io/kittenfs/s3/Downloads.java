@@ -1,12 +1,12 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.api.KvRoutes;
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.routed.ClusterClient;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
+import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,9 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.api.Bulkhead;
-import io.kittenfs.api.MediaTypes;
-import io.kittenfs.api.MultipartValue;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.model.PercentEncoding;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -31,7 +30,7 @@ final class FormUploads {
 
   static boolean isForm(Exchange exchange) {
     return exchange.method().equals("POST")
-        && MediaTypes.of(exchange.header("Content-Type").orElse("")).equals(MultipartValue.TYPE)
+        && MediaTypes.of(exchange.header("Content-Type").orElse("")).equals(MediaTypes.MULTIPART)
         && !Target.of(exchange).isObject();
   }
 

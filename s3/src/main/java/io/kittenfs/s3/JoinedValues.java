@@ -1,9 +1,9 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.ReplayableBody;
-import io.kittenfs.client.routed.ClusterClient;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.io.OutputStream;

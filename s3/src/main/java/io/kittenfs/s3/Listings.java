@@ -1,8 +1,8 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.client.routed.ClusterClient;
-import io.kittenfs.client.routed.ClusterListing;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.ClusterListing;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;

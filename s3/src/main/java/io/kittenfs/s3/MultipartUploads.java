@@ -1,16 +1,17 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.ReplayableBody;
-import io.kittenfs.client.routed.ClusterClient;
-import io.kittenfs.client.routed.ClusterListing;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.ClusterListing;
+import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.ValuePart;
@@ -39,7 +40,7 @@ final class MultipartUploads {
   private static final String PLACE = ".s3/";
   private static final String DONE = "/done";
   private static final Map<String, String> A_WEEK = Map.of("ttl", "7d");
-  private static final Map<String, String> FOREVER = Map.of(KvRequest.FOREVER, "true");
+  private static final Map<String, String> FOREVER = Map.of(KvProtocol.FOREVER, "true");
   private static final int MOST_PARTS = 10_000;
   private static final int ID_BYTES = 16;
 
@@ -127,7 +128,7 @@ final class MultipartUploads {
     var unused = fields(id, target);
     List<Map.Entry<String, String>> raw =
         List.of(
-            Map.entry(KvRequest.RAW_BODY, "raw"), Map.entry(RepresentationFields.MD5, "wanted"));
+            Map.entry(KvProtocol.RAW_BODY, "raw"), Map.entry(RepresentationFields.MD5, "wanted"));
     if (!ObjectRoutes.isCopy(exchange)) {
       objects.put(exchange, signer, part(id, number, target), raw, A_WEEK);
       return;
@@ -195,7 +196,7 @@ final class MultipartUploads {
                 String stored = join(parts, bytes, target.key(), headers);
                 objects.store(
                     Key.of(PLACE + id + DONE),
-                    List.of(Map.entry(KvRequest.RAW_BODY, "raw")),
+                    List.of(Map.entry(KvProtocol.RAW_BODY, "raw")),
                     A_WEEK,
                     ReplayableBody.of((stored + target.text()).getBytes(StandardCharsets.UTF_8)));
                 forget(id, uploaded);
@@ -258,7 +259,7 @@ final class MultipartUploads {
       return objects.store(
           key,
           headers,
-          Map.of(KvRequest.JOINED, "true"),
+          Map.of(KvProtocol.JOINED, "true"),
           new PartList(parts.stream().map(Part::listed).toList(), bytes));
     }
     // An upload that an earlier release began: its parts are anywhere.

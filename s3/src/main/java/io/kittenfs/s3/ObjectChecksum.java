@@ -1,8 +1,8 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.client.ReplayableBody;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ReplayableBody;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

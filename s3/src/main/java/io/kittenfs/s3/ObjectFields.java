@@ -3,12 +3,12 @@ package io.kittenfs.s3;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.net.PercentEscaper;
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.RequestId;
+import io.kittenfs.wire.KvProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -140,7 +140,7 @@ final class ObjectFields {
   /** By this the owner of the key recognises a repeated request: SDKs send it with each attempt. */
   static List<Map.Entry<String, String>> once(Exchange exchange) {
     return exchange.headers("amz-sdk-invocation-id").stream()
-        .map(id -> Map.entry(KvRequest.ONCE, id))
+        .map(id -> Map.entry(KvProtocol.ONCE, id))
         .toList();
   }
 
@@ -185,7 +185,7 @@ final class ObjectFields {
 
   private static List<Map.Entry<String, String>> withRawBody(Map<String, String> fields) {
     List<Map.Entry<String, String>> headers = new ArrayList<>(fields.entrySet());
-    headers.add(Map.entry(KvRequest.RAW_BODY, "raw"));
+    headers.add(Map.entry(KvProtocol.RAW_BODY, "raw"));
     return headers;
   }
 

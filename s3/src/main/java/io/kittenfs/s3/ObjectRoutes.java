@@ -1,17 +1,17 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.api.KvRoutes;
-import io.kittenfs.api.PutHead;
-import io.kittenfs.api.RepeatedWrites;
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.ReplayableBody;
-import io.kittenfs.client.routed.ClusterClient;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.kv.PutHead;
+import io.kittenfs.kv.RepeatedWrites;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.time.InstantSource;

@@ -1,12 +1,12 @@
 package io.kittenfs.s3;
 
 import com.google.common.base.Joiner;
-import io.kittenfs.client.KvRequest;
-import io.kittenfs.client.ReplayableBody;
+import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.request.BodySource;
+import io.kittenfs.keys.ReplayableBody;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

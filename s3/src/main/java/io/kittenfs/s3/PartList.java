@@ -1,6 +1,6 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.client.ReplayableBody;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.wire.ValuePart;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;

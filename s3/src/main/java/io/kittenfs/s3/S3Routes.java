@@ -1,16 +1,16 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.api.Bulkhead;
-import io.kittenfs.api.KvRoutes;
-import io.kittenfs.client.routed.ClusterClient;
+import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Key;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.ReplayableBody;
-import io.kittenfs.client.routed.ClusterClient;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
@@ -16,6 +16,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
@@ -205,7 +206,7 @@ final class Adoption {
             (name, value) -> headers.add(Map.entry(name, RepresentationFields.inAscii(value))));
     headers.add(Map.entry("Repr-Digest", metadata.reprDigest()));
     headers.add(Map.entry("If-None-Match", "*"));
-    headers.add(Map.entry(KvRequest.RAW_BODY, "raw"));
+    headers.add(Map.entry(KvProtocol.RAW_BODY, "raw"));
     return headers;
   }
 

@@ -1,6 +1,5 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.NamedIds;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.client.NodeStream;
@@ -8,6 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreExport;

@@ -1,17 +1,17 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.KvRoutes;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.ClusterClient;
-import io.kittenfs.client.routed.Jitter;
-import io.kittenfs.client.routed.MapCache;
-import io.kittenfs.client.routed.UnreachableWorkers;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;

@@ -4,13 +4,13 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.api.NamedIds;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreSnapshot;

@@ -1,10 +1,10 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.NamedIds;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
 import io.kittenfs.worker.groups.Copies;
 import io.kittenfs.worker.groups.CopyKeeper;
 import io.kittenfs.worker.groups.CopyReports;

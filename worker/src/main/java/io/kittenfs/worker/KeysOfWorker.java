@@ -1,9 +1,9 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.KeysHere;
-import io.kittenfs.client.routed.OwnSlots;
+import io.kittenfs.cluster.OwnSlots;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.kv.KeysHere;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;

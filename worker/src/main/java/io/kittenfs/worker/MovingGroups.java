@@ -2,7 +2,7 @@ package io.kittenfs.worker;
 
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.routed.MapCache;
+import io.kittenfs.cluster.MapCache;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;

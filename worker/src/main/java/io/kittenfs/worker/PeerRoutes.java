@@ -1,18 +1,12 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.Bulkhead;
-import io.kittenfs.api.ListQuery;
-import io.kittenfs.api.NamedIds;
-import io.kittenfs.api.PutHead;
-import io.kittenfs.api.ReadConsistency;
-import io.kittenfs.api.TimeParameters;
-import io.kittenfs.client.KvRequest;
-import io.kittenfs.client.routed.MapCache;
-import io.kittenfs.client.routed.SlotRoute;
+import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.SlotRoute;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.KeyRoute;
@@ -20,10 +14,16 @@ import io.kittenfs.http.Problem;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.ListQuery;
+import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.PutHead;
+import io.kittenfs.kv.ReadConsistency;
+import io.kittenfs.kv.TimeParameters;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
@@ -79,12 +79,12 @@ final class PeerRoutes {
             "ttl",
             TimeParameters.MODIFIED,
             TimeParameters.EXPIRES,
-            KvRequest.JOINED)
-        .patchKey("/local/kv", answering(this::change), "ttl", KvRequest.UNDO)
+            KvProtocol.JOINED)
+        .patchKey("/local/kv", answering(this::change), "ttl", KvProtocol.UNDO)
         .deleteKey(
             "/local/kv",
             answering((exchange, key) -> values(key).delete(exchange, key)),
-            KvRequest.FOREVER)
+            KvProtocol.FOREVER)
         .getKey("/local/explain", answering(this::explain))
         .get("/local/slots", exchange -> answer(exchange, this::slots));
   }
@@ -158,7 +158,7 @@ final class PeerRoutes {
 
   private CompletableFuture<Boolean> putNow(Exchange exchange, Key key, byte[] body)
       throws IOException {
-    if (exchange.query().flag(KvRequest.JOINED)) {
+    if (exchange.query().flag(KvProtocol.JOINED)) {
       return QuickRoute.NEEDS_THREAD;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
@@ -175,7 +175,7 @@ final class PeerRoutes {
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
-    if (exchange.query().flag(KvRequest.JOINED)) {
+    if (exchange.query().flag(KvProtocol.JOINED)) {
       values(key).putJoined(exchange, key);
     } else {
       values(key).put(exchange, key, PutHead.of(exchange), exchange::body);
@@ -183,7 +183,7 @@ final class PeerRoutes {
   }
 
   private void change(Exchange exchange, Key key) throws IOException {
-    if (exchange.query().flag(KvRequest.UNDO)) {
+    if (exchange.query().flag(KvProtocol.UNDO)) {
       values(key).undo(exchange, key);
     } else {
       values(key).touch(exchange, key);
@@ -207,7 +207,7 @@ final class PeerRoutes {
 
   private static long pageBytes(Exchange exchange) {
     return exchange
-        .header(KvRequest.PAGE_BYTES)
+        .header(KvProtocol.PAGE_BYTES)
         .filter(text -> text.matches("[0-9]{1,9}"))
         .map(Long::parseLong)
         .filter(bytes -> bytes < LARGEST_PAGE_BYTES)

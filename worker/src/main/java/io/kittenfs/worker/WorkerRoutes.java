@@ -1,7 +1,5 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.NamedIds;
-import io.kittenfs.api.TimeParameters;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
@@ -12,6 +10,8 @@ import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.TimeParameters;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.WireName;

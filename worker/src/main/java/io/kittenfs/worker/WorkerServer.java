@@ -1,14 +1,14 @@
 package io.kittenfs.worker;
 
 import com.google.common.io.Closer;
-import io.kittenfs.api.ApiDescription;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Port;
+import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;

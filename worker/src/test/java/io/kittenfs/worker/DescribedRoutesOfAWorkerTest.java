@@ -2,7 +2,7 @@ package io.kittenfs.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.api.DescribedRoutes;
+import io.kittenfs.kv.DescribedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

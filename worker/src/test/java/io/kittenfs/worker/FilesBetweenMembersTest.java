@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Group;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;

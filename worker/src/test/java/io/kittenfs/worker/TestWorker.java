@@ -1,6 +1,5 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.api.Openable;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
@@ -11,6 +10,7 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.tasks.Openable;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.kittenfs.client;
 
 import com.google.common.base.Suppliers;
 import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.RequestThread;
+import io.kittenfs.tasks.RequestThread;
 import io.kittenfs.tls.NodeTls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -12,6 +12,7 @@ import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.KeyReplica;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.NodeHealth;
 import io.kittenfs.wire.SlotFigures;
@@ -107,9 +108,9 @@ public final class NodeClient implements Closeable {
     }
     url.with("limit", limit);
     after.ifPresent(key -> url.with("after", key.text()));
-    group.ifPresent(id -> url.with(KvRequest.GROUP, id));
+    group.ifPresent(id -> url.with(KvProtocol.GROUP, id));
     Request request =
-        get(worker, url).headers(fields -> fields.put(KvRequest.PAGE_BYTES, Long.toString(bytes)));
+        get(worker, url).headers(fields -> fields.put(KvProtocol.PAGE_BYTES, Long.toString(bytes)));
     return http.ask(request, deadline, ListingPage.class);
   }
 
@@ -121,7 +122,8 @@ public final class NodeClient implements Closeable {
    */
   public CompletableFuture<KeyReplica> explain(
       NodeAddress worker, int group, Key key, Duration deadline) {
-    Target url = Target.of(KvRequest.EXPLAIN).with("key", key.text()).with(KvRequest.GROUP, group);
+    Target url =
+        Target.of(KvProtocol.EXPLAIN).with("key", key.text()).with(KvProtocol.GROUP, group);
     return http.ask(get(worker, url), deadline, KeyReplica.class);
   }
 
@@ -193,7 +195,7 @@ public final class NodeClient implements Closeable {
    * @param group the id of the group
    */
   public List<SlotFigures> slots(NodeAddress leader, int group, Duration deadline) {
-    Target url = Target.of("/local/slots").with(KvRequest.GROUP, group);
+    Target url = Target.of("/local/slots").with(KvProtocol.GROUP, group);
     return List.of(http.call(get(leader, url), deadline, SlotFigures[].class));
   }
 

@@ -2,10 +2,10 @@ package io.kittenfs.e2e.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.api.DescribedRoutes;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.http.Reply;
+import io.kittenfs.kv.DescribedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

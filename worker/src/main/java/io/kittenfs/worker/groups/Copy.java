@@ -1,13 +1,13 @@
 package io.kittenfs.worker.groups;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.api.Openable;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Openable;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupReport;

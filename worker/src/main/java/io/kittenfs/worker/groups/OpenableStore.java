@@ -1,10 +1,10 @@
 package io.kittenfs.worker.groups;
 
-import io.kittenfs.api.Openable;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Openable;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.kittenfs.worker.moves;
 
 import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.client.Target;
@@ -11,6 +10,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +116,7 @@ public final class HttpDestination implements Destination {
   }
 
   private Target target(String path, Map<String, Long> parameters) {
-    Target target = Target.of("/local/slots/" + path).with(KvRequest.GROUP, group);
+    Target target = Target.of("/local/slots/" + path).with(KvProtocol.GROUP, group);
     parameters.forEach(target::with);
     return target;
   }

@@ -2,12 +2,11 @@ package io.kittenfs.worker.moves;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.api.NamedIds;
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotArrival;
@@ -15,6 +14,7 @@ import io.kittenfs.model.SlotTable;
 import io.kittenfs.store.SlotImport;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.record.SlotState;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.function.Function;
 public final class MoveRoutes {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int ARRIVALS_BYTES = 64 << 10;
-  private static final String GROUP = KvRequest.GROUP;
+  private static final String GROUP = KvProtocol.GROUP;
 
   /**
    * The parameter by which workers of the first release name the solo group: its worker's index.

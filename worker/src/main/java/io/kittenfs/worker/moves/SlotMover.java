@@ -1,6 +1,6 @@
 package io.kittenfs.worker.moves;
 
-import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.SlotTable;

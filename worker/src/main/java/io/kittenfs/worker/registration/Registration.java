@@ -4,7 +4,7 @@ import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.client.NodeUnreachableException;
-import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;

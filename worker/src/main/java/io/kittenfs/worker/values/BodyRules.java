@@ -2,15 +2,15 @@ package io.kittenfs.worker.values;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.api.MediaTypes;
-import io.kittenfs.api.MultipartValue;
-import io.kittenfs.api.PutHead;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.request.BodySource;
 import io.kittenfs.http.request.FormField;
 import io.kittenfs.http.request.LimitedOutput;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.kv.MultipartValue;
+import io.kittenfs.kv.PutHead;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
@@ -90,7 +90,7 @@ public final class BodyRules {
       Optional<String> type =
           switch (head.isRaw() ? "" : MediaTypes.of(contentType)) {
             case MediaTypes.FORM -> readForm(exchange, checked, out, guess, writer);
-            case MultipartValue.TYPE -> MultipartValue.read(checked.open(), contentType, out);
+            case MediaTypes.MULTIPART -> MultipartValue.read(checked.open(), contentType, out);
             default -> {
               refuseTooLarge(exchange, writer);
               copy(exchange, checked.open(), out);

@@ -3,9 +3,9 @@ package io.kittenfs.worker.values;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.hash.HashCode;
-import io.kittenfs.api.DigestClaims;
-import io.kittenfs.api.PutHead;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.kv.DigestClaims;
+import io.kittenfs.kv.PutHead;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.RepresentationFields;
 import java.io.InputStream;

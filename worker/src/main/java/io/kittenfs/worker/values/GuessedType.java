@@ -1,6 +1,8 @@
 package io.kittenfs.worker.values;
 
-import io.kittenfs.api.MediaTypes;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kittenfs.http.request.MediaTypes;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

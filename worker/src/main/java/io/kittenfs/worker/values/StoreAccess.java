@@ -1,7 +1,7 @@
 package io.kittenfs.worker.values;
 
-import io.kittenfs.api.Openable;
 import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Openable;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 

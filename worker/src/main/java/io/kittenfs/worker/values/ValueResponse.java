@@ -1,11 +1,11 @@
 package io.kittenfs.worker.values;
 
 import com.google.common.base.CharMatcher;
-import io.kittenfs.api.Conditions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.Conditions;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.OpenValue;

@@ -1,13 +1,6 @@
 package io.kittenfs.worker.values;
 
 import com.google.common.math.LongMath;
-import io.kittenfs.api.Conditions;
-import io.kittenfs.api.MediaTypes;
-import io.kittenfs.api.PutHead;
-import io.kittenfs.api.RepeatedWrites;
-import io.kittenfs.api.TimeToLive;
-import io.kittenfs.api.Values;
-import io.kittenfs.client.KvRequest;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
@@ -17,6 +10,12 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.request.BodySource;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.kv.PutHead;
+import io.kittenfs.kv.RepeatedWrites;
+import io.kittenfs.kv.TimeToLive;
+import io.kittenfs.kv.Values;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
@@ -28,6 +27,7 @@ import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ValuePart;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -230,9 +230,9 @@ public final class ValueRoutes implements Values {
 
   private static void describe(Exchange exchange, int copy, StaleView view) {
     long nanos = view.age().toNanos();
-    exchange.header(KvRequest.COPY, Integer.toString(copy));
+    exchange.header(KvProtocol.COPY, Integer.toString(copy));
     exchange.header(
-        KvRequest.STALENESS,
+        KvProtocol.STALENESS,
         Long.toString(LongMath.divide(nanos, 1_000_000, RoundingMode.CEILING)));
   }
 
@@ -240,7 +240,7 @@ public final class ValueRoutes implements Values {
   @Override
   public void delete(Exchange exchange, Key key) throws IOException {
     Precondition condition = Conditions.ofChange(exchange);
-    boolean forever = exchange.query().flag(KvRequest.FOREVER);
+    boolean forever = exchange.query().flag(KvProtocol.FOREVER);
     stores.with(
         store -> {
           Optional<Metadata> deleted =

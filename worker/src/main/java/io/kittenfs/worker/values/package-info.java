@@ -1,5 +1,5 @@
 /**
- * Answers requests about the values of one store. Uses {@code api}, {@code http}, {@code store},
+ * Answers requests about the values of one store. Uses {@code kv}, {@code http}, {@code store},
  * {@code model} and {@code error}.
  */
 package io.kittenfs.worker.values;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.client.NamedRecipients;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import java.io.IOException;

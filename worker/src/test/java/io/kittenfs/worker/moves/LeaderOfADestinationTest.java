@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.MapCache;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
+import io.kittenfs.cluster.MapCache;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.http.Problem;

@@ -2,7 +2,7 @@ package io.kittenfs.worker.moves;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kittenfs.client.routed.Jitter;
+import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;

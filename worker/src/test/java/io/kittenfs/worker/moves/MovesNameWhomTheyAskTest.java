@@ -6,7 +6,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NamedRecipients;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
 import java.io.IOException;

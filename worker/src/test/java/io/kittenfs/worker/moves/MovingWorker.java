@@ -1,9 +1,8 @@
 package io.kittenfs.worker.moves;
 
-import io.kittenfs.api.Openable;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.HttpService;
@@ -15,6 +14,7 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreOptions;
 import io.kittenfs.store.TestStores;
+import io.kittenfs.tasks.Openable;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.nio.file.Path;

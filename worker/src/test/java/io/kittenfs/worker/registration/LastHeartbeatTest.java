@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.Jitter;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
+import io.kittenfs.cluster.Jitter;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;

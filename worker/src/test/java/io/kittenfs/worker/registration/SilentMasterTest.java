@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.routed.Jitter;
-import io.kittenfs.client.routed.TestClients;
+import io.kittenfs.client.TestClients;
+import io.kittenfs.cluster.Jitter;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.SystemScheduler;

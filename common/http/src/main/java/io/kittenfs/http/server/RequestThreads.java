@@ -1,7 +1,7 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.model.RequestThread;
 import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.tasks.RequestThread;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 

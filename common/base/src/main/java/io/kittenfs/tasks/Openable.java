@@ -1,0 +1,136 @@
+package io.kittenfs.tasks;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * A part of a node, such as a store, that can be opened and closed while requests use it. Closing
+ * refuses new uses at once and waits for running ones. Safe for use by many threads.
+ *
+ * @param <T> the type of that part
+ */
+public class Openable<T extends Closeable> implements Closeable {
+  private final Opener<T> opener;
+
+  private final Scheduler scheduler;
+  private final Mutex changing;
+  private final AtomicInteger uses = new AtomicInteger();
+  private final Signal unused = new Signal();
+
+  /** Null while closed; changed under {@link #changing}. */
+  private volatile T opened;
+
+  /** Opens it. */
+  @FunctionalInterface
+  public interface Opener<T> {
+    /**
+     * Opens it.
+     *
+     * @throws IOException when that is not possible now
+     */
+    T open() throws IOException;
+  }
+
+  /** One use of it. */
+  @FunctionalInterface
+  public interface Use<T> {
+    /** Uses it; it stays open until this returns. */
+    void use(T opened) throws IOException;
+  }
+
+  /** Creates it closed. */
+  public Openable(Opener<T> opener, Scheduler scheduler) {
+    this.opener = opener;
+    this.scheduler = scheduler;
+    this.changing = new Mutex(scheduler);
+  }
+
+  /**
+   * Uses it, if it is open.
+   *
+   * @return whether it was
+   * @throws IOException what the use throws
+   */
+  public boolean use(Use<? super T> use) throws IOException {
+    T lent = borrow();
+    if (lent == null) {
+      return false;
+    }
+    try {
+      use.use(lent);
+      return true;
+    } finally {
+      giveBack();
+    }
+  }
+
+  /** Applies a function to it; empty while it is closed. */
+  public <R> Optional<R> ask(Function<? super T, R> question) {
+    T lent = borrow();
+    if (lent == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(question.apply(lent));
+    } finally {
+      giveBack();
+    }
+  }
+
+  /** Returns it and counts a use, or null. */
+  private T borrow() {
+    if (opened == null) {
+      return null;
+    }
+    // Counted first: a thread that closes then sees this use, or this use sees it closed.
+    uses.incrementAndGet();
+    T lent = opened;
+    if (lent == null) {
+      giveBack();
+    }
+    return lent;
+  }
+
+  private void giveBack() {
+    if (uses.decrementAndGet() == 0) {
+      unused.raise();
+    }
+  }
+
+  /** How many uses run now. */
+  public int uses() {
+    return uses.get();
+  }
+
+  /** Whether it may be used. */
+  public boolean isOpen() {
+    return opened != null;
+  }
+
+  /**
+   * Opens it unless it is open.
+   *
+   * @throws IOException as the opener does
+   */
+  public void open() throws IOException {
+    changing.run(() -> opened = opened == null ? opener.open() : opened);
+  }
+
+  /** Waits for running uses, then closes it. Idempotent. */
+  @Override
+  public void close() throws IOException {
+    changing.run(this::closeWhenUnused);
+  }
+
+  private void closeWhenUnused() throws IOException {
+    T closing = opened;
+    if (closing != null) {
+      opened = null;
+      unused.awaitUninterruptibly(scheduler, () -> uses.get() == 0);
+      closing.close();
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.kittenfs.wire;
+
+/** The routes, parameters and header fields of requests about cluster keys. */
+public final class KvProtocol {
+  /** Route on which owners accept requests about values from other nodes. */
+  public static final String VALUES = "/local/kv";
+
+  /** Route on which owners report to other nodes what they know of a key. */
+  public static final String EXPLAIN = "/local/explain";
+
+  /** Parameter of lists and reports: the id of the replicated group that is meant. */
+  public static final String GROUP = "group";
+
+  /** Parameter of a read: {@link #STALE} if any copy may answer it. */
+  public static final String CONSISTENCY = "consistency";
+
+  /** The value of {@link #CONSISTENCY} for a read that any copy may answer. */
+  public static final String STALE = "stale";
+
+  /** Parameter of a read that any copy may answer: how old the answer may be. */
+  public static final String MAX_STALE = "max_stale";
+
+  /** Header field of the response to such a read: the index of the worker whose copy answered. */
+  public static final String COPY = "Kitten-Copy";
+
+  /** Header field of the response to such a read: how old it is at most, in milliseconds. */
+  public static final String STALENESS = "Kitten-Staleness-Ms";
+
+  /** Header field of a write by which a repeated request is recognised. */
+  public static final String ONCE = "Idempotency-Key";
+
+  /** Parameter of a PUT between nodes whose body is a list of {@link ValuePart}s. */
+  public static final String JOINED = "joined";
+
+  /** Parameter of a deletion: whether the value is deleted at once, instead of kept for a while. */
+  public static final String FOREVER = "forever";
+
+  /** Parameter of a PATCH between nodes that brings back a deleted or replaced value. */
+  public static final String UNDO = "undo";
+
+  /** Header field of a request for a list: how many bytes the keys of its page may take. */
+  public static final String PAGE_BYTES = "Kitten-Page-Bytes";
+
+  /** Header field of a PUT whose body is the value as it is, with any type. */
+  public static final String RAW_BODY = "Kitten-Body";
+
+  private KvProtocol() {}
+}

@@ -1,0 +1,76 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
+
+/** Limits how long something is tried again, with random pauses that grow. Used by one thread. */
+final class Backoff {
+  private static final long FIRST_PAUSE_MILLIS = 5;
+  private static final long LONGEST_PAUSE_MILLIS = 100;
+
+  private final Jitter jitter;
+  private final Scheduler scheduler;
+  private final long start;
+  private final long end;
+  private long pauseMillis = FIRST_PAUSE_MILLIS;
+
+  Backoff(Patience patience) {
+    this.jitter = patience.jitter();
+    this.scheduler = patience.scheduler();
+    this.start = scheduler.nanoTime();
+    this.end = start + patience.length().toNanos();
+  }
+
+  boolean isOver() {
+    return scheduler.nanoTime() - end >= 0;
+  }
+
+  /** Whether this much time has passed since the start. */
+  boolean hasLasted(Duration time) {
+    return scheduler.nanoTime() - start >= time.toNanos();
+  }
+
+  /** Whether the pauses have reached their full length: by then, waiting alone may not help. */
+  boolean isLong() {
+    return pauseMillis == LONGEST_PAUSE_MILLIS;
+  }
+
+  /** Waits for something. */
+  @FunctionalInterface
+  interface Pause {
+    /** Waits, at most for this long. */
+    void await(Duration atMost) throws InterruptedException;
+  }
+
+  /**
+   * Waits, each time a little longer.
+   *
+   * @throws KittenException UNAVAILABLE when this thread is interrupted
+   */
+  void pause() {
+    pause(left -> scheduler.sleep(nextPause()));
+  }
+
+  /**
+   * Waits in the given way, which receives the remaining time.
+   *
+   * @throws KittenException UNAVAILABLE when this thread is interrupted
+   */
+  void pause(Pause pause) {
+    try {
+      pause.await(Duration.ofNanos(Math.max(0, end - scheduler.nanoTime())));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new KittenException(ErrorCode.UNAVAILABLE, "This node is stopping. Try another.", e);
+    }
+  }
+
+  /** How long to wait now; the next time about twice as long. */
+  Duration nextPause() {
+    Duration pause = jitter.spread(Duration.ofMillis(pauseMillis));
+    pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+    return pause;
+  }
+}

@@ -1,0 +1,205 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.KeyReplica;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.io.Content;
+
+/**
+ * Sends requests to the owner of a key: the worker that leads the group of its slot. Corrects its
+ * map when a worker refuses, and waits up to five seconds for moving slots and unreachable workers.
+ * Never repeats a request that may have changed something. Safe for use by many threads.
+ */
+public final class ClusterClient {
+  /** How long requests wait for moves to end, and for workers to restart. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration LOOK_DEADLINE = Duration.ofSeconds(2);
+
+  private final KnownCluster known;
+  private final OwnerClient calls;
+  private final FirstAttempt first;
+  private final NodeClient client;
+  private final LeaderSearch search;
+  private final Patience patience;
+
+  /**
+   * A client of one cluster.
+   *
+   * @param client provides the connections, and the id of the cluster
+   * @param maps the map of the cluster, which this client and others update
+   * @param others nodes to ask for the map besides the known workers: the master, or any
+   * @param own the cluster keys on this node
+   * @param down the workers that do not answer, which this client updates
+   * @param jitter of the pauses between attempts
+   */
+  public ClusterClient(
+      NodeClient client,
+      MapCache maps,
+      List<NodeAddress> others,
+      OwnSlots own,
+      UnreachableWorkers down,
+      Jitter jitter) {
+    this(client, maps, others, own, down, jitter, TIMEOUT);
+  }
+
+  ClusterClient(
+      NodeClient client,
+      MapCache maps,
+      List<NodeAddress> others,
+      OwnSlots own,
+      UnreachableWorkers down,
+      Jitter jitter,
+      Duration patience) {
+    this.client = client;
+    this.patience = new Patience(patience, jitter, client.http().scheduler());
+    this.search = new LeaderSearch(scheduler());
+    this.known = new KnownCluster(maps, client, others, own, down, jitter);
+    this.calls = new OwnerClient(client.http());
+    this.first = new FirstAttempt(client.http(), calls, known);
+  }
+
+  /** Answers a request from this node's own store. */
+  @FunctionalInterface
+  public interface Here {
+    /**
+     * Answers the request.
+     *
+     * @throws io.kittenfs.error.NotOwnerException when the slot is not here; nothing happened
+     * @throws io.kittenfs.error.NotLeaderException when another member of the slot's group answers
+     *     for it; nothing happened
+     * @throws KittenException UNAVAILABLE when the store takes no requests now; nothing happened,
+     *     and no answer has begun
+     */
+    void answer() throws IOException;
+  }
+
+  /** Receives the response of a key's owner. */
+  @FunctionalInterface
+  public interface Answer {
+    /**
+     * Receives the response, with any status. Must not block.
+     *
+     * @param body must be read to its end
+     * @return completes with true once all of the response is taken
+     */
+    CompletableFuture<Boolean> take(int status, HttpFields fields, Content.Source body);
+  }
+
+  /**
+   * Sends a request to the owner of its key once, without waiting.
+   *
+   * @param body the body of the request, used instead of its own; empty for none
+   * @return completes with true once the response is taken; with false when the caller should
+   *     continue with {@link #send}, since nothing happened or the request only reads;
+   *     exceptionally when {@code answer} fails, or with OUTCOME_UNKNOWN when a write may have been
+   *     stored
+   */
+  public CompletableFuture<Boolean> trySend(KvRequest request, byte[] body, Answer answer) {
+    return first.send(request, body, answer);
+  }
+
+  /** The scheduler through which callers wait for other nodes. */
+  public Scheduler scheduler() {
+    return patience.scheduler();
+  }
+
+  /** The known map of the cluster. */
+  public MapCache maps() {
+    return known.maps();
+  }
+
+  /**
+   * Sends a request to the owner of its key, or answers it here.
+   *
+   * @param here answers it when this node is the owner
+   * @return the owner's response, with any status, which the caller closes; empty when the request
+   *     was answered here
+   * @throws KittenException UNAVAILABLE naming the worker when the owner cannot be reached, is
+   *     known to be down or takes no requests, and nothing was stored; OUTCOME_UNKNOWN when a write
+   *     may have been stored; what the body and {@code here} throw
+   * @throws IOException what {@code here} throws
+   */
+  public Optional<NodeStream> send(KvRequest request, Here here) throws IOException {
+    return deliver(request, Optional.of(here));
+  }
+
+  /**
+   * Sends a request to the owner of its key, even if that is this node, for callers that need the
+   * response itself. Otherwise like {@link #send(KvRequest, Here)}.
+   */
+  public NodeStream send(KvRequest request) throws IOException {
+    return deliver(request, Optional.empty()).orElseThrow();
+  }
+
+  private Optional<NodeStream> deliver(KvRequest request, Optional<Here> here) throws IOException {
+    return new RoutedCall(known, calls, search, request, here, new Backoff(patience)).run();
+  }
+
+  /** Reads what this node's own copy has of a key. */
+  @FunctionalInterface
+  public interface OwnCopy {
+    /** Reads it. */
+    KeyReplica look() throws IOException;
+  }
+
+  /**
+   * Asks all members of a replicated group in parallel what their copies have of a key, for two
+   * seconds at most.
+   *
+   * @param group the id of the group
+   * @param here reads the copy of this node, if it is a member
+   * @return the answers, by the index of the worker; for a worker that cannot be asked, a failure
+   *     whose message gives the reason
+   */
+  public SortedMap<Integer, CompletableFuture<KeyReplica>> copies(
+      int group, Key key, OwnCopy here) {
+    SortedMap<Integer, CompletableFuture<KeyReplica>> copies = new TreeMap<>();
+    for (GroupMember member : known.maps().members(group)) {
+      copies.put(
+          member.worker(),
+          known.own().areOf(member.worker()) ? look(here) : look(member, group, key));
+    }
+    return copies;
+  }
+
+  private CompletableFuture<KeyReplica> look(GroupMember member, int group, Key key) {
+    return known
+        .downSince(member.worker(), member.address())
+        .map(since -> new WorkerDownException(member.text(), since))
+        .map(CompletableFuture::<KeyReplica>failedFuture)
+        .orElseGet(() -> client.explain(member.address(), group, key, LOOK_DEADLINE));
+  }
+
+  private static CompletableFuture<KeyReplica> look(OwnCopy here) {
+    try {
+      return CompletableFuture.completedFuture(here.look());
+    } catch (KittenException | IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Lists the keys of all groups in order. Used by one thread.
+   *
+   * @param after only keys after this one; if it stands for all keys with that beginning, only keys
+   *     after all of those
+   * @param atMost roughly how many keys are wanted, so that no more are fetched
+   */
+  public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
+    return new ClusterListing(new GroupPages(client, known, scope, atMost), after, patience);
+  }
+}

@@ -1,0 +1,274 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeUnreachableException;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ListingPage;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Returns the keys of all groups in order, one by one, with a page or two of each group in memory.
+ * A key that exists all the time is returned exactly once: pages are merged as they arrive only
+ * while their groups together own every slot once, and under the same epochs from page to page.
+ * While slots move, pages are fetched again from after the last returned key, until each slot was
+ * in one of them, and merged slot by slot. The list is not a snapshot. Used by one thread.
+ */
+public final class ClusterListing {
+  private static final int NOBODY = -1;
+
+  private final PageSource source;
+  private final Patience patience;
+  private PriorityQueue<GroupKeys> groups;
+  private Optional<Key> last;
+
+  /** Where to continue after the keys that are being merged; empty when they go to the end. */
+  private Optional<Key> rest = Optional.empty();
+
+  ClusterListing(PageSource source, Optional<Key> after, Patience patience) {
+    this.patience = patience;
+    this.source = source;
+    this.last = after;
+  }
+
+  /**
+   * The next key or prefix, or empty at the end.
+   *
+   * @throws KittenException UNAVAILABLE naming the group or worker whose keys are missing
+   */
+  public Optional<ListedKey> next() {
+    while (true) {
+      if (groups == null) {
+        fetchAll();
+      }
+      GroupKeys first = groups.poll();
+      if (first != null) {
+        // Several groups may have keys with the same prefix.
+        boolean isToldAlready = last.filter(first.first()::equals).isPresent();
+        ListedKey entry = take(first);
+        if (!isToldAlready) {
+          return Optional.of(entry);
+        }
+        continue;
+      }
+      if (rest.isEmpty()) {
+        return Optional.empty();
+      }
+      last = rest;
+      groups = null;
+    }
+  }
+
+  private ListedKey take(GroupKeys first) {
+    ListedKey entry = first.take();
+    last = Optional.of(entry.key());
+    if (first.refill()) {
+      if (first.hasMore()) {
+        groups.add(first);
+      }
+    } else {
+      groups = null;
+    }
+    return entry;
+  }
+
+  private void fetchAll() {
+    Backoff deadline = new Backoff(patience);
+    OverlappingPages rounds = new OverlappingPages();
+    rest = Optional.empty();
+    while (true) {
+      Map<Integer, CompletableFuture<ListingPage>> asked = new HashMap<>();
+      source.groups().forEach(group -> asked.put(group, source.page(group, last)));
+      Map<Integer, ListingPage> pages = new HashMap<>();
+      KittenException missing = null;
+      for (Map.Entry<Integer, CompletableFuture<ListingPage>> each : asked.entrySet()) {
+        try {
+          pages.put(each.getKey(), await(each.getValue()));
+        } catch (KittenException e) {
+          if (e.code() == ErrorCode.INTERNAL) {
+            throw e;
+          }
+          missing = worse(missing, explain(each.getKey(), e));
+        }
+      }
+      if (isPartition(pages) && merge(pages)) {
+        return;
+      }
+      pages.values().forEach(rounds::add);
+      if (rounds.areOfEverySlot()) {
+        merge(rounds.section());
+        return;
+      }
+      if (missing instanceof WorkerDownException) {
+        throw missing;
+      }
+      if (deadline.isOver()) {
+        throw missing == null ? incomplete("Slots are moving between workers") : missing;
+      }
+      source.refresh();
+      deadline.pause();
+    }
+  }
+
+  /** Whether these pages together cover each slot exactly once. */
+  private static boolean isPartition(Map<Integer, ListingPage> pages) {
+    BitSet seen = new BitSet(SlotTable.SLOTS);
+    for (ListingPage page : pages.values()) {
+      for (SlotRange range : page.slots()) {
+        int taken = seen.get(range.from(), range.to() + 1).cardinality();
+        if (taken > 0) {
+          return false;
+        }
+        seen.set(range.from(), range.to() + 1);
+      }
+    }
+    return seen.cardinality() == SlotTable.SLOTS;
+  }
+
+  private boolean merge(Map<Integer, ListingPage> pages) {
+    PriorityQueue<GroupKeys> merged =
+        new PriorityQueue<>(Math.max(1, pages.size()), Comparator.comparing(GroupKeys::first));
+    for (Map.Entry<Integer, ListingPage> each : pages.entrySet()) {
+      GroupKeys keys = new GroupKeys(each.getKey(), each.getValue());
+      if (!keys.refill()) {
+        return false;
+      }
+      if (keys.hasMore()) {
+        merged.add(keys);
+      }
+    }
+    groups = merged;
+    return true;
+  }
+
+  private void merge(OverlappingPages.Section section) {
+    rest = section.end();
+    groups = new PriorityQueue<>(Comparator.comparing(GroupKeys::first));
+    if (!section.entries().isEmpty()) {
+      groups.add(new GroupKeys(NOBODY, new ListingPage(section.entries(), null, List.of())));
+    }
+  }
+
+  private static KittenException incomplete(String why) {
+    return new KittenException(
+        ErrorCode.UNAVAILABLE, why + ", so this list would be incomplete. Try again.");
+  }
+
+  /** Of two failures, the one that waiting does not fix. */
+  private static KittenException worse(KittenException one, KittenException other) {
+    return one instanceof WorkerDownException ? one : other;
+  }
+
+  private KittenException explain(int group, KittenException why) {
+    if (why instanceof WorkerDownException) {
+      return why;
+    }
+    return incomplete(
+        source.name(group)
+            + (why instanceof NodeUnreachableException
+                ? " does not answer"
+                : " cannot list its keys now (" + why.getMessage() + ")"));
+  }
+
+  /**
+   * Waits for the page.
+   *
+   * @throws KittenException the reason that it is missing: INTERNAL for a failure of this node
+   *     itself
+   */
+  private ListingPage await(CompletableFuture<ListingPage> page) {
+    try {
+      return patience.scheduler().join(page);
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof KittenException known) {
+        throw known;
+      }
+      throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e.getCause());
+    }
+  }
+
+  /** The keys of one group that are in memory. The next page is requested before they run out. */
+  private final class GroupKeys {
+    private final int group;
+    private final List<SlotRange> slots;
+    private ListingPage page;
+    private int taken;
+    private Key first;
+    private CompletableFuture<ListingPage> coming;
+
+    GroupKeys(int group, ListingPage page) {
+      this.group = group;
+      this.slots = page.slots();
+      this.page = page;
+      prepareFirst();
+    }
+
+    private void prepareFirst() {
+      first = taken < page.entries().size() ? page.entries().get(taken).key() : null;
+    }
+
+    Key first() {
+      return first;
+    }
+
+    boolean hasMore() {
+      return first != null;
+    }
+
+    ListedKey take() {
+      ListedKey entry = page.entries().get(taken++);
+      if (page.next() != null && coming == null && taken > page.entries().size() / 2) {
+        ask();
+      }
+      prepareFirst();
+      return entry;
+    }
+
+    private void ask() {
+      coming = source.page(group, Optional.of(Key.of(page.next())));
+    }
+
+    private Optional<ListingPage> comingPage() {
+      try {
+        return Optional.of(await(coming));
+      } catch (KittenException e) {
+        if (e.code() == ErrorCode.INTERNAL) {
+          throw e;
+        }
+        return Optional.empty();
+      }
+    }
+
+    /**
+     * Loads the next key, if the group has more. Returns false when the next page is missing, or
+     * does not fit the last.
+     */
+    boolean refill() {
+      while (!hasMore() && page.next() != null) {
+        if (coming == null) {
+          ask();
+        }
+        Optional<ListingPage> next = comingPage();
+        coming = null;
+        if (next.isEmpty() || !next.get().slots().equals(slots)) {
+          return false;
+        }
+        page = next.get();
+        taken = 0;
+        prepareFirst();
+      }
+      return true;
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.Timeouts;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.NodeIdentity;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.client.Response;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Promise;
+
+/**
+ * Sends a request once and without a waiting thread to the worker that leads the group of its key,
+ * or to another member if any copy may answer. Most requests need no more; a {@link RoutedCall}
+ * does the rest, and begins with the worker that a refusal names. Safe for use by many threads.
+ */
+final class FirstAttempt {
+  /** After this time a {@link RoutedCall} asks again, or asks another worker. */
+  private static final Timeouts READ = Timeouts.idle(Duration.ofSeconds(1));
+
+  /** Longer than an owner lets a write wait for a moving slot, since a write is not sent twice. */
+  private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
+
+  /**
+   * For a large response that has begun. A slow client may delay it, for which this node has a
+   * limit.
+   */
+  private static final Duration BODY = Duration.ofMinutes(1);
+
+  private static final int SMALL_RESPONSE_BYTES = 8 << 10;
+
+  /** Statuses after which a {@link RoutedCall} tries more, or reports more. */
+  private static final Set<Integer> NOTHING_HAPPENED =
+      Set.of(
+          ErrorCode.NOT_OWNER.status(),
+          ErrorCode.UNAVAILABLE.status(),
+          ErrorCode.UNAUTHENTICATED.status());
+
+  private final NodeHttp http;
+  private final OwnerClient calls;
+  private final KnownCluster known;
+
+  FirstAttempt(NodeHttp http, OwnerClient calls, KnownCluster known) {
+    this.known = known;
+    this.http = http;
+    this.calls = calls;
+  }
+
+  /**
+   * Sends a request.
+   *
+   * @param body empty for none
+   * @param answer takes the worker's answer, with any status; called at most once
+   * @return completes as {@code answer} does; with false when nothing happened, or only a read, so
+   *     that the request may be tried again; with OUTCOME_UNKNOWN when a write may have been stored
+   */
+  CompletableFuture<Boolean> send(KvRequest request, byte[] body, ClusterClient.Answer answer) {
+    Optional<SlotRoute> route = route(request);
+    if (route.isEmpty() || isToBeAvoided(route.get())) {
+      return CompletableFuture.completedFuture(false);
+    }
+    Request sent = calls.request(route.get().address(), request);
+    if (request.method().equals("PUT")) {
+      // Without a type: the client names it, or the owner finds it.
+      sent.body(new BytesRequestContent((String) null, body));
+    }
+    return new Call(request, sent, route.get(), answer).send();
+  }
+
+  private Optional<SlotRoute> route(KvRequest request) {
+    Optional<SlotRoute> toLeader = known.maps().route(request.slot());
+    return request.takesAnyCopy()
+        ? toLeader.flatMap(
+            route ->
+                new MembersInTurn(known, true)
+                    .next(route.group())
+                    .map(it -> new SlotRoute(it.group(), route.epoch(), it.worker(), it.address())))
+        : toLeader;
+  }
+
+  private boolean isToBeAvoided(SlotRoute route) {
+    return known.own().areOf(route.leader()) || known.isSilent(route.leader(), route.address());
+  }
+
+  /** One running request. */
+  private final class Call {
+    private final KvRequest request;
+    private final Request sent;
+    private final SlotRoute route;
+    private final ClusterClient.Answer answer;
+    private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+
+    /** Whether the response is being read; only its outcome matters then. */
+    private volatile boolean isTaken;
+
+    Call(KvRequest request, Request sent, SlotRoute route, ClusterClient.Answer answer) {
+      this.request = request;
+      this.sent = sent;
+      this.route = route;
+      this.answer = answer;
+    }
+
+    CompletableFuture<Boolean> send() {
+      http.send(
+          sent.onResponseContentSource(this::answered),
+          request.reads() ? READ : WRITE,
+          result -> {
+            if (result.isFailed()) {
+              failed(NodeHttp.sent(sent, result.getFailure()));
+            }
+          });
+      return done;
+    }
+
+    private void answered(Response response, Content.Source body) {
+      int status = response.getStatus();
+      HttpFields fields = response.getHeaders();
+      if (NOTHING_HAPPENED.contains(status)) {
+        isTaken = true;
+        CompletableFuture<byte[]> refusal = new CompletableFuture<>();
+        Content.Source.asByteArrayAsync(
+            body, OwnerClient.LONGEST_REFUSAL, Promise.Invocable.toPromise(refusal));
+        Future<?> unused =
+            refusal
+                .thenAccept(bytes -> learn(OwnerClient.refusal(status, bytes)))
+                .whenComplete((nothing, failure) -> done.complete(false));
+      } else if (!OwnerClient.isWorkers(status, fields.contains(NodeIdentity.CLUSTER))) {
+        Content.Source.consumeAll(body, Callback.NOOP);
+        failed(NodeHttp.Sent.ALL);
+      } else {
+        // A smaller response arrives whole before the client has to take any of it.
+        if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SMALL_RESPONSE_BYTES) {
+          NodeHttp.allowSilence(sent, BODY);
+        }
+        isTaken = true;
+        Future<?> unused =
+            take(status, fields, body)
+                .whenComplete(
+                    (isTaken, failure) -> {
+                      if (failure == null) {
+                        done.complete(isTaken);
+                      } else {
+                        body.fail(failure);
+                        done.completeExceptionally(brokenOff(failure));
+                      }
+                    });
+      }
+    }
+
+    private void learn(AttemptResult refusal) {
+      if (refusal instanceof AttemptResult.NotOwner moved) {
+        moved.successor().ifPresent(next -> known.maps().correct(request.slot(), next));
+      } else if (refusal instanceof AttemptResult.NotLeader follower) {
+        known.maps().learnLeader(route.group(), follower);
+      }
+    }
+
+    /** Passes the response on. If that throws, the request still ends. */
+    private CompletableFuture<Boolean> take(int status, HttpFields fields, Content.Source body) {
+      try {
+        return answer.take(status, fields, body);
+      } catch (RuntimeException | Error e) {
+        return CompletableFuture.failedFuture(e);
+      }
+    }
+
+    /** Ends a request without a usable response. Does nothing after a usable one. */
+    private void failed(NodeHttp.Sent arrived) {
+      if (isTaken) {
+        return;
+      }
+      if (request.reads() || arrived == NodeHttp.Sent.NOTHING) {
+        done.complete(false);
+      } else if (!done.isDone()) {
+        known.down().failed(route.leader(), route.address());
+        done.completeExceptionally(unknown());
+      }
+    }
+
+    /** The worker or the client went away while the answer passed. */
+    private Throwable brokenOff(Throwable failure) {
+      return request.reads()
+          ? new KittenException(
+              ErrorCode.UNAVAILABLE,
+              route.text() + " broke the connection during its response. Try again.",
+              failure)
+          : unknown();
+    }
+
+    private KittenException unknown() {
+      return new KittenException(
+          ErrorCode.OUTCOME_UNKNOWN,
+          route.text()
+              + " cannot be reached any more. The write may or may not have been stored: read the"
+              + " key before you try again.");
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.model.Group;
+import io.kittenfs.model.NodeAddress;
+
+/**
+ * A worker that may answer for a group.
+ *
+ * @param group the id of the group
+ * @param worker its index
+ * @param address its URL and identity
+ * @param leads whether it is the known leader of the group
+ */
+record GroupMember(int group, int worker, NodeAddress address, boolean leads) {
+  /** Whether no other worker can answer for the group. */
+  boolean isAlone() {
+    return Group.soloWithId(group).isPresent();
+  }
+
+  /** Its name in messages. */
+  String text() {
+    return "Worker " + worker + " at " + address;
+  }
+}

@@ -1,0 +1,143 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeClient;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.ClusterMap;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * What a node knows of its cluster when it sends requests about keys, and how it learns more. It
+ * asks any other node for the map, so the master is not needed. Safe for use by many threads.
+ */
+final class KnownCluster {
+  private static final Duration DEADLINE = Duration.ofSeconds(1);
+  private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
+  private static final int ASKED_AT_MOST = 3;
+
+  private final MapCache maps;
+  private final NodeClient client;
+  private final List<NodeAddress> others;
+  private final OwnSlots own;
+  private final UnreachableWorkers down;
+  private final Lock lock = new ReentrantLock();
+  private final Jitter jitter;
+  private final Scheduler scheduler;
+  private long last;
+
+  /**
+   * @param others nodes to ask besides the other workers, such as the master
+   */
+  KnownCluster(
+      MapCache maps,
+      NodeClient client,
+      List<NodeAddress> others,
+      OwnSlots own,
+      UnreachableWorkers down,
+      Jitter jitter) {
+    this.down = down;
+    this.jitter = jitter;
+    this.scheduler = client.http().scheduler();
+    this.last = scheduler.nanoTime() - INTERVAL_NANOS;
+    this.own = own;
+    this.maps = maps;
+    this.client = client;
+    this.others = List.copyOf(others);
+  }
+
+  MapCache maps() {
+    return maps;
+  }
+
+  OwnSlots own() {
+    return own;
+  }
+
+  UnreachableWorkers down() {
+    return down;
+  }
+
+  /** Whether the last request to a worker failed, or it is known to be down. Does not block. */
+  boolean isSilent(int worker, NodeAddress address) {
+    return down.isFailing(worker) || down.downSince(worker, address).isPresent();
+  }
+
+  /**
+   * Since when a worker is known to be down; empty when requests may go there, perhaps because it
+   * has just answered. Afterwards the map may have another owner, or another address.
+   */
+  Optional<Instant> downSince(int worker, NodeAddress address) {
+    Optional<Instant> since = down.downSince(worker, address);
+    if (since.isEmpty() || !down.mayLook(worker)) {
+      return since;
+    }
+    if (answers(worker, address)) {
+      down.answered(worker);
+      return Optional.empty();
+    }
+    down.failed(worker, address);
+    refresh();
+    return since;
+  }
+
+  private boolean answers(int worker, NodeAddress address) {
+    try {
+      return Integer.valueOf(worker).equals(client.health(address, DEADLINE).index());
+    } catch (KittenException noAnswer) {
+      return false;
+    }
+  }
+
+  /**
+   * Asks nodes for their map until one has news. Does nothing while another thread asks, or within
+   * 200 ms of the last time.
+   */
+  void refresh() {
+    if (!lock.tryLock()) {
+      return;
+    }
+    try {
+      if (scheduler.nanoTime() - last >= INTERVAL_NANOS) {
+        ask();
+        last = scheduler.nanoTime();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void ask() {
+    List<NodeAddress> nodes = new ArrayList<>();
+    maps.workers()
+        .forEach(
+            (index, address) -> {
+              if (!own.areOf(index)) {
+                nodes.add(address);
+              }
+            });
+    jitter.shuffle(nodes);
+    nodes.addAll(0, others);
+    for (NodeAddress node :
+        nodes.subList(0, Math.min(nodes.size(), others.size() + ASKED_AT_MOST))) {
+      if (hasNews(node)) {
+        return;
+      }
+    }
+  }
+
+  private boolean hasNews(NodeAddress node) {
+    try {
+      ClusterMap map = client.map(node, DEADLINE);
+      return maps.learn(map);
+    } catch (KittenException | IllegalArgumentException noAnswer) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.RequestId;
+import io.kittenfs.wire.KvProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request about one cluster key: for the worker that leads the owner of its slot, or for any
+ * worker that has a copy. Immutable except for the body.
+ *
+ * @param method GET, HEAD, PUT, PATCH or DELETE
+ * @param route the route on the owner, such as {@code /local/kv}
+ * @param key the key
+ * @param parameters further parameters of the query
+ * @param headers names and values, in order
+ * @param body what a PUT sends
+ */
+public record KvRequest(
+    String method,
+    String route,
+    Key key,
+    Map<String, String> parameters,
+    List<Map.Entry<String, String>> headers,
+    Optional<ReplayableBody> body) {
+  /** Copies map and list. */
+  public KvRequest {
+    parameters = Map.copyOf(parameters);
+    headers = List.copyOf(headers);
+  }
+
+  /** A request about a value, without parameters, header fields or a body. */
+  public static KvRequest of(String method, Key key) {
+    return of(method, key, Map.of(), List.of());
+  }
+
+  /** A request about a value, without a body. */
+  public static KvRequest of(
+      String method,
+      Key key,
+      Map<String, String> parameters,
+      List<Map.Entry<String, String>> headers) {
+    return new KvRequest(method, KvProtocol.VALUES, key, parameters, headers, Optional.empty());
+  }
+
+  /** The request that brings back the value that a key had before it was deleted or replaced. */
+  public static KvRequest undo(Key key, List<Map.Entry<String, String>> headers) {
+    return of("PATCH", key, Map.of(KvProtocol.UNDO, "true"), headers);
+  }
+
+  /** This request with a body. */
+  public KvRequest withBody(ReplayableBody bytes) {
+    return new KvRequest(method, route, key, parameters, headers, Optional.of(bytes));
+  }
+
+  /** This request with the id of the client's request that it serves, by which logs find it. */
+  public KvRequest withId(String id) {
+    List<Map.Entry<String, String>> more = new ArrayList<>(headers);
+    more.add(Map.entry(RequestId.HEADER, id));
+    return new KvRequest(method, route, key, parameters, more, body);
+  }
+
+  /** The key's slot in the cluster. */
+  public int slot() {
+    return key.slot();
+  }
+
+  /** Whether it changes nothing, so that it may be sent twice. */
+  public boolean reads() {
+    return method.equals("GET") || method.equals("HEAD");
+  }
+
+  /** Whether any copy may answer it, not only the leader's. */
+  public boolean takesAnyCopy() {
+    return KvProtocol.STALE.equals(parameters.get(KvProtocol.CONSISTENCY));
+  }
+
+  /**
+   * Whether the body is sent only when the owner asks for it. An empty one is never asked for: it
+   * arrives with the head.
+   */
+  public boolean expectContinue() {
+    return body.filter(it -> it.expectContinue() && it.contentLength() != 0).isPresent();
+  }
+}

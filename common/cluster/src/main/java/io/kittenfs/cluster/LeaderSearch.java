@@ -1,0 +1,109 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Lets one of the requests that wait for a group's leader search for it, by asking the members
+ * repeatedly. The others wait for its result. If all asked, they would take processor time from the
+ * members during the election, and more clients would delay it further. Safe for use by many
+ * threads.
+ */
+final class LeaderSearch {
+  /**
+   * How long a search may pause: the request may itself wait for a silent member, or for a client.
+   */
+  private static final long LONGEST_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** One search. Changed under the enclosing object's monitor. */
+  private final class Search {
+    private final Object request;
+    private volatile long lastRound = scheduler.nanoTime();
+    private boolean isOver;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    Search(Object request) {
+      this.request = request;
+    }
+
+    long nanosUntilSilent() {
+      return lastRound + LONGEST_SILENCE_NANOS - scheduler.nanoTime();
+    }
+  }
+
+  private final Scheduler scheduler;
+
+  /** By group. Guarded by this. */
+  private final Map<Integer, Search> searches = new HashMap<>();
+
+  LeaderSearch(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * Whether this request, which no member answered, should go on asking. Otherwise another one
+   * does, and this one should {@link #await} the result.
+   */
+  synchronized boolean isUpTo(Object request, int group) {
+    Search search = searches.computeIfAbsent(group, none -> new Search(request));
+    if (search.request != request) {
+      return false;
+    }
+    search.lastRound = scheduler.nanoTime();
+    return true;
+  }
+
+  /**
+   * Waits until this request should ask the members again: because the search has found something,
+   * or because this request takes it over.
+   *
+   * @param atMost how long to wait
+   */
+  void await(Object request, int group, Duration atMost) throws InterruptedException {
+    long end = scheduler.nanoTime() + atMost.toNanos();
+    Search search = toAwait(request, group, null);
+    while (search != null && end - scheduler.nanoTime() > 0) {
+      long nanos = Math.min(end - scheduler.nanoTime(), search.nanosUntilSilent());
+      boolean unused = scheduler.await(search.ended, Duration.ofNanos(nanos));
+      search = toAwait(request, group, search);
+    }
+  }
+
+  /**
+   * The search for which a request should wait; null if it should ask. The first request to notice
+   * that a search was given up, or is silent, takes it over.
+   *
+   * @param awaited the search for which it has waited; null at first
+   */
+  private synchronized Search toAwait(Object request, int group, Search awaited) {
+    Search search = searches.get(group);
+    if (awaited == null ? search == null : awaited.isOver) {
+      return null;
+    }
+    if (search == null || search.nanosUntilSilent() <= 0) {
+      searches.put(group, new Search(request));
+      return null;
+    }
+    return search.request == request ? null : search;
+  }
+
+  /**
+   * Ends the search of this request, if it has one.
+   *
+   * @param gaveUp whether it ran out of time, so that another one takes over; otherwise all others
+   *     ask for themselves
+   */
+  synchronized void end(Object request, boolean gaveUp) {
+    for (Search search : List.copyOf(searches.values())) {
+      if (search.request == request) {
+        search.isOver = !gaveUp;
+        searches.values().remove(search);
+        search.ended.complete(null);
+      }
+    }
+  }
+}

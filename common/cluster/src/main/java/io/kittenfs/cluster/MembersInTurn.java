@@ -1,0 +1,148 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.model.SlotTable;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the member of a group that a request asks next: the leader or, while that is unknown or
+ * does not answer, the members in turn, any of which may know or be the leader. A read that any
+ * copy may answer asks the leader last. Members that answer come before those that did not. A round
+ * is over when each was asked once. Used by one thread at a time.
+ */
+final class MembersInTurn {
+  private final KnownCluster known;
+  private final boolean takesAnyCopy;
+
+  private final Set<Integer> asked = new HashSet<>();
+  private final Set<Integer> silent = new HashSet<>();
+  private final Map<Integer, Instant> gone = new HashMap<>();
+  private int group = SlotTable.NOBODY;
+
+  /**
+   * @param takesAnyCopy whether any member may answer, so that the leader is spared
+   */
+  MembersInTurn(KnownCluster known, boolean takesAnyCopy) {
+    this.known = known;
+    this.takesAnyCopy = takesAnyCopy;
+  }
+
+  /** The member of this group to ask now; empty when the round is over, or no member is known. */
+  Optional<GroupMember> next(int of) {
+    if (of != group) {
+      group = of;
+      startOver();
+    }
+    return known.maps().members(group).stream()
+        .filter(member -> !asked.contains(member.worker()))
+        .min(Comparator.comparing(this::reluctance));
+  }
+
+  private Reluctance reluctance(GroupMember member) {
+    if (known.isSilent(member.worker(), member.address())) {
+      return Reluctance.SILENT;
+    }
+    if (member.leads() && !takesAnyCopy) {
+      return Reluctance.LEADER;
+    }
+    if (known.own().areOf(member.worker())) {
+      return Reluctance.THIS_NODE;
+    }
+    return member.leads() ? Reluctance.SPARED : Reluctance.OTHER;
+  }
+
+  /** In the order in which members are asked. */
+  private enum Reluctance {
+    LEADER,
+    /** Costs nothing, and it may know the leader. */
+    THIS_NODE,
+    OTHER,
+    /** The leader, where others may answer as well. */
+    SPARED,
+    SILENT
+  }
+
+  /** Skips a member for the rest of this round. */
+  void pass(GroupMember member) {
+    asked.add(member.worker());
+  }
+
+  /** Skips a member that did not answer. */
+  void passSilent(GroupMember member) {
+    pass(member);
+    silent.add(member.worker());
+  }
+
+  /** Skips a member that is known to be down. */
+  void passDown(GroupMember member, Instant since) {
+    passSilent(member);
+    gone.put(member.worker(), since);
+  }
+
+  /**
+   * Skips a member that does not lead the group. If it names a leader that was unknown, that one is
+   * asked, even if it was asked before.
+   *
+   * @return whether the leader was unknown
+   */
+  boolean passNotLeader(GroupMember member, AttemptResult.NotLeader refusal) {
+    pass(member);
+    boolean isNews = known.maps().learnLeader(group, refusal);
+    if (isNews) {
+      asked.remove(refusal.leader().get().worker());
+    }
+    return isNews;
+  }
+
+  /** Begins another round. */
+  void startOver() {
+    asked.clear();
+    silent.clear();
+    gone.clear();
+  }
+
+  /** Whether so many members are known to be down that the others cannot elect a leader. */
+  boolean isWithoutMajority() {
+    return lacksMajority(gone.size());
+  }
+
+  private boolean lacksMajority(int missing) {
+    return missing > 0 && 2 * missing > known.maps().members(group).size();
+  }
+
+  /** The members and, after a round, why none of them answered for the group. */
+  String text() {
+    List<Integer> members =
+        known.maps().members(group).stream().map(GroupMember::worker).sorted().toList();
+    return text(group, members) + "; " + why(members.stream().filter(silent::contains).toList());
+  }
+
+  private String why(List<Integer> missing) {
+    if (missing.isEmpty()) {
+      return "none of them leads it now.";
+    }
+    String who =
+        (missing.size() == 1 ? "worker " : "workers ")
+            + missing.stream().map(String::valueOf).collect(Collectors.joining(" and "))
+            + (missing.size() == 1 ? " is down, " : " are down, ");
+    return who
+        + (lacksMajority(missing.size())
+            ? "so there is no majority."
+            : "and no other member leads it now.");
+  }
+
+  /** The name of a group in messages. */
+  static String text(int group, List<Integer> workers) {
+    return "group "
+        + group
+        + " on workers "
+        + workers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+  }
+}

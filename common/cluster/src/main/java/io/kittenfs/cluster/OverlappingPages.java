@@ -1,0 +1,86 @@
+package io.kittenfs.cluster;
+
+import com.google.common.primitives.Ints;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ListingPage;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Merges pages that begin after the same key and were read one after the other while slots moved
+ * between workers. Each slot is taken from one page alone, that with the highest epoch, since its
+ * worker owned the slot at that moment and had all of its keys. Used by one thread.
+ */
+final class OverlappingPages {
+  private static final int NONE = -1;
+
+  /** By number. Pages that no slot is taken from are dropped. */
+  private final Map<Integer, ListingPage> pages = new HashMap<>();
+
+  private final int[] pageOf = new int[SlotTable.SLOTS];
+  private final long[] epochs = new long[SlotTable.SLOTS];
+  private int next;
+
+  OverlappingPages() {
+    Arrays.fill(pageOf, NONE);
+  }
+
+  /**
+   * The merged keys.
+   *
+   * @param entries all keys up to the end, in order
+   * @param end keys after this one are not known yet; empty when there are none
+   */
+  record Section(List<ListedKey> entries, Optional<Key> end) {}
+
+  void add(ListingPage page) {
+    for (SlotRange range : page.slots()) {
+      for (int slot = range.from(); slot <= range.to(); slot++) {
+        if (pageOf[slot] == NONE || range.epoch() >= epochs[slot]) {
+          pageOf[slot] = next;
+          epochs[slot] = range.epoch();
+        }
+      }
+    }
+    pages.put(next++, page);
+    pages.keySet().retainAll(Ints.asList(pageOf));
+  }
+
+  /** Whether each slot was in one of the pages. */
+  boolean areOfEverySlot() {
+    return !Ints.contains(pageOf, NONE);
+  }
+
+  /** Merges the pages. Call this only when {@link #areOfEverySlot}. */
+  Section section() {
+    Optional<Key> end =
+        pages.values().stream()
+            .map(ListingPage::next)
+            .filter(Objects::nonNull)
+            .map(Key::of)
+            .min(Key::compareTo);
+    SortedMap<Key, ListedKey> entries = new TreeMap<>();
+    pages.forEach(
+        (number, page) -> {
+          for (ListedKey entry : page.entries()) {
+            Key key = entry.key();
+            boolean isKnown = end.isEmpty() || key.compareTo(end.get()) <= 0;
+            // A prefix belongs to no slot, but every page has it while there are keys with it.
+            boolean isOfThisPage = entry.isPrefix() || pageOf[key.slot()] == number;
+            if (isKnown && isOfThisPage) {
+              entries.put(key, entry);
+            }
+          }
+        });
+    return new Section(List.copyOf(entries.values()), end);
+  }
+}

@@ -1,0 +1,182 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.client.NodeUnreachableException;
+import io.kittenfs.client.Target;
+import io.kittenfs.client.Timeouts;
+import io.kittenfs.client.Upload;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.wire.ProblemDocument;
+import java.io.IOException;
+import java.time.Duration;
+import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+
+/** Sends requests about keys to workers, each once. Safe for use by many threads. */
+public final class OwnerClient {
+  /** The HTTP status of a worker that refers to another one. */
+  private static final int MISDIRECTED_REQUEST = ErrorCode.NOT_OWNER.status();
+
+  /** The limits for reads: the longest silence before the response and within it. */
+  private static final Timeouts READ = Timeouts.idle(Duration.ofSeconds(5));
+
+  /**
+   * The time for a worker to answer a read, or to accept a large body, when another one may do so
+   * as well. A suspended process keeps its connections, and by then the others have elected a
+   * leader.
+   */
+  private static final Duration BRIEF = Duration.ofSeconds(1);
+
+  /** Longer than an owner lets a write wait for a moving slot. */
+  private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
+
+  /** A large value must first reach the disks of its owner and of other members. */
+  private static final Duration LARGE_WRITE = Duration.ofSeconds(60);
+
+  /** The lowest rate at which larger ones do, in bytes per second. */
+  private static final long SLOW_COPYING = 16 << 20;
+
+  /** The limit for the largest values: the owner may have crashed. */
+  private static final Duration LONGEST_SILENCE = Duration.ofHours(1);
+
+  /** For values of unknown size. */
+  private static final Duration USUAL_SILENCE = Duration.ofMinutes(5);
+
+  /** The longest problem that is read, in bytes. */
+  static final int LONGEST_REFUSAL = 64 << 10;
+
+  private final NodeHttp http;
+  private final Duration brief;
+
+  /** Sends requests over these connections. */
+  public OwnerClient(NodeHttp http) {
+    this(http, BRIEF);
+  }
+
+  OwnerClient(NodeHttp http, Duration brief) {
+    this.http = http;
+    this.brief = brief;
+  }
+
+  /**
+   * Sends a request once.
+   *
+   * @throws KittenException what the body throws
+   */
+  public AttemptResult attempt(NodeAddress worker, KvRequest request) {
+    return attempt(worker, request, timeouts(request));
+  }
+
+  /**
+   * Sends a request once where another worker may answer instead. A read waits one second for the
+   * response to begin, and a large body as long for the worker to accept it. Other writes wait as
+   * long as usual, since they must not be sent to another worker.
+   *
+   * @throws KittenException what the body throws
+   */
+  AttemptResult attemptBriefly(NodeAddress worker, KvRequest request) {
+    Timeouts usual = timeouts(request);
+    boolean mayGoElsewhere = request.reads() || request.expectContinue();
+    return attempt(worker, request, mayGoElsewhere ? usual.withHead(brief) : usual);
+  }
+
+  private AttemptResult attempt(NodeAddress worker, KvRequest request, Timeouts timeouts) {
+    Request sent = request(worker, request);
+    try {
+      return judge(http.send(sent, timeouts));
+    } catch (IOException e) {
+      return new AttemptResult.Failed(
+          NodeHttp.sent(sent, e),
+          NodeUnreachableException.isUntrusted(e)
+              ? "has no trusted certificate for its address"
+              : "cannot be reached");
+    }
+  }
+
+  /** The time limits of a request. */
+  static Timeouts timeouts(KvRequest request) {
+    if (request.expectContinue()) {
+      long bytes = request.body().map(ReplayableBody::storedLength).orElse(0L);
+      Duration silence = bytes < 0 ? USUAL_SILENCE : LARGE_WRITE.plusSeconds(bytes / SLOW_COPYING);
+      return Timeouts.idle(silence.compareTo(LONGEST_SILENCE) < 0 ? silence : LONGEST_SILENCE);
+    }
+    return request.reads() ? READ : WRITE;
+  }
+
+  /** A request for a worker, which can be sent once. */
+  Request request(NodeAddress worker, KvRequest request) {
+    Target target = Target.of(request.route()).with("key", request.key().text());
+    request.parameters().forEach(target::with);
+    Request sent =
+        http.request(worker, request.method(), target)
+            .headers(
+                fields -> request.headers().forEach(it -> fields.add(it.getKey(), it.getValue())));
+    if (request.expectContinue()) {
+      sent.headers(fields -> fields.put(HttpHeader.EXPECT, "100-continue"));
+    }
+    request.body().ifPresent(body -> sent.body(content(body, request.expectContinue())));
+    return sent;
+  }
+
+  private static Request.Content content(ReplayableBody body, boolean onlyWhenAsked) {
+    return onlyWhenAsked
+        ? new Upload(body.contentLength(), body::writeTo)
+        : new BytesRequestContent((String) null, body.bytes());
+  }
+
+  private AttemptResult judge(NodeStream response) throws IOException {
+    int status = response.status();
+    if (status == MISDIRECTED_REQUEST || status == ErrorCode.UNAVAILABLE.status()) {
+      try (response) {
+        return refusal(status, response.body().readNBytes(LONGEST_REFUSAL));
+      }
+    }
+    if (status == ErrorCode.UNAUTHENTICATED.status()) {
+      response.close();
+      return new AttemptResult.Failed(
+          NodeHttp.Sent.NOTHING,
+          "rejected this node's credentials: both need the same --cluster-secret-file");
+    }
+    if (!isWorkers(status, response.header(NodeIdentity.CLUSTER) != null)) {
+      response.close();
+      return new AttemptResult.Failed(
+          NodeHttp.Sent.ALL, "does not answer like a worker of this cluster");
+    }
+    return new AttemptResult.Answered(response);
+  }
+
+  /**
+   * Whether a response comes from a worker, which names its cluster. A head that is too long is
+   * refused before a worker does so.
+   */
+  static boolean isWorkers(int status, boolean namesCluster) {
+    return namesCluster
+        || status == HttpStatus.URI_TOO_LONG_414
+        || status == HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431;
+  }
+
+  /** The meaning of a 421 or 503 with this body. */
+  static AttemptResult refusal(int status, byte[] body) {
+    ProblemDocument problem = ProblemDocument.parse(body);
+    return switch (ErrorCode.ofAnswer(status, problem.reason())) {
+      case MISDIRECTED ->
+          new AttemptResult.Failed(
+              NodeHttp.Sent.NOTHING, "cannot be reached: another worker answers at that address");
+      case SLOT_FROZEN -> new AttemptResult.Frozen();
+      case NOT_OWNER -> AttemptResult.NotOwner.of(problem);
+      case NOT_LEADER -> AttemptResult.NotLeader.of(problem);
+      // A reason that this release does not know, or none.
+      default ->
+          status == MISDIRECTED_REQUEST
+              ? AttemptResult.NotOwner.of(problem)
+              : new AttemptResult.Closed(problem.detail());
+    };
+  }
+}

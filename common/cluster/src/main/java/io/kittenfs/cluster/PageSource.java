@@ -1,0 +1,22 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.model.Key;
+import io.kittenfs.wire.ListingPage;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Where the pages of a list over all groups come from. Used by one thread. */
+interface PageSource {
+  /** The ids of the groups that may own slots, as far as is known now. */
+  Set<Integer> groups();
+
+  /** The name of a group in messages, such as the address of its worker. */
+  String name(int group);
+
+  /** Asks the leader of a group for its keys after a key. Failures complete the future. */
+  CompletableFuture<ListingPage> page(int group, Optional<Key> after);
+
+  /** Updates the map, after pages that do not fit together. */
+  void refresh();
+}

@@ -1,0 +1,12 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
+
+/**
+ * How requests wait for moving slots and for workers that do not answer.
+ *
+ * @param length how long a request is tried again
+ * @param jitter of the pauses between attempts
+ */
+record Patience(Duration length, Jitter jitter, Scheduler scheduler) {}

@@ -1,0 +1,337 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeHttp.Sent;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.NotLeaderException;
+import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.keys.ReplayableBody;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sends one request to the worker that leads the group of its slot, or to any that has a copy,
+ * until one answers. When a member of a replicated group is silent, the others are asked, since
+ * they may have elected another leader. A request that may have reached a server is sent again only
+ * if it reads, or if that server reported that nothing happened. Used by one thread, once.
+ */
+final class RoutedCall {
+  /** Longer than the members of a group take to elect a leader. */
+  private static final Duration ELECTION = Duration.ofSeconds(1);
+
+  private final KnownCluster known;
+  private final OwnerClient calls;
+  private final LeaderSearch search;
+  private final KvRequest request;
+  private final Optional<ClusterClient.Here> here;
+  private final int slot;
+  private final Backoff deadline;
+  private final MembersInTurn members;
+  private final Set<Integer> askedBefore = new HashSet<>();
+  private Integer waitingFor;
+
+  /**
+   * The reason that the leader of a replicated group gave for a refusal or, where any copy may
+   * answer, that of a copy; null if there was none.
+   */
+  private String whyNot;
+
+  private boolean leaderIsClosed;
+
+  /** Whether the slot is moving between two groups, which does not affect their other slots. */
+  private boolean isBetweenGroups;
+
+  RoutedCall(
+      KnownCluster known,
+      OwnerClient calls,
+      LeaderSearch search,
+      KvRequest request,
+      Optional<ClusterClient.Here> here,
+      Backoff deadline) {
+    this.known = known;
+    this.calls = calls;
+    this.search = search;
+    this.request = request;
+    this.here = here;
+    this.deadline = deadline;
+    this.slot = request.slot();
+    this.members = new MembersInTurn(known, request.takesAnyCopy());
+  }
+
+  /** The response of the slot's group; throws as {@link ClusterClient#send} does. */
+  Optional<NodeStream> run() throws IOException {
+    try {
+      while (true) {
+        Optional<GroupMember> member = members.next(known.maps().group(slot));
+        if (member.isEmpty()) {
+          nobodyAnswered();
+        } else {
+          AttemptResult attempt = attempt(member.get());
+          if (attempt instanceof AttemptResult.AnsweredHere) {
+            return Optional.empty();
+          }
+          if (attempt instanceof AttemptResult.Answered answered) {
+            return Optional.of(answered.answer());
+          }
+          judge(member.get(), attempt);
+        }
+      }
+    } finally {
+      stopWaiting();
+      search.end(this, deadline.isOver());
+    }
+  }
+
+  private AttemptResult attempt(GroupMember member) throws IOException {
+    if (waitingFor != null && waitingFor != member.worker()) {
+      stopWaiting();
+    }
+    if (here.isPresent() && known.own().areOf(member.worker())) {
+      return attemptHere(member);
+    }
+    Optional<Instant> since = known.downSince(member.worker(), member.address());
+    if (since.isPresent()) {
+      return new AttemptResult.Down(since.get());
+    }
+    if (known.down().isFailing(member.worker()) && !waitFor(member)) {
+      return new AttemptResult.Crowded();
+    }
+    AttemptResult attempt = send(member);
+    if (!(attempt instanceof AttemptResult.Failed)) {
+      known.down().answered(member.worker());
+    }
+    return attempt;
+  }
+
+  /**
+   * The first attempt is brief if other members may answer. A second one means that they do not
+   * lead, so it gets the full time.
+   */
+  private AttemptResult send(GroupMember member) {
+    boolean isFirst = askedBefore.add(member.worker());
+    return isFirst && !member.isAlone()
+        ? calls.attemptBriefly(member.address(), request)
+        : calls.attempt(member.address(), request);
+  }
+
+  private AttemptResult attemptHere(GroupMember member) throws IOException {
+    try {
+      here.get().answer();
+      return new AttemptResult.AnsweredHere();
+    } catch (NotOwnerException e) {
+      return new AttemptResult.NotOwner(successor(e));
+    } catch (NotLeaderException e) {
+      return AttemptResult.NotLeader.of(e);
+    } catch (KittenException e) {
+      // If no other worker can answer, the refusal of this node's store is the answer.
+      if (e.code() != ErrorCode.UNAVAILABLE || member.isAlone() || isBodyGone()) {
+        throw e;
+      }
+      return new AttemptResult.Closed(e.getMessage());
+    }
+  }
+
+  private boolean isBodyGone() {
+    return request.body().filter(ReplayableBody::isConsumed).isPresent();
+  }
+
+  private Optional<SlotRoute> successor(NotOwnerException refusal) {
+    return refusal.successor().isEmpty()
+        ? Optional.empty()
+        : known.maps().routeTo(refusal.successor().getAsInt(), refusal.epoch());
+  }
+
+  private void judge(GroupMember member, AttemptResult attempt) {
+    if (attempt instanceof AttemptResult.NotOwner refusal) {
+      afterNotOwner(member, refusal);
+    } else if (attempt instanceof AttemptResult.NotLeader refusal) {
+      afterNotLeader(member, refusal);
+    } else if (attempt instanceof AttemptResult.Frozen) {
+      requireReplayable();
+      tryAgainOr(member.text() + " accepts no writes to slot " + slot + " for a moment.");
+    } else if (attempt instanceof AttemptResult.Closed refusal) {
+      afterClosed(member, refusal);
+    } else if (attempt instanceof AttemptResult.Crowded) {
+      afterCrowded(member, "cannot be reached");
+    } else if (attempt instanceof AttemptResult.Down gone) {
+      afterDown(member, gone);
+    } else if (attempt instanceof AttemptResult.Failed failed) {
+      afterFailure(member, failed);
+    }
+  }
+
+  private void afterNotOwner(GroupMember member, AttemptResult.NotOwner refusal) {
+    requireReplayable();
+    if (refusal.successor().filter(next -> known.maps().correct(slot, next)).isPresent()) {
+      return;
+    }
+    String text = member.text() + " does not own slot " + slot + " now: the slot is moving.";
+    if (member.isAlone()) {
+      tryAgainOr(text);
+    } else {
+      // Or it does not know yet that its group owns the slot.
+      isBetweenGroups |= refusal.successor().isPresent();
+      pass(member, text, false);
+    }
+  }
+
+  private void afterNotLeader(GroupMember member, AttemptResult.NotLeader refusal) {
+    requireReplayable();
+    if (members.passNotLeader(member, refusal) && deadline.isOver()) {
+      throw unavailable(nobodyLeads());
+    }
+  }
+
+  private void afterClosed(GroupMember member, AttemptResult.Closed refusal) {
+    String text = member.text() + ": " + refusal.detail();
+    if (member.isAlone()) {
+      throw unavailable(text);
+    }
+    requireReplayable();
+    // Another copy may be new enough by the next round: the leader is being asked meanwhile.
+    pass(member, text, !request.takesAnyCopy());
+  }
+
+  private void pass(GroupMember member, String said, boolean isClosed) {
+    if (member.leads() || request.takesAnyCopy()) {
+      whyNot = said;
+      leaderIsClosed = isClosed;
+    }
+    members.pass(member);
+  }
+
+  private void afterCrowded(GroupMember member, String why) {
+    if (member.isAlone()) {
+      throw unavailable(
+          member.text()
+              + " "
+              + why
+              + ", and too many requests wait for it already. Try again later.");
+    }
+    members.passSilent(member);
+  }
+
+  private void afterDown(GroupMember member, AttemptResult.Down gone) {
+    if (!member.isAlone()) {
+      members.passDown(member, gone.since());
+    } else if (known.maps().members(known.maps().group(slot)).contains(member)) {
+      throw new WorkerDownException(member.text(), gone.since());
+    }
+  }
+
+  private void afterFailure(GroupMember member, AttemptResult.Failed failed) {
+    // A worker that did not ask for a large body may be busy with others.
+    if (member.isAlone() || failed.sent() != Sent.HEAD) {
+      known.down().failed(member.worker(), member.address());
+    }
+    String what = member.text() + " " + failed.why();
+    if (!request.reads() && failed.sent() == Sent.ALL) {
+      throw new KittenException(
+          ErrorCode.OUTCOME_UNKNOWN,
+          what
+              + " any more. The write may or may not have been stored: read the key before you try"
+              + " again.");
+    }
+    if (!member.isAlone()) {
+      requireReplayable();
+      members.passSilent(member);
+      return;
+    }
+    if (!request.reads() && failed.sent() == Sent.HEAD) {
+      throw unavailable(what + ". Nothing was stored; try again.");
+    }
+    requireReplayable();
+    if (!waitFor(member)) {
+      afterCrowded(member, failed.why());
+    }
+    tryAgainOr(what + ". Keys of other workers are not affected.");
+    known.refresh();
+  }
+
+  /** Ensures that the body can be sent again, to this worker or another. */
+  private void requireReplayable() {
+    request.body().ifPresent(ReplayableBody::requireReplayable);
+  }
+
+  /**
+   * Takes a place to wait for a worker, unless this request has one. Returns whether it has one.
+   */
+  private boolean waitFor(GroupMember member) {
+    if (waitingFor == null && known.down().enter(member.worker())) {
+      waitingFor = member.worker();
+    }
+    return waitingFor != null;
+  }
+
+  private void stopWaiting() {
+    if (waitingFor != null) {
+      known.down().leave(waitingFor);
+      waitingFor = null;
+    }
+  }
+
+  private void nobodyAnswered() {
+    if (known.maps().members(known.maps().group(slot)).isEmpty()) {
+      tryAgainOr(
+          "The owner of this key is unknown (slot "
+              + slot
+              + "). Check that the workers are running and were started with --master.");
+      return;
+    }
+    if (request.takesAnyCopy() && whyNot != null && members.isWithoutMajority()) {
+      throw unavailable(whyNot);
+    }
+    if (members.isWithoutMajority()) {
+      throw WorkerDownException.withoutMajority(nobodyLeads());
+    }
+    String why = whyNot == null ? nobodyLeads() : whyNot;
+    if (whyNot != null && leaderIsClosed && deadline.hasLasted(ELECTION)) {
+      throw unavailable(why);
+    }
+    whyNot = null;
+    // Between rounds this request waits for no worker.
+    stopWaiting();
+    boolean isForItself = request.takesAnyCopy() || isBetweenGroups;
+    isBetweenGroups = false;
+    if (isForItself || search.isUpTo(this, known.maps().group(slot))) {
+      tryAgainOr(why);
+    } else {
+      awaitSearchOr(why);
+    }
+  }
+
+  /** Waits while another request asks the members. */
+  private void awaitSearchOr(String detail) {
+    requireTime(detail);
+    deadline.pause(left -> search.await(this, known.maps().group(slot), left));
+    members.startOver();
+  }
+
+  private String nobodyLeads() {
+    return "Slot " + slot + " is in " + members.text() + " Nothing was stored.";
+  }
+
+  private void requireTime(String detail) {
+    if (deadline.isOver()) {
+      throw unavailable(detail + " Try again.");
+    }
+  }
+
+  private void tryAgainOr(String detail) {
+    requireTime(detail);
+    if (deadline.isLong() || known.maps().members(known.maps().group(slot)).isEmpty()) {
+      known.refresh();
+    }
+    deadline.pause();
+    members.startOver();
+  }
+
+  private static KittenException unavailable(String detail) {
+    return new KittenException(ErrorCode.UNAVAILABLE, detail);
+  }
+}

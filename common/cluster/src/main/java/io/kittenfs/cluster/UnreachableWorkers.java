@@ -1,0 +1,126 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.ThreadBudget;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.IntFunction;
+
+/**
+ * Tracks workers that do not answer. One that has just failed may soon be back, so requests wait
+ * for it, but only a few, so that there is room for those to other workers. One that the master has
+ * declared down, or that has failed here for longer than requests wait, is known to be down:
+ * requests for it are refused at once, except for one a second that checks whether it is back. Its
+ * first answer ends that, whatever the master reports. Safe for use by many threads.
+ */
+public final class UnreachableWorkers {
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+  private final InstantSource clock;
+  private final IntFunction<Optional<Instant>> givenUp;
+  private final Duration timeout;
+  private final Map<Integer, Failing> failing = new ConcurrentHashMap<>();
+
+  /**
+   * When the master last heard from workers that it declared down, but that have answered here
+   * since.
+   */
+  private final Map<Integer, Instant> disproved = new ConcurrentHashMap<>();
+
+  private final Map<Integer, Instant> looks = new ConcurrentHashMap<>();
+  private final Map<Integer, Semaphore> places = new ConcurrentHashMap<>();
+  private final Semaphore all = new Semaphore(ThreadBudget.UNREACHABLE_WORKERS);
+
+  /**
+   * A worker that does not answer here.
+   *
+   * @param address where it was asked; another address gets a new chance
+   * @param since the first failure since its last answer
+   * @param last the latest one
+   */
+  private record Failing(NodeAddress address, Instant since, Instant last) {}
+
+  /**
+   * @param givenUp when the master last heard from a worker that it has declared down; empty for
+   *     others; called often
+   * @param timeout the time after which a worker that keeps failing here is known to be down, and
+   *     for which that holds without another attempt
+   */
+  public UnreachableWorkers(
+      InstantSource clock, IntFunction<Optional<Instant>> givenUp, Duration timeout) {
+    this.clock = clock;
+    this.givenUp = givenUp;
+    this.timeout = timeout;
+  }
+
+  /** Since when a worker is known to be down; empty while it is not. */
+  Optional<Instant> downSince(int worker, NodeAddress address) {
+    Optional<Instant> said = givenUp.apply(worker);
+    if (said.isPresent() && !said.get().equals(disproved.get(worker))) {
+      return said.map(since -> since.truncatedTo(ChronoUnit.SECONDS));
+    }
+    Instant before = clock.instant().minus(timeout);
+    return Optional.ofNullable(failing.get(worker))
+        .filter(it -> it.address().equals(address))
+        .filter(it -> !it.since().isAfter(before) && it.last().isAfter(before))
+        .map(Failing::since)
+        .map(since -> since.truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /** Whether it is this caller's turn to check whether a worker is back. */
+  boolean mayLook(int worker) {
+    Instant now = clock.instant();
+    Instant last = looks.putIfAbsent(worker, now);
+    return last == null
+        || (Duration.between(last, now).abs().compareTo(BETWEEN_LOOKS) >= 0
+            && looks.replace(worker, last, now));
+  }
+
+  /** Whether the last request to it from here failed. */
+  boolean isFailing(int worker) {
+    return failing.containsKey(worker);
+  }
+
+  void failed(int worker, NodeAddress address) {
+    Instant now = clock.instant();
+    failing.compute(
+        worker,
+        (index, before) ->
+            before != null && before.address().equals(address)
+                ? new Failing(address, before.since(), now)
+                : new Failing(address, now, now));
+  }
+
+  void answered(int worker) {
+    failing.remove(worker);
+    givenUp
+        .apply(worker)
+        .ifPresentOrElse(said -> disproved.put(worker, said), () -> disproved.remove(worker));
+  }
+
+  /** Takes a place to wait for a worker; false when there is none. */
+  boolean enter(int worker) {
+    Semaphore one =
+        places.computeIfAbsent(worker, index -> new Semaphore(ThreadBudget.UNREACHABLE_WORKER));
+    if (!one.tryAcquire()) {
+      return false;
+    }
+    if (!all.tryAcquire()) {
+      one.release();
+      return false;
+    }
+    return true;
+  }
+
+  /** Gives a place back. */
+  void leave(int worker) {
+    all.release();
+    places.get(worker).release();
+  }
+}

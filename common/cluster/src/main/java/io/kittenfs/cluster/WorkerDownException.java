@@ -1,0 +1,41 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import java.time.Instant;
+
+/** A worker, or the majority of a replicated group, is known to be down, so nothing was sent. */
+final class WorkerDownException extends KittenException {
+  private static final long serialVersionUID = 1L;
+
+  private final Instant since;
+
+  /**
+   * @param worker its name in messages
+   * @param since when its last heartbeat arrived, or when it first did not answer
+   */
+  WorkerDownException(String worker, Instant since) {
+    super(
+        ErrorCode.UNAVAILABLE,
+        worker
+            + " has been down since "
+            + since
+            + ". Keys of other workers are not affected. Try again when it runs.");
+    this.since = since;
+  }
+
+  private WorkerDownException(String detail) {
+    super(ErrorCode.UNAVAILABLE, detail);
+    this.since = null;
+  }
+
+  /** For a group without a majority, which the detail names. */
+  static WorkerDownException withoutMajority(String detail) {
+    return new WorkerDownException(detail);
+  }
+
+  /** Since when the worker is down; null for a group. */
+  Instant since() {
+    return since;
+  }
+}

@@ -1,0 +1,136 @@
+package io.kittenfs.cluster;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.client.NodeClient;
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.client.TestClients;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.NodeIdentity;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A worker must react soon where others may answer as well; the rest of its response may be slow.
+ */
+class SlowAnswersTest {
+  private static final long PAUSE_MILLIS = 600;
+  private static final KvRequest LARGE_PUT =
+      KvRequest.of("PUT", Key.of("a")).withBody(ReplayableBody.of(new byte[100_000]));
+
+  /** Sends the head at once, and the rest after a pause that is longer than the limit for heads. */
+  private static void answer(Exchange exchange) throws IOException {
+    exchange.status(200);
+    exchange.header(NodeIdentity.CLUSTER, "any");
+    exchange.output().write('a');
+    exchange.output().flush();
+    try {
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    exchange.output().write('b');
+  }
+
+  @Test
+  void aBodyMayPauseLongerThanItsHeadIsAwaited() throws IOException {
+    NodeClient nodes = TestClients.of(Optional::empty);
+    OwnerClient client = new OwnerClient(nodes.http(), Duration.ofMillis(PAUSE_MILLIS / 2));
+    try (nodes;
+        StandInWorker worker = new StandInWorker(SlowAnswersTest::answer)) {
+      KvRequest request = KvRequest.of("GET", Key.of("a"));
+      // A busy machine may be late with the head.
+      AttemptResult attempt =
+          Awaitility.await()
+              .until(
+                  () -> client.attemptBriefly(worker.address(), request),
+                  AttemptResult.Answered.class::isInstance);
+      assertThat(read(((AttemptResult.Answered) attempt).answer())).isEqualTo("ab");
+    }
+  }
+
+  /** Its owner sends it to other members first. */
+  @Test
+  void aLargerBodyMayBeStoredForLonger() {
+    KvRequest larger = KvRequest.of("PUT", Key.of("a")).withBody(new Gigabytes(2));
+    assertThat(OwnerClient.timeouts(LARGE_PUT).silence()).isEqualTo(ofSeconds(60));
+    assertThat(OwnerClient.timeouts(larger).silence()).isEqualTo(ofSeconds(60 + 128));
+    KvRequest largest = KvRequest.of("PUT", Key.of("a")).withBody(new Gigabytes(1 << 20));
+    assertThat(OwnerClient.timeouts(largest).silence()).isEqualTo(ofHours(1));
+  }
+
+  private static final class Gigabytes extends ReplayableBody {
+    private final long count;
+
+    Gigabytes(long count) {
+      this.count = count;
+    }
+
+    @Override
+    public long contentLength() {
+      return count << 30;
+    }
+
+    @Override
+    public void writeTo(OutputStream out) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  private static void storeSlowly(Exchange exchange) throws IOException {
+    exchange.body().readAllBytes();
+    Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    answer(exchange);
+  }
+
+  @Test
+  void aLargeBodyThatIsTakenMayBeStoredSlowly() throws IOException {
+    try (NodeClient nodes = TestClients.of(Optional::empty);
+        StandInWorker worker = new StandInWorker(SlowAnswersTest::storeSlowly)) {
+      OwnerClient client = new OwnerClient(nodes.http(), Duration.ofMillis(PAUSE_MILLIS / 2));
+      Awaitility.await()
+          .until(
+              () -> client.attemptBriefly(worker.address(), LARGE_PUT),
+              AttemptResult.Answered.class::isInstance);
+    }
+  }
+
+  @Test
+  @Timeout(30)
+  void aLargeBodyThatNobodyTakesMayGoToAnother() throws IOException {
+    CountDownLatch end = new CountDownLatch(1);
+    try (NodeClient nodes = TestClients.of(Optional::empty);
+        StandInWorker worker =
+            new StandInWorker(exchange -> Uninterruptibles.awaitUninterruptibly(end))) {
+      OwnerClient client = new OwnerClient(nodes.http(), Duration.ofMillis(PAUSE_MILLIS));
+      AttemptResult attempt = client.attemptBriefly(worker.address(), LARGE_PUT);
+      end.countDown();
+      assertThat(attempt)
+          .isInstanceOfSatisfying(
+              AttemptResult.Failed.class,
+              failed -> assertThat(failed.sent()).isNotEqualTo(NodeHttp.Sent.ALL));
+    }
+  }
+
+  private static String read(NodeStream answer) {
+    try (answer) {
+      return new String(answer.body().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+}

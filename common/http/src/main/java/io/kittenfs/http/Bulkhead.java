@@ -1,0 +1,96 @@
+package io.kittenfs.http;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ThreadBudget;
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Limits how many requests of one kind may hold a thread of this node while they wait for other
+ * requests. More are refused at once, so that threads remain for those others. See
+ * docs/design/http.md. Safe for use by many threads.
+ */
+public final class Bulkhead {
+  /** Three times what a list takes: values and other requests need memory, too. */
+  private static final long HEAP_PER_LIST = 10 << 20;
+
+  /** For the request, and for responses that wait for earlier ones. */
+  private static final long HEAP_PER_BATCH = 32 << 20;
+
+  private final Semaphore free;
+  private final String detail;
+
+  private Bulkhead(int max, String detail) {
+    this.free = new Semaphore(max);
+    this.detail = detail;
+  }
+
+  /** For requests that other nodes answer. */
+  public static Bulkhead forForwarding() {
+    return new Bulkhead(
+        ThreadBudget.FORWARDING, "Too many forwarded requests. Retry, or use another node.");
+  }
+
+  /**
+   * For lists over all workers. Each keeps pages of every worker in memory.
+   *
+   * @param heap how much memory this process may use, in bytes
+   */
+  public static Bulkhead forLists(long heap) {
+    int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST));
+    return new Bulkhead(max, "Too many lists at once. Retry, or use another node.");
+  }
+
+  /**
+   * For batches. They also count as lists, but take at most half of those places, so that slow
+   * clients leave room for others.
+   *
+   * @param heap how much memory this process may use, in bytes
+   */
+  public static Bulkhead forBatches(long heap) {
+    int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS / 2, heap / HEAP_PER_BATCH));
+    return new Bulkhead(max, "Too many batches at once. Retry, or use another node.");
+  }
+
+  /** For requests that a master sends to workers while a client waits. */
+  public static Bulkhead forQuestions() {
+    return new Bulkhead(
+        ThreadBudget.UNREACHABLE_WORKER,
+        "Too many requests to workers at once. Retry, or ask the worker itself.");
+  }
+
+  /** For forms whose sender is not known yet, because their signature is in the body. */
+  public static Bulkhead forUnknownSenders() {
+    return new Bulkhead(ThreadBudget.UNKNOWN_SENDERS, "Too many forms at once. Retry.");
+  }
+
+  /** For list pages that other nodes request. A node that is refused asks again. */
+  public static Bulkhead forPages() {
+    return new Bulkhead(ThreadBudget.PAGES, "Too many list pages at once. Retry.");
+  }
+
+  /** The work of one request. */
+  @FunctionalInterface
+  public interface Work {
+    /** Does the work. */
+    void run() throws IOException;
+  }
+
+  /**
+   * Does the work if there is a free place.
+   *
+   * @throws KittenException UNAVAILABLE when there is none
+   * @throws IOException what the work throws
+   */
+  public void run(Work work) throws IOException {
+    if (!free.tryAcquire()) {
+      throw new KittenException(ErrorCode.UNAVAILABLE, detail);
+    }
+    try {
+      work.run();
+    } finally {
+      free.release();
+    }
+  }
+}

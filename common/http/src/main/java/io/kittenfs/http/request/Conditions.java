@@ -1,0 +1,185 @@
+package io.kittenfs.http.request;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.jetty.http.DateGenerator;
+import org.eclipse.jetty.http.HttpDateTime;
+
+/** Reads and checks the conditions of requests, such as If-Match (RFC 9110, section 13). */
+public final class Conditions {
+  private static final Pattern DATE =
+      Pattern.compile(
+          "(\\w{3}, \\d\\d \\w{3} \\d{4}|\\w+, \\d\\d-\\w{3}-\\d\\d) \\d\\d:\\d\\d:\\d\\d GMT"
+              + "|\\w{3} \\w{3} [ \\d]\\d \\d\\d:\\d\\d:\\d\\d \\d{4}");
+
+  private Conditions() {}
+
+  /** The result of checking a read's conditions against the current value. */
+  public enum Verdict {
+    /** Answer with the value. */
+    SEND,
+    /** The client has it: 304. */
+    NOT_MODIFIED,
+    /** A condition does not hold: 412. */
+    FAILED
+  }
+
+  /** Formats a time as an HTTP date, which has whole seconds. */
+  public static String httpDate(Instant time) {
+    return DateGenerator.formatDate(time);
+  }
+
+  /**
+   * Checks the conditions of a GET or HEAD, in the order of RFC 9110, section 13.2.2.
+   *
+   * @throws KittenException INVALID_REQUEST when a list of entity tags is malformed
+   */
+  public static Verdict ofRead(Exchange exchange, Metadata present) {
+    Optional<EntityTags> match = EntityTags.of(exchange, "If-Match");
+    Optional<EntityTags> noneMatch = EntityTags.of(exchange, "If-None-Match");
+    Instant modified = present.modified().truncatedTo(ChronoUnit.SECONDS);
+    boolean failed =
+        match.isPresent()
+            ? !match.get().matchStrongly(present::isTagged)
+            : date(exchange, "If-Unmodified-Since").filter(modified::isAfter).isPresent();
+    if (failed) {
+      return Verdict.FAILED;
+    }
+    boolean known =
+        noneMatch.isPresent()
+            ? noneMatch.get().matchWeakly(present::isTagged)
+            : date(exchange, "If-Modified-Since")
+                .filter(since -> !modified.isAfter(since))
+                .isPresent();
+    return known ? Verdict.NOT_MODIFIED : Verdict.SEND;
+  }
+
+  /**
+   * Whether If-Range lets a GET have the range that it asks for. A date in If-Range never does: two
+   * values may have been stored within its second, and half of each would be neither.
+   */
+  public static boolean rangeCounts(Exchange exchange, Metadata present) {
+    List<String> fields = exchange.headers("If-Range");
+    return fields.isEmpty() || (fields.size() == 1 && present.isTagged(fields.get(0)));
+  }
+
+  /**
+   * The condition of a PUT.
+   *
+   * @throws KittenException INVALID_REQUEST when it is malformed, contradicts itself or cannot be
+   *     checked
+   */
+  public static Precondition ofPut(Exchange exchange) {
+    Optional<EntityTags> noneMatch = EntityTags.of(exchange, "If-None-Match");
+    Precondition match = ofMatch(exchange);
+    if (noneMatch.isEmpty()) {
+      return match;
+    }
+    if (!(match instanceof Precondition.None)) {
+      throw invalid("If-Match and If-None-Match contradict each other here. Send one of them.");
+    }
+    if (!noneMatch.get().any()) {
+      throw invalid(
+          "If-None-Match on a write must be * (store only if the key is new). To replace a known"
+              + " value, use If-Match with its ETag.");
+    }
+    return new Precondition.Absent();
+  }
+
+  /**
+   * The fields of a write's condition, for the owner of the key, which checks it.
+   *
+   * @throws KittenException as {@link #ofPut}
+   */
+  public static List<Map.Entry<String, String>> headers(Exchange exchange) {
+    Precondition unused = ofPut(exchange);
+    return Stream.of("If-Match", "If-None-Match")
+        .flatMap(name -> exchange.headers(name).stream().map(value -> Map.entry(name, value)))
+        .toList();
+  }
+
+  /**
+   * The condition of a request that changes an existing key: DELETE and PATCH.
+   *
+   * @throws KittenException INVALID_REQUEST when it is malformed or cannot be checked
+   */
+  public static Precondition ofChange(Exchange exchange) {
+    if (exchange.header("If-None-Match").isPresent()) {
+      throw invalid(
+          "If-None-Match is not supported on "
+              + exchange.method()
+              + ". Use If-Match with the ETag of the value.");
+    }
+    return ofMatch(exchange);
+  }
+
+  /**
+   * Refuses conditions on a request that changes many keys at once, or copies of one.
+   *
+   * @throws KittenException INVALID_REQUEST when there is one
+   */
+  public static void refuse(Exchange exchange) {
+    for (String name : List.of("If-Match", "If-None-Match", "If-Unmodified-Since")) {
+      if (exchange.header(name).isPresent()) {
+        throw invalid(
+            name
+                + " cannot be checked here: the request is not about one value. Nothing was done.");
+      }
+    }
+  }
+
+  private static Precondition ofMatch(Exchange exchange) {
+    if (exchange.header("If-Unmodified-Since").isPresent()) {
+      throw invalid(
+          "If-Unmodified-Since cannot be checked here: a second is too coarse. Use If-Match with"
+              + " the value's ETag.");
+    }
+    return EntityTags.of(exchange, "If-Match")
+        .map(Conditions::ofMatch)
+        .orElseGet(Precondition.None::new);
+  }
+
+  private static Precondition ofMatch(EntityTags tags) {
+    if (tags.any()) {
+      return new Precondition.Present();
+    }
+    if (tags.strong().isEmpty()) {
+      throw new KittenException(
+          ErrorCode.PRECONDITION_FAILED,
+          "If-Match has only weak ETags, which match nothing. A proxy that compresses answers makes"
+              + " them weak: send the ETag without W/.");
+    }
+    return new Precondition.Matches(tags.strong());
+  }
+
+  /**
+   * Parses a date in one of the three HTTP forms (RFC 9110, section 5.6.7). Any other, such as one
+   * with another time zone, is ignored (section 13.1.3).
+   */
+  public static Optional<Instant> date(Exchange exchange, String header) {
+    return exchange
+        .header(header)
+        .map(String::strip)
+        .filter(text -> DATE.matcher(text).matches())
+        .flatMap(
+            text -> {
+              try {
+                return Optional.of(HttpDateTime.parse(text).toInstant());
+              } catch (IllegalArgumentException e) {
+                return Optional.empty();
+              }
+            });
+  }
+}

@@ -1,0 +1,185 @@
+package io.kittenfs.kv;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.base.Utf8;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.Key;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One parsed line of a batch, such as {@code {"put": "mood", "value": "happy", "ttl": "10m"}}.
+ * Immutable; the bytes must not be changed.
+ *
+ * @param method GET, PUT or DELETE
+ * @param key the key
+ * @param ttl as in {@code ?ttl=}
+ * @param headers header fields of the request; the case of their names does not matter
+ * @param body the value of a PUT; empty otherwise
+ */
+record BatchLine(
+    String method, Key key, Optional<String> ttl, Map<String, String> headers, byte[] body) {
+  /** The largest value that a line puts or gets. */
+  static final int VALUE_BYTES = 1 << 20;
+
+  /**
+   * More JSON tokens than any line needs. The limit bounds memory, which small tokens use up as
+   * well.
+   */
+  private static final int MAX_TOKENS = 64;
+
+  private static final String ONE_OBJECT =
+      "Each line must be one JSON object, such as {\"get\": \"KEY\"}. With curl, use --data-binary"
+          + " @FILE, which keeps the lines of a file.";
+
+  private static final List<String> REQUESTS = List.of("get", "put", "delete");
+
+  /** Members of a line that become header fields of the request. */
+  private static final Map<String, String> FIELDS =
+      Map.of(
+          "content_type", "Content-Type", "if_match", "If-Match", "if_none_match", "If-None-Match");
+
+  private static final Map<String, List<String>> KNOWN =
+      Map.of(
+          "get", List.of(),
+          "put", List.of("value", "base64", "content_type", "ttl", "if_match", "if_none_match"),
+          "delete", List.of("if_match"));
+
+  /** Refuses duplicate members and a second object, which would be dropped silently. */
+  private static final ObjectReader READER =
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+                  .build())
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build()
+          .readerFor(JsonNode.class);
+
+  /**
+   * Reads a line.
+   *
+   * @throws KittenException INVALID_REQUEST when the line is invalid, VALUE_TOO_LARGE
+   */
+  static BatchLine parse(byte[] json) {
+    JsonNode line = object(json);
+    List<String> requests = REQUESTS.stream().filter(line::has).toList();
+    if (requests.size() != 1) {
+      throw invalid("Name the key with exactly one of \"get\", \"put\" and \"delete\".");
+    }
+    String request = requests.get(0);
+    Key key = Key.of(text(line, request));
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    Optional<String> ttl = Optional.empty();
+    for (String name : (Iterable<String>) line::fieldNames) {
+      if (!name.equals(request) && !KNOWN.get(request).contains(name)) {
+        throw invalid(
+            "A " + request + " has no \"" + name + "\"; allowed are " + KNOWN.get(request) + ".");
+      }
+      if (FIELDS.containsKey(name)) {
+        headers.put(FIELDS.get(name), field(line, name));
+      } else if (name.equals("ttl")) {
+        boolean isSeconds = line.get(name).isIntegralNumber();
+        ttl = Optional.of(isSeconds ? line.get(name).asText() : text(line, name));
+      }
+    }
+    byte[] body = request.equals("put") ? value(line, headers) : new byte[0];
+    return new BatchLine(request.toUpperCase(Locale.ROOT), key, ttl, headers, body);
+  }
+
+  private static JsonNode object(byte[] json) {
+    if (!Utf8.isWellFormed(json)) {
+      throw invalid("The line is not UTF-8. Save the file as UTF-8.");
+    }
+    try {
+      JsonNode line = READER.readValue(json);
+      if (line.isObject()) {
+        return line;
+      }
+    } catch (IOException e) {
+      throw invalid(WireJson.explain(e, ONE_OBJECT));
+    }
+    throw invalid(ONE_OBJECT);
+  }
+
+  private static String text(JsonNode line, String name) {
+    if (!line.get(name).isTextual()) {
+      throw invalid("\"" + name + "\" must be a string.");
+    }
+    return line.get(name).textValue();
+  }
+
+  /**
+   * The value of a header field for a request to another node, so it must not contain a line end.
+   */
+  private static String field(JsonNode line, String name) {
+    String value = text(line, name).strip();
+    if (value.isEmpty()
+        || !value.chars().allMatch(character -> character >= ' ' && character <= '~')) {
+      throw invalid("\"" + name + "\" may contain only visible ASCII characters and spaces.");
+    }
+    return value;
+  }
+
+  private static byte[] value(JsonNode line, Map<String, String> headers) {
+    if (line.has("value") == line.has("base64")) {
+      throw invalid("A put needs either \"value\", a string, or \"base64\".");
+    }
+    if (MediaTypes.isForm(headers.getOrDefault("Content-Type", ""))) {
+      throw invalid("\"content_type\" must not be that of a form.");
+    }
+    byte[] value = line.has("value") ? utf8(text(line, "value")) : bytes(text(line, "base64"));
+    if (value.length > VALUE_BYTES) {
+      throw new KittenException(
+          ErrorCode.VALUE_TOO_LARGE,
+          "A value in a batch has at most "
+              + VALUE_BYTES
+              + " bytes. Send larger ones with PUT /kv/KEY.");
+    }
+    if (line.has("value")) {
+      headers.putIfAbsent("Content-Type", MediaTypes.TEXT);
+    }
+    headers.put("Content-Length", Integer.toString(value.length));
+    return value;
+  }
+
+  private static byte[] utf8(String text) {
+    try {
+      ByteBuffer bytes = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
+      byte[] utf8 = new byte[bytes.remaining()];
+      bytes.get(utf8);
+      return utf8;
+    } catch (CharacterCodingException e) {
+      throw invalid("\"value\" contains half of a surrogate pair. Send its bytes as \"base64\".");
+    }
+  }
+
+  private static byte[] bytes(String base64) {
+    try {
+      return Base64.getDecoder().decode(base64);
+    } catch (IllegalArgumentException e) {
+      throw invalid("\"base64\" is not valid Base64.");
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.kittenfs.kv;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.escape.Escaper;
+import com.google.common.net.UrlEscapers;
+import io.kittenfs.http.request.KeyPath;
+
+/**
+ * Makes the links of a page that lists one level of keys. They are relative, so that they also work
+ * behind a proxy that serves the pages at another path. Immutable.
+ */
+final class KeyLinks {
+  private static final Escaper SEGMENT = UrlEscapers.urlPathSegmentEscaper();
+  private static final Escaper QUERY = UrlEscapers.urlFormParameterEscaper();
+  private static final CharMatcher SLASH = CharMatcher.is('/');
+
+  private final String prefix;
+  private final String route;
+  private final boolean isAtItsPath;
+
+  /**
+   * @param path of the page, as the client sent it
+   * @param prefix the common start of the keys on the page: empty, or up to a slash
+   */
+  KeyLinks(String path, String prefix) {
+    this.prefix = prefix;
+    int levels = SLASH.countIn(path) - 1;
+    this.route = "../".repeat(levels) + "kv";
+    // False when the key was in the query, or one of its slashes was percent-encoded.
+    this.isAtItsPath = path.endsWith("/") && levels == SLASH.countIn(prefix) + 1;
+  }
+
+  /**
+   * The URL of a value or a level.
+   *
+   * @param key a key on the page, or a level above it; empty for all keys
+   */
+  String to(String key) {
+    if (!KeyPath.isSafeFor(key)) {
+      return route + "?key=" + QUERY.escape(key);
+    }
+    if (!isAtItsPath) {
+      return route + "/" + path(key);
+    }
+    // The leading dot keeps a name such as a:b from being read as a URL with a scheme or host.
+    return key.length() > prefix.length()
+        ? "./" + path(key.substring(prefix.length()))
+        : "../".repeat(SLASH.countIn(prefix.substring(key.length())));
+  }
+
+  private static String path(String key) {
+    return SEGMENT.escape(key).replace("%2F", "/");
+  }
+}

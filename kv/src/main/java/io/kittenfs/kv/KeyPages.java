@@ -1,0 +1,191 @@
+package io.kittenfs.kv;
+
+import com.google.common.escape.Escaper;
+import com.google.common.html.HtmlEscapers;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.ClusterListing;
+import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.UrlSignature;
+import io.kittenfs.http.request.Accept;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ListingEntry;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** HTML pages for browsing the cluster's keys like directories. Safe for use by many threads. */
+final class KeyPages {
+  private static final String HTML = "text/html";
+  private static final String INDEX = "index.html";
+  private static final String ALL = "All keys";
+  private static final Escaper TEXT = HtmlEscapers.htmlEscaper();
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private static final String STYLE =
+      """
+      :root { color-scheme: light dark; background: Canvas; --link: #0b57d0; --quiet: #5f6368; }
+      @media (prefers-color-scheme: dark) { :root { --link: #a8c7fa; --quiet: #9aa0a6; } }
+      body { font: 16px/1.5 system-ui, sans-serif; max-width: 60em; margin: auto; padding: 1em; }
+      h1 { font-size: 1.25em; overflow-wrap: anywhere; }
+      a, bdi { white-space: break-spaces; unicode-bidi: isolate; }
+      a { color: var(--link); text-decoration: none; }
+      a:hover, a:focus { text-decoration: underline; }
+      table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
+      th, td { text-align: left; vertical-align: top; padding: .4rem 0 .4rem 1.5rem; }
+      th { font-size: .875em; font-weight: normal; }
+      th, td { color: var(--quiet); white-space: nowrap; }
+      th:first-child, td:first-child { width: 100%; padding-left: 0; overflow-wrap: anywhere; }
+      th:nth-child(2), td:nth-child(2) { text-align: right; }
+      td a { display: block; }
+      tr + tr { border-top: 1px solid #8883; }
+      @media (max-width: 36em) { th:nth-child(3), td:nth-child(3) { display: none; } }
+      """;
+
+  private final ClusterClient client;
+  private final Bulkhead forwarding;
+  private final Bulkhead lists;
+
+  /**
+   * @param forwarding limits requests that other nodes answer
+   * @param lists limits lists over all workers
+   */
+  KeyPages(ClusterClient client, Bulkhead forwarding, Bulkhead lists) {
+    this.client = client;
+    this.forwarding = forwarding;
+    this.lists = lists;
+  }
+
+  /** Whether the client asks for an HTML page where there is no value. */
+  static boolean areAskedFor(Exchange exchange) {
+    return Accept.of(exchange).asksFor(HTML);
+  }
+
+  /**
+   * The same for one key. Only keys that end in a slash have a page. A signed URL gets none, since
+   * it must not show other keys.
+   */
+  static boolean areAskedFor(Exchange exchange, Key key) {
+    return key.text().endsWith("/")
+        && !UrlSignature.isWhatIsAskedFor(exchange.query())
+        && areAskedFor(exchange);
+  }
+
+  /**
+   * Finds the answer to a request for a key that ends in a slash, or for no key: its value if there
+   * is one, else the index.html below it, else a page, which is written here.
+   *
+   * @param prefix the key; empty for none
+   * @return the key whose value is the answer; empty when a page was written
+   * @throws KittenException NOT_FOUND when no key starts with the prefix
+   */
+  Optional<Key> open(Exchange exchange, String prefix) throws IOException {
+    AtomicReference<Key> found = new AtomicReference<>();
+    forwarding.run(() -> found.set(firstThatIsThere(prefix, prefix + INDEX)));
+    if (found.get() == null) {
+      lists.run(() -> write(exchange, prefix));
+    }
+    return Optional.ofNullable(found.get());
+  }
+
+  /** The first of these keys that exists, or null. */
+  private Key firstThatIsThere(String... keys) throws IOException {
+    for (String key : keys) {
+      if (isThere(key)) {
+        return Key.of(key);
+      }
+    }
+    return null;
+  }
+
+  private boolean isThere(String key) throws IOException {
+    if (key.isEmpty() || key.getBytes(StandardCharsets.UTF_8).length > Key.MAX_BYTES) {
+      return false;
+    }
+    try (NodeStream answer = client.send(KvRequest.of("HEAD", Key.of(key)))) {
+      return answer.status() != ErrorCode.NOT_FOUND.status();
+    }
+  }
+
+  private void write(Exchange exchange, String prefix) throws IOException {
+    ClusterListing listing =
+        client.list(new ListScope(prefix, "/"), Optional.empty(), Integer.MAX_VALUE);
+    Optional<ListedKey> entry = listing.next();
+    if (entry.isEmpty() && !prefix.isEmpty()) {
+      throw new KittenException(ErrorCode.NOT_FOUND, "There is no value under this key.");
+    }
+    exchange.begin(200, "text/html; charset=utf-8");
+    exchange.header("Vary", "Accept");
+    exchange.header("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
+    if (exchange.method().equals("HEAD")) {
+      return;
+    }
+    KeyLinks links = new KeyLinks(exchange.rawPath(), prefix);
+    Writer out =
+        new BufferedWriter(new OutputStreamWriter(exchange.output(), StandardCharsets.UTF_8));
+    out.write("<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n");
+    out.write("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>");
+    out.write(TEXT.escape(prefix.isEmpty() ? ALL : prefix));
+    out.write("</title>\n<style>\n" + STYLE + "</style>\n<h1>" + way(links, prefix) + "</h1>\n");
+    if (entry.isEmpty()) {
+      out.write("<p>There are no keys yet.</p>\n");
+    } else {
+      out.write("<table>\n<tr><th>Name</th><th>Bytes</th><th>Modified (UTC)</th></tr>\n");
+      for (; entry.isPresent(); entry = listing.next()) {
+        out.write(row(links, entry.get(), prefix));
+      }
+      out.write("</table>\n");
+    }
+    out.write("</html>\n");
+    out.flush();
+  }
+
+  /** The levels above a prefix, as links, and the last level as text. */
+  private static String way(KeyLinks links, String prefix) {
+    if (prefix.isEmpty()) {
+      return ALL;
+    }
+    StringBuilder way = new StringBuilder(link(links.to(""), ALL)).append(" / ");
+    int begin = 0;
+    for (int end = prefix.indexOf('/') + 1; end < prefix.length(); ) {
+      way.append(link(links.to(prefix.substring(0, end)), prefix.substring(begin, end)));
+      begin = end;
+      end = prefix.indexOf('/', begin) + 1;
+    }
+    return way + "<bdi>" + TEXT.escape(prefix.substring(begin)) + "</bdi>";
+  }
+
+  private static String row(KeyLinks links, ListedKey listed, String prefix) throws IOException {
+    String key = listed.key().text();
+    String name = link(links.to(key), key.substring(prefix.length()));
+    if (listed.isPrefix()) {
+      return "<tr><td>" + name + "</td><td></td><td></td></tr>\n";
+    }
+    ListingEntry value = listed.entry();
+    return "<tr><td>"
+        + name
+        + "</td><td>"
+        + String.format(Locale.ROOT, "%,d", value.size())
+        + "</td><td>"
+        + TIME.format(value.modifiedAt())
+        + "</td></tr>\n";
+  }
+
+  private static String link(String url, String name) {
+    return "<a href=\"" + TEXT.escape(url) + "\">" + TEXT.escape(name) + "</a>";
+  }
+}

@@ -1,0 +1,105 @@
+package io.kittenfs.kv;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.ClusterListing;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.request.Accept;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the keys of the cluster: {@code GET /kv}. Safe for use by many threads. */
+final class KvList {
+  static final String LINES = "application/x-ndjson";
+  private static final int USUAL_LIMIT = 100;
+
+  /** How many characters are sent together: each piece of a response costs extra. */
+  private static final int WRITTEN_AT_ONCE = 16 << 10;
+
+  /** A page ends early when its prefixes have this many characters. */
+  private static final int PREFIXES_MAX = 256 << 10;
+
+  private final ClusterClient client;
+  private final Bulkhead bulkhead;
+
+  KvList(ClusterClient client, Bulkhead bulkhead) {
+    this.client = client;
+    this.bulkhead = bulkhead;
+  }
+
+  /**
+   * Answers with one page as a document, or with all keys as lines of JSON if the client accepts
+   * those.
+   */
+  void list(Exchange exchange) throws IOException {
+    ListQuery query = ListQuery.of(exchange);
+
+    bulkhead.run(() -> write(exchange, query));
+  }
+
+  private void write(Exchange exchange, ListQuery query) throws IOException {
+    if (Accept.of(exchange).asksFor(LINES)) {
+      // No limit unless the request has one.
+      int limit = query.limit(Integer.MAX_VALUE);
+      writeLines(exchange, listing(query, limit), limit);
+    } else {
+      int limit = query.limit(USUAL_LIMIT);
+      // One more than asked for shows whether there are more.
+      writePage(exchange, listing(query, limit + 1), limit, !query.scope().delimiter().isEmpty());
+    }
+  }
+
+  private ClusterListing listing(ListQuery query, int atMost) {
+    return client.list(query.scope(), query.after(), atMost);
+  }
+
+  /** Writes entries as they arrive, so that no list is in memory as a whole. */
+  private void writePage(Exchange exchange, ClusterListing listing, int limit, boolean hasPrefixes)
+      throws IOException {
+    Optional<ListedKey> entry = listing.next();
+    JsonGenerator out = Json.begin(exchange, 200);
+    out.writeStartObject();
+    out.writeArrayFieldStart("keys");
+    String last = null;
+    // They follow in a separate array.
+    List<String> prefixes = new ArrayList<>();
+    int prefixChars = 0;
+    for (int told = 0; entry.isPresent() && told < limit && prefixChars < PREFIXES_MAX; told++) {
+      last = entry.get().key().text();
+      if (entry.get().isPrefix()) {
+        prefixes.add(last);
+        prefixChars += last.length();
+      } else {
+        Json.copy(out, entry.get().json());
+      }
+      entry = listing.next();
+    }
+    out.writeEndArray();
+    if (hasPrefixes) {
+      out.writePOJOField("prefixes", prefixes);
+    }
+    out.writeStringField("next", entry.isPresent() ? last : null);
+    out.writeEndObject();
+    Json.end(out, exchange);
+  }
+
+  private void writeLines(Exchange exchange, ClusterListing listing, int limit) throws IOException {
+    Optional<ListedKey> entry = listing.next();
+    exchange.begin(200, LINES);
+    StringBuilder lines = new StringBuilder();
+    for (int written = 0; entry.isPresent(); written++) {
+      lines.append(entry.get().json()).append('\n');
+      entry = written + 1 < limit ? listing.next() : Optional.empty();
+      if (lines.length() > WRITTEN_AT_ONCE || entry.isEmpty()) {
+        exchange.output().write(lines.toString().getBytes(StandardCharsets.UTF_8));
+        lines.setLength(0);
+      }
+    }
+  }
+}

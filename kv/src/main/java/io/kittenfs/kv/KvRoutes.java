@@ -1,0 +1,314 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.ClusterClient.Here;
+import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.cluster.MapCache;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.NotLeaderException;
+import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Member;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The routes for cluster keys on every node: {@code /kv}. A node answers requests for the keys that
+ * it has, and forwards others to the owner. Safe for use by many threads.
+ */
+public final class KvRoutes {
+  private final Optional<KeysHere> local;
+  private final MapCache maps;
+  private final RequestProxy proxy;
+  private final KeyCopy copy;
+  private final KeyLocks locks;
+  private final KvList list;
+  private final KeyPages pages;
+  private final ManyKeys many;
+  private final Explanation explanation;
+  private final Bulkhead forwarding;
+  private final Bulkhead lists;
+  private final Scheduler scheduler;
+
+  /**
+   * @param local the keys that are on this node; empty on a master
+   */
+  public KvRoutes(
+      ClusterClient client, Optional<KeysHere> local, InstantSource clock, Scheduler scheduler) {
+    this.local = local;
+    this.scheduler = scheduler;
+    this.maps = client.maps();
+    this.forwarding = Bulkhead.forForwarding();
+    this.proxy = new RequestProxy(client, forwarding);
+    this.copy = new KeyCopy(client, proxy, forwarding);
+    this.locks = new KeyLocks(client, forwarding);
+    this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
+    this.list = new KvList(client, lists);
+    this.pages = new KeyPages(client, forwarding, lists);
+    this.many = new ManyKeys(client, lists, clock, scheduler);
+
+    this.explanation = new Explanation(client, local, forwarding);
+  }
+
+  /** Limits requests that other nodes answer, also those of other protocols. */
+  public Bulkhead forwarding() {
+    return forwarding;
+  }
+
+  /** Limits lists, also those of other protocols. */
+  public Bulkhead lists() {
+    return lists;
+  }
+
+  /** Adds the routes. */
+  public void addTo(Routes routes) {
+    Routes perKey = routes.openTo(Access.PER_KEY);
+    routes
+        .openTo(Access.PER_KEY_OR_SIGNED)
+        .getValue("/kv", this::getNow, this::get)
+        .readValue("/kv", this::getPlain)
+        .putKey(
+            "/kv",
+            this::putNow,
+            this::put,
+            "ttl",
+            TimeParameters.MODIFIED,
+            TimeParameters.EXPIRES,
+            KeyLocks.ID)
+        .deleteKey("/kv", this::delete, KvProtocol.FOREVER);
+    perKey
+        .getList("/kv", this::list)
+        .patchKey("/kv", this::touch, "ttl")
+        .lockKey("/kv", locks::lock, locks::unlock)
+        .deleteList("/kv", many::delete, "prefix", "exact", "dry_run", KvProtocol.FOREVER)
+        .postKey("/kv:undo", this::undo)
+        .postList("/kv:undo", many::undo, "prefix", "exact", "dry_run", "since")
+        .getKey("/explain", explanation::explain);
+    routes
+        .openTo(Access.KNOWN)
+        .post("/kv:batch", batch(perKey)::answer)
+        .post("/kv:sign", new KvSign(routes.control())::answer);
+  }
+
+  private KvBatch batch(Routes perKey) {
+    return new KvBatch(
+        Map.of(
+            "GET", perKey.guarded(this::getValue),
+            "PUT", perKey.guarded(this::put),
+            "DELETE", perKey.guarded(this::delete)),
+        Bulkhead.forBatches(Runtime.getRuntime().maxMemory()),
+        lists,
+        scheduler);
+  }
+
+  private CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key, byte[] none)
+      throws IOException {
+    boolean takesAnyCopy = ReadConsistency.of(exchange).maxStale().isPresent();
+    if ((takesAnyCopy && hasCopy(key.slot())) || KeyPages.areAskedFor(exchange, key)) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    return isHere(key) && !takesAnyCopy
+        ? QuickRoute.result(values(key).getNow(exchange, key))
+        : proxy.forwardNow(exchange, key, none);
+  }
+
+  private boolean getPlain(Exchange exchange, Key key) throws IOException {
+    return isHere(key) && !KeyPages.areAskedFor(exchange, key) && values(key).getNow(exchange, key);
+  }
+
+  private CompletableFuture<Boolean> putNow(AsyncExchange exchange, Key key, byte[] body)
+      throws IOException {
+    if (KeyCopy.isAskedFor(exchange) || exchange.query().get(KeyLocks.ID).isPresent()) {
+      return QuickRoute.NEEDS_THREAD;
+    }
+    // Refuses invalid header fields here, without asking another node.
+    PutHead head = PutHead.of(exchange);
+    return isHere(key)
+        ? values(key).putNow(exchange, key, head, body)
+        : proxy.forwardNow(exchange, key, body);
+  }
+
+  /** Whether this node answers for a key, as far as it knows without waiting. */
+  public boolean isHere(Key key) {
+    return local.isPresent() && local.get().answersFor(key.slot());
+  }
+
+  private boolean hasCopy(int slot) {
+    return local.isPresent() && local.get().hasCopyOf(slot);
+  }
+
+  private void list(Exchange exchange) throws IOException {
+    if (!exchange.query().raw().isEmpty() || !KeyPages.areAskedFor(exchange)) {
+      list.list(exchange);
+    } else if (exchange.rawPath().endsWith("/")) {
+      open(exchange, "");
+    } else {
+      // The links of a page are relative, so its path must end in a slash.
+      exchange.status(302);
+      exchange.header("Location", "kv/");
+      exchange.header("Vary", "Accept");
+    }
+  }
+
+  /** As {@link KeyPages#open}. */
+  private void open(Exchange exchange, String prefix) throws IOException {
+    Optional<Key> value = pages.open(exchange, prefix);
+    if (value.isPresent()) {
+      exchange.header("Vary", "Accept");
+      getValue(exchange, value.get());
+    }
+  }
+
+  private void get(Exchange exchange, Key key) throws IOException {
+    if (KeyPages.areAskedFor(exchange, key)) {
+      open(exchange, key.text());
+    } else {
+      getValue(exchange, key);
+    }
+  }
+
+  private void getValue(Exchange exchange, Key key) throws IOException {
+    Optional<Duration> maxStale = ReadConsistency.of(exchange).maxStale();
+    if (maxStale.isPresent()) {
+      answer(
+          exchange,
+          key,
+          Optional.empty(),
+          hasCopy(key.slot()),
+          () -> local.orElseThrow().readStale(exchange, key, maxStale.get()));
+    } else {
+      answer(exchange, key, Optional.empty(), () -> values(key).get(exchange, key));
+    }
+  }
+
+  private void delete(Exchange exchange, Key key) throws IOException {
+    answer(exchange, key, Optional.empty(), () -> values(key).delete(exchange, key));
+  }
+
+  private void touch(Exchange exchange, Key key) throws IOException {
+    // Refuse an invalid ttl here, without asking another node.
+    Optional<Duration> unused = TimeToLive.ofExisting(exchange);
+    answer(exchange, key, Optional.empty(), () -> values(key).touch(exchange, key));
+  }
+
+  /** Brings back the value that a key had before it was last deleted or replaced. */
+  private void undo(Exchange exchange, Key key) throws IOException {
+    List<Map.Entry<String, String>> headers = new ArrayList<>(Conditions.headers(exchange));
+    headers.addAll(RepeatedWrites.headers(exchange));
+    KvRequest request = KvRequest.undo(key, headers);
+    forwarding.run(() -> proxy.send(exchange, request));
+  }
+
+  private void put(Exchange exchange, Key key) throws IOException {
+    locks.requireNamed(exchange, key);
+    if (KeyCopy.isAskedFor(exchange)) {
+      copy.copy(exchange, key);
+      return;
+    }
+    // Refuse invalid header fields first, which needs neither the body nor another node.
+    PutHead head = PutHead.of(exchange);
+    ClientBody body = new ClientBody(exchange);
+    answer(exchange, key, Optional.of(body), () -> values(key).put(exchange, key, head, body));
+  }
+
+  /**
+   * The copy on this node that has a key, for other protocols.
+   *
+   * @throws NotOwnerException when there is none
+   */
+  public Values values(Key key) {
+    int slot = key.slot();
+    return local
+        .map(here -> here.values(slot))
+        .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
+  }
+
+  private void answer(Exchange exchange, Key key, Optional<ClientBody> body, Here answering)
+      throws IOException {
+    answer(exchange, key, body, isHere(key), answering);
+  }
+
+  /**
+   * @param isHere whether this node answers for the key
+   */
+  private void answer(
+      Exchange exchange, Key key, Optional<ClientBody> body, boolean isHere, Here answering)
+      throws IOException {
+    Here here = whole(exchange, answering);
+    if (isHere) {
+      try {
+        here.answer();
+        return;
+      } catch (NotOwnerException | NotLeaderException theClientLearnsWhoDoes) {
+        // Forwarded.
+      } catch (KittenException e) {
+        if (!mayOthersAnswer(e, key, body)) {
+          throw e;
+        }
+        here = refusedBefore(e, here);
+      }
+    }
+    if (body.isPresent()) {
+      body.get().requireReplayable();
+      body.get().readAhead();
+    }
+    proxy.forward(exchange, key, body.map(ReplayableBody.class::cast), here);
+  }
+
+  /**
+   * Reports a response that breaks off as an IOException: after a refusal, another node would
+   * answer as well.
+   */
+  private static Here whole(Exchange exchange, Here here) {
+    return () -> {
+      try {
+        here.answer();
+      } catch (KittenException e) {
+        if (exchange.committed()) {
+          throw new IOException("The answer broke off.", e);
+        }
+        throw e;
+      }
+    };
+  }
+
+  /** Whether this node's copy takes no requests, but another copy of the key's group may. */
+  private boolean mayOthersAnswer(KittenException refusal, Key key, Optional<ClientBody> body) {
+    return refusal.code() == ErrorCode.UNAVAILABLE
+        && maps.group(key.slot()) > Member.MAX_INDEX
+        && body.filter(ClientBody::isConsumed).isEmpty();
+  }
+
+  /**
+   * Repeats a refusal before the request is tried here again: it may have taken seconds, so other
+   * members come first.
+   */
+  private static Here refusedBefore(KittenException refusal, Here here) {
+    Iterator<KittenException> before = List.of(refusal).iterator();
+    return () -> {
+      if (before.hasNext()) {
+        throw before.next();
+      }
+      here.answer();
+    };
+  }
+}

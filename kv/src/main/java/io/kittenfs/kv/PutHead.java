@@ -1,0 +1,113 @@
+package io.kittenfs.kv;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The header fields and parameters of a PUT, checked before its body is requested. Immutable.
+ *
+ * @param condition under which the value is stored
+ * @param ttl the time after which the key expires; empty for never
+ * @param times those that the client gives
+ * @param fields the header fields stored with the value; without a type when the client names none
+ * @param once the Idempotency-Key, by which a repeated request is recognised
+ * @param wantsMd5 whether to store the MD5 of the value with it
+ * @param digests the claimed digests of the body and of the value in it
+ * @param isRaw whether the body is the value, even if it has the type of a form
+ */
+public record PutHead(
+    Precondition condition,
+    Optional<Duration> ttl,
+    GivenTimes times,
+    RepresentationFields fields,
+    Optional<IdempotencyKey> once,
+    boolean wantsMd5,
+    DigestClaims digests,
+    boolean isRaw) {
+  /** Several lines of these fields form one list (RFC 9110, section 5.3). */
+  private static final Set<String> LISTS =
+      Set.of("Content-Encoding", "Content-Language", "Cache-Control");
+
+  /**
+   * Reads and checks the header fields and parameters.
+   *
+   * @throws KittenException INVALID_REQUEST when the value could not be stored, whatever the body
+   *     contains
+   */
+  public static PutHead of(Exchange exchange) {
+    Optional<String> body = exchange.header(KvProtocol.RAW_BODY);
+    if (body.isPresent()) {
+      if (!body.get().equalsIgnoreCase("raw")) {
+        throw invalid("The only value of " + KvProtocol.RAW_BODY + " is raw. Nothing was stored.");
+      }
+      return ofRaw(exchange);
+    }
+    PutHead head = of(exchange, false);
+    head.fields.contentType().ifPresent(MultipartValue::checkType);
+    return head;
+  }
+
+  /** The same for a request whose body is the value, with any type. */
+  public static PutHead ofRaw(Exchange exchange) {
+    return of(exchange, true);
+  }
+
+  private static PutHead of(Exchange exchange, boolean isRaw) {
+    requireWholeBody(exchange);
+    return new PutHead(
+        Conditions.ofPut(exchange),
+        TimeToLive.of(exchange),
+        TimeParameters.of(exchange),
+        fields(exchange),
+        RepeatedWrites.key(exchange),
+        exchange.header(RepresentationFields.MD5).isPresent(),
+        DigestClaims.of(exchange),
+        isRaw);
+  }
+
+  private static void requireWholeBody(Exchange exchange) {
+    if (KeyCopy.isAskedFor(exchange)) {
+      throw invalid(
+          KeyCopy.FROM + " works only for cluster keys: PUT /kv/KEY. Nothing was stored.");
+    }
+    if (exchange.header("Content-Range").isPresent()) {
+      throw invalid(
+          "Content-Range is not supported: a value is stored as a whole. Send all of it.");
+    }
+    if (exchange.header("Content-Length").isEmpty()
+        && exchange.header("Transfer-Encoding").isEmpty()) {
+      throw invalid("The request has no body. Use -T FILE for a file, -d value=TEXT for text.");
+    }
+  }
+
+  private static RepresentationFields fields(Exchange exchange) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    for (String name : RepresentationFields.NAMES) {
+      List<String> lines = new ArrayList<>(exchange.headers(name));
+      lines.removeIf(String::isBlank);
+      if (lines.size() > 1 && !LISTS.contains(name)) {
+        throw invalid("There is more than one " + name + ". Send one; nothing was stored.");
+      }
+      if (!lines.isEmpty()) {
+        fields.put(name, String.join(", ", lines));
+      }
+    }
+    fields.remove(RepresentationFields.MD5);
+    return RepresentationFields.checked(fields);
+  }
+}

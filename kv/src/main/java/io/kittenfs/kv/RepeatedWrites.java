@@ -1,0 +1,100 @@
+package io.kittenfs.kv;
+
+import com.google.common.hash.Hashing;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The header fields by which the owner of a key recognises a repeated write. */
+public final class RepeatedWrites {
+  /** Between nodes: an {@link IdempotencyKey#fingerprint}. */
+  private static final String FINGERPRINT = "Kitten-Fingerprint";
+
+  /** No value has the version 0. */
+  private static final Map.Entry<String, String> NEVER = Map.entry("If-Match", "\"0\"");
+
+  private RepeatedWrites() {}
+
+  /**
+   * The key of a request, if it has one.
+   *
+   * @throws KittenException INVALID_REQUEST when it is malformed
+   */
+  public static Optional<IdempotencyKey> key(Exchange exchange) {
+    List<String> lines = exchange.headers(KvProtocol.ONCE);
+    if (lines.isEmpty()) {
+      return Optional.empty();
+    }
+    if (lines.size() > 1 || !lines.get(0).matches("[!-~]{1,255}")) {
+      throw KittenException.invalid(
+          "The "
+              + KvProtocol.ONCE
+              + " must have 1 to 255 visible ASCII characters. Nothing was stored.");
+    }
+    return Optional.of(new IdempotencyKey(lines.get(0), exchange.header(FINGERPRINT)));
+  }
+
+  /** That key as a field for the owner; no field if there is none. */
+  static List<Map.Entry<String, String>> headers(Exchange exchange) {
+    return key(exchange).map(key -> Map.entry(KvProtocol.ONCE, key.text())).stream().toList();
+  }
+
+  /**
+   * The fields for a copy, whose source may change between two attempts.
+   *
+   * @param once the field with the key, or none
+   * @param request everything that the client asks for
+   */
+  public static List<Map.Entry<String, String>> ofCopy(
+      List<Map.Entry<String, String>> once, List<?> request) {
+    return once.isEmpty()
+        ? once
+        : List.of(once.get(0), Map.entry(FINGERPRINT, digest(request.toString())));
+  }
+
+  /** The key for one line of a batch. */
+  static String ofLine(IdempotencyKey batch, int line) {
+    return digest(line + " " + batch.text());
+  }
+
+  private static String digest(String text) {
+    return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
+  }
+
+  /**
+   * The answer that an earlier attempt of a copy got; empty if none succeeded. Stores nothing: it
+   * repeats the request under a condition that never holds. The caller closes the answer.
+   *
+   * @param once from {@link #ofCopy}
+   */
+  public static Optional<NodeStream> earlierAnswer(
+      ClusterClient client, Key target, List<Map.Entry<String, String>> once) throws IOException {
+    if (once.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Map.Entry<String, String>> headers = new ArrayList<>(once);
+    headers.add(NEVER);
+    NodeStream answer =
+        client.send(
+            KvRequest.of("PUT", target, Map.of(), headers)
+                .withBody(ReplayableBody.of(new byte[0])));
+    if (answer.status() != ErrorCode.PRECONDITION_FAILED.status()) {
+      return Optional.of(answer);
+    }
+    answer.close();
+    return Optional.empty();
+  }
+}

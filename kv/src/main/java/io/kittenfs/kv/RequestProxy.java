@@ -1,0 +1,187 @@
+package io.kittenfs.kv;
+
+import com.google.common.collect.Iterables;
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.QuickRoute;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.RequestId;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpStatus;
+
+/**
+ * Forwards requests to the owner of their key, and its responses to the client, with constant
+ * memory. Safe for use by many threads.
+ */
+final class RequestProxy {
+  /** Header fields that are forwarded to the owner. */
+  private static final Set<String> OF_REQUESTS =
+      with(
+          Iterables.concat(RepresentationFields.NAMES, DigestClaims.NAMES),
+          "If-Match",
+          "If-None-Match",
+          "If-Modified-Since",
+          "If-Unmodified-Since",
+          "If-Range",
+          "Range",
+          KvProtocol.ONCE,
+          KvProtocol.RAW_BODY);
+
+  /** Header fields that are forwarded to the client. */
+  private static final Set<String> OF_ANSWERS =
+      with(
+          RepresentationFields.NAMES,
+          "Repr-Digest",
+          KvProtocol.COPY,
+          KvProtocol.STALENESS,
+          "Content-Length",
+          "Content-Range",
+          "ETag",
+          "Last-Modified",
+          "Expires",
+          "Accept-Ranges",
+          "Retry-After",
+          "X-Content-Type-Options",
+          "Content-Security-Policy");
+
+  private final ClusterClient client;
+  private final Bulkhead bulkhead;
+
+  RequestProxy(ClusterClient client, Bulkhead bulkhead) {
+    this.client = client;
+    this.bulkhead = bulkhead;
+  }
+
+  /**
+   * Answers a request as the owner of its key does.
+   *
+   * @param here answers the request if this node turns out to be the owner
+   * @throws KittenException as {@link ClusterClient#send} does, and UNAVAILABLE when this node
+   *     forwards too many already
+   */
+  void forward(Exchange exchange, Key key, Optional<ReplayableBody> body, ClusterClient.Here here)
+      throws IOException {
+    KvRequest request = request(exchange, key, body);
+    bulkhead.run(
+        () -> {
+          Optional<NodeStream> sent = client.send(request, here);
+          if (sent.isPresent()) {
+            try (NodeStream answer = sent.get()) {
+              answer(exchange, answer);
+            }
+          }
+        });
+  }
+
+  private static KvRequest request(Exchange exchange, Key key, Optional<ReplayableBody> body) {
+    return new KvRequest(
+        exchange.method(), KvProtocol.VALUES, key, parameters(exchange), headers(exchange), body);
+  }
+
+  /**
+   * Answers a request as the owner of its key does, without a waiting thread; see {@link
+   * QuickRoute}.
+   *
+   * @param body of the request; empty for none
+   */
+  CompletableFuture<Boolean> forwardNow(AsyncExchange exchange, Key key, byte[] body) {
+    return client.trySend(
+        request(exchange, key, Optional.empty()),
+        body,
+        (status, fields, answer) -> {
+          describe(exchange, status, fields);
+          return exchange.send(answer);
+        });
+  }
+
+  private static void describe(Exchange exchange, int status, HttpFields fields) {
+    exchange.status(status);
+    for (HttpField field : fields) {
+      if (OF_ANSWERS.contains(field.getName())) {
+        exchange.header(field.getName(), field.getValue());
+      }
+    }
+  }
+
+  private static Set<String> with(Iterable<String> names, String... more) {
+    Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    names.forEach(all::add);
+    all.addAll(List.of(more));
+    return all;
+  }
+
+  private static Map<String, String> parameters(Exchange exchange) {
+    Map<String, String> parameters = new HashMap<>();
+    if (exchange.method().equals("PUT") || exchange.method().equals("PATCH")) {
+      parameters.putAll(TimeParameters.sent(exchange));
+    } else if (exchange.method().equals("DELETE")) {
+      if (exchange.query().flag(KvProtocol.FOREVER)) {
+        parameters.put(KvProtocol.FOREVER, "true");
+      }
+    } else {
+      parameters.putAll(ReadConsistency.of(exchange).parameters());
+    }
+    if (exchange.query().isPretty()) {
+      parameters.put("pretty", "true");
+    }
+    return parameters;
+  }
+
+  private static List<Map.Entry<String, String>> headers(Exchange exchange) {
+    List<Map.Entry<String, String>> headers = new ArrayList<>();
+    // Reads without an id of their own are alike, which lets the owner answer them faster.
+    if (!exchange.method().equals("GET") || exchange.header(RequestId.HEADER).isPresent()) {
+      headers.add(Map.entry(RequestId.HEADER, exchange.requestId()));
+    }
+    for (String name : exchange.headerNames()) {
+      if (OF_REQUESTS.contains(name)) {
+        exchange.headers(name).forEach(value -> headers.add(Map.entry(name, value)));
+      }
+    }
+    return headers;
+  }
+
+  /** Sends another request for a client, which gets the owner's response. */
+  void send(Exchange exchange, KvRequest request) throws IOException {
+    try (NodeStream answer = client.send(request.withId(exchange.requestId()))) {
+      answer(exchange, answer);
+    }
+  }
+
+  /** Gives a client the response of an owner. */
+  static void answer(Exchange exchange, NodeStream answer) throws IOException {
+    describe(exchange, answer.status(), answer.fields());
+    if (!exchange.method().equals("HEAD") && !HttpStatus.hasNoBody(answer.status())) {
+      answer.copyTo(exchange.output(), cause -> brokenOff(exchange, cause));
+    }
+  }
+
+  private static KittenException brokenOff(Exchange exchange, IOException cause) {
+    String what = "The connection to the owner of the key broke during its response. ";
+    return exchange.method().equals("GET")
+        ? new KittenException(ErrorCode.UNAVAILABLE, what + "Try again.", cause)
+        : new KittenException(
+            ErrorCode.OUTCOME_UNKNOWN,
+            what + "The write may or may not have been stored: read the key before you try again.",
+            cause);
+  }
+}
