@@ -6,6 +6,7 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.StructuredDictionary;
+import io.kittenfs.keys.ValueHeaders;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -58,6 +59,13 @@ public final class DigestClaims {
           new Claim("Content-MD5", "MD5", digest("Content-MD5", 16, md5(String.join(",", md5)))));
     }
     return new DigestClaims(List.copyOf(ofBody), List.copyOf(ofField(exchange, "Repr-Digest")));
+  }
+
+  /** The claim that a value has this SHA-256, or no claim. */
+  static DigestClaims ofSha256(Optional<HashCode> digest) {
+    return new DigestClaims(
+        List.of(),
+        digest.map(it -> List.of(new Claim(ValueHeaders.DIGEST, "SHA-256", it))).orElse(List.of()));
   }
 
   private static boolean contains(String text, String name) {

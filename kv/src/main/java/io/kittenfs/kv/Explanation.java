@@ -3,6 +3,7 @@ package io.kittenfs.kv;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.SlotRoute;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
@@ -30,10 +31,10 @@ import java.util.concurrent.CompletionException;
  */
 final class Explanation {
   private final ClusterClient client;
-  private final Optional<KeysHere> local;
+  private final LocalWorkers<KeysHere> local;
   private final Bulkhead bulkhead;
 
-  Explanation(ClusterClient client, Optional<KeysHere> local, Bulkhead bulkhead) {
+  Explanation(ClusterClient client, LocalWorkers<KeysHere> local, Bulkhead bulkhead) {
     this.client = client;
     this.local = local;
     this.bulkhead = bulkhead;
@@ -82,7 +83,8 @@ final class Explanation {
         new KvRequest("GET", KvProtocol.EXPLAIN, key, Map.of(), List.of(), Optional.empty());
     try {
       Optional<NodeStream> sent =
-          client.send(request, () -> copies.add(copyHere(key, OptionalInt.empty())));
+          client.send(
+              request, worker -> copies.add(local.get(worker).explain(key, OptionalInt.empty())));
       if (sent.isPresent()) {
         try (NodeStream answer = sent.get()) {
           copies.add(WireJson.read(answer.body().readAllBytes(), KeyReplica.class));
@@ -94,14 +96,10 @@ final class Explanation {
     }
   }
 
-  private KeyReplica copyHere(Key key, OptionalInt group) throws IOException {
-    return local.orElseThrow().explain(key, group);
-  }
-
   /** What each member of a replicated group has of the key, or why it cannot be asked. */
   private List<Object> copies(int group, Key key, Optional<Integer> leader) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> asked =
-        client.copies(group, key, () -> copyHere(key, OptionalInt.of(group)));
+        client.copies(group, key, worker -> local.get(worker).explain(key, OptionalInt.of(group)));
     Map<Integer, KeyReplica> found = new TreeMap<>();
     SortedMap<Integer, Object> told = new TreeMap<>();
     asked.forEach(

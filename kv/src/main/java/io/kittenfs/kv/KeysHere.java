@@ -1,5 +1,6 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.cluster.LocalWorker;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.KeyReplica;
@@ -7,22 +8,23 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalInt;
 
-/** The cluster keys on this node. Safe for use by many threads. */
-public interface KeysHere {
-  /** Whether this node answers for a slot, as far as it knows without waiting. */
-  boolean answersFor(int slot);
+/**
+ * The cluster keys of a worker in this process, as {@code /kv} answers with them. Safe for use by
+ * many threads.
+ */
+public interface KeysHere extends LocalWorker {
 
-  /** Whether this node has a copy of a slot, as far as it knows without waiting. */
+  /** Whether the worker has a copy of a slot, as far as it knows without waiting. */
   boolean hasCopyOf(int slot);
 
   /**
-   * Serves requests about the keys of a slot from this node's copy. These throw NotOwnerException
+   * Serves requests about the keys of a slot from the worker's copy. These throw NotOwnerException
    * or NotLeaderException when another worker answers for it.
    */
   Values values(int slot);
 
   /**
-   * Answers a read from this node's copy at once, whether or not it leads.
+   * Answers a read from the worker's copy at once, whether or not it leads.
    *
    * @param maxStale how old the answer may be
    * @throws io.kittenfs.error.NotOwnerException when the key's slot is not here
@@ -34,7 +36,7 @@ public interface KeysHere {
   /**
    * Reads what a copy has of a key.
    *
-   * @param group the id of a replicated group whose copy on this node is read, whether or not it
+   * @param group the id of a replicated group whose copy on the worker is read, whether or not it
    *     leads; empty for the copy that answers for the key, which throws as for {@link #values}
    */
   KeyReplica explain(Key key, OptionalInt group) throws IOException;

@@ -3,11 +3,13 @@ package io.kittenfs.kv;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.ClusterClient.Here;
 import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
@@ -32,11 +34,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The routes for cluster keys on every node: {@code /kv}. A node answers requests for the keys that
- * it has, and forwards others to the owner. Safe for use by many threads.
+ * The routes for cluster keys on every node: {@code /kv}. A node answers requests for the keys in
+ * its process, and forwards others to the owner. Safe for use by many threads.
  */
 public final class KvRoutes {
-  private final Optional<KeysHere> local;
+  private final LocalWorkers<KeysHere> local;
   private final MapCache maps;
   private final RequestProxy proxy;
   private final KeyCopy copy;
@@ -50,10 +52,13 @@ public final class KvRoutes {
   private final Scheduler scheduler;
 
   /**
-   * @param local the keys that are on this node; empty on a master
+   * @param local the workers in this process
    */
   public KvRoutes(
-      ClusterClient client, Optional<KeysHere> local, InstantSource clock, Scheduler scheduler) {
+      ClusterClient client,
+      LocalWorkers<KeysHere> local,
+      InstantSource clock,
+      Scheduler scheduler) {
     this.local = local;
     this.scheduler = scheduler;
     this.maps = client.maps();
@@ -91,8 +96,8 @@ public final class KvRoutes {
             this::putNow,
             this::put,
             "ttl",
-            TimeParameters.MODIFIED,
-            TimeParameters.EXPIRES,
+            KvProtocol.MODIFIED_AT,
+            KvProtocol.EXPIRES_AT,
             KeyLocks.ID)
         .deleteKey("/kv", this::delete, KvProtocol.FOREVER);
     perKey
@@ -123,16 +128,20 @@ public final class KvRoutes {
   private CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key, byte[] none)
       throws IOException {
     boolean takesAnyCopy = ReadConsistency.of(exchange).maxStale().isPresent();
-    if ((takesAnyCopy && hasCopy(key.slot())) || KeyPages.areAskedFor(exchange, key)) {
+    if ((takesAnyCopy && withCopy(key).isPresent()) || KeyPages.areAskedFor(exchange, key)) {
       return QuickRoute.NEEDS_THREAD;
     }
-    return isHere(key) && !takesAnyCopy
-        ? QuickRoute.result(values(key).getNow(exchange, key))
+    Optional<Values> values = takesAnyCopy ? Optional.empty() : localValues(key);
+    return values.isPresent()
+        ? QuickRoute.result(values.get().getNow(exchange, key))
         : proxy.forwardNow(exchange, key, none);
   }
 
   private boolean getPlain(Exchange exchange, Key key) throws IOException {
-    return isHere(key) && !KeyPages.areAskedFor(exchange, key) && values(key).getNow(exchange, key);
+    Optional<Values> values = localValues(key);
+    return values.isPresent()
+        && !KeyPages.areAskedFor(exchange, key)
+        && values.get().getNow(exchange, key);
   }
 
   private CompletableFuture<Boolean> putNow(AsyncExchange exchange, Key key, byte[] body)
@@ -142,18 +151,23 @@ public final class KvRoutes {
     }
     // Refuses invalid header fields here, without asking another node.
     PutHead head = PutHead.of(exchange);
-    return isHere(key)
-        ? values(key).putNow(exchange, key, head, body)
+    Optional<Values> values = localValues(key);
+    return values.isPresent()
+        ? values.get().putNow(exchange, key, head, body)
         : proxy.forwardNow(exchange, key, body);
   }
 
   /** Whether this node answers for a key, as far as it knows without waiting. */
   public boolean isHere(Key key) {
-    return local.isPresent() && local.get().answersFor(key.slot());
+    return local.ownerOf(key).isPresent();
   }
 
-  private boolean hasCopy(int slot) {
-    return local.isPresent() && local.get().hasCopyOf(slot);
+  private Optional<Values> localValues(Key key) {
+    return local.ownerOf(key).map(owner -> owner.values(key.slot()));
+  }
+
+  private Optional<KeysHere> withCopy(Key key) {
+    return local.find(worker -> worker.hasCopyOf(key.slot()));
   }
 
   private void list(Exchange exchange) throws IOException {
@@ -193,21 +207,24 @@ public final class KvRoutes {
           exchange,
           key,
           Optional.empty(),
-          hasCopy(key.slot()),
-          () -> local.orElseThrow().readStale(exchange, key, maxStale.get()));
+          withCopy(key),
+          worker -> worker.readStale(exchange, key, maxStale.get()));
     } else {
-      answer(exchange, key, Optional.empty(), () -> values(key).get(exchange, key));
+      answer(
+          exchange, key, Optional.empty(), worker -> worker.values(key.slot()).get(exchange, key));
     }
   }
 
   private void delete(Exchange exchange, Key key) throws IOException {
-    answer(exchange, key, Optional.empty(), () -> values(key).delete(exchange, key));
+    answer(
+        exchange, key, Optional.empty(), worker -> worker.values(key.slot()).delete(exchange, key));
   }
 
   private void touch(Exchange exchange, Key key) throws IOException {
     // Refuse an invalid ttl here, without asking another node.
     Optional<Duration> unused = TimeToLive.ofExisting(exchange);
-    answer(exchange, key, Optional.empty(), () -> values(key).touch(exchange, key));
+    answer(
+        exchange, key, Optional.empty(), worker -> worker.values(key.slot()).touch(exchange, key));
   }
 
   /** Brings back the value that a key had before it was last deleted or replaced. */
@@ -227,7 +244,11 @@ public final class KvRoutes {
     // Refuse invalid header fields first, which needs neither the body nor another node.
     PutHead head = PutHead.of(exchange);
     ClientBody body = new ClientBody(exchange);
-    answer(exchange, key, Optional.of(body), () -> values(key).put(exchange, key, head, body));
+    answer(
+        exchange,
+        key,
+        Optional.of(body),
+        worker -> worker.values(key.slot()).put(exchange, key, head, body));
   }
 
   /**
@@ -238,33 +259,44 @@ public final class KvRoutes {
   public Values values(Key key) {
     int slot = key.slot();
     return local
+        .find(any -> true)
         .map(here -> here.values(slot))
         .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
   }
 
-  private void answer(Exchange exchange, Key key, Optional<ClientBody> body, Here answering)
+  /** Answers a request from a worker in this process. Throws as a {@link Here} does. */
+  @FunctionalInterface
+  private interface LocalAnswer {
+    void from(KeysHere worker) throws IOException;
+  }
+
+  private void answer(Exchange exchange, Key key, Optional<ClientBody> body, LocalAnswer answering)
       throws IOException {
-    answer(exchange, key, body, isHere(key), answering);
+    answer(exchange, key, body, local.ownerOf(key), answering);
   }
 
   /**
-   * @param isHere whether this node answers for the key
+   * @param first the worker in this process that is asked before any other
    */
   private void answer(
-      Exchange exchange, Key key, Optional<ClientBody> body, boolean isHere, Here answering)
+      Exchange exchange,
+      Key key,
+      Optional<ClientBody> body,
+      Optional<KeysHere> first,
+      LocalAnswer answering)
       throws IOException {
-    Here here = whole(exchange, answering);
-    if (isHere) {
+    Here here = worker -> answerWhole(exchange, answering, local.get(worker));
+    if (first.isPresent()) {
       try {
-        here.answer();
+        answerWhole(exchange, answering, first.get());
         return;
-      } catch (NotOwnerException | NotLeaderException theClientLearnsWhoDoes) {
-        // Forwarded.
+      } catch (NotOwnerException | NotLeaderException | SlotFrozenException e) {
+        // The client of the cluster finds the owner, or waits for it.
       } catch (KittenException e) {
         if (!mayOthersAnswer(e, key, body)) {
           throw e;
         }
-        here = refusedBefore(e, here);
+        here = refusedBefore(first.get(), e, here);
       }
     }
     if (body.isPresent()) {
@@ -278,17 +310,16 @@ public final class KvRoutes {
    * Reports a response that breaks off as an IOException: after a refusal, another node would
    * answer as well.
    */
-  private static Here whole(Exchange exchange, Here here) {
-    return () -> {
-      try {
-        here.answer();
-      } catch (KittenException e) {
-        if (exchange.committed()) {
-          throw new IOException("The answer broke off.", e);
-        }
-        throw e;
+  private static void answerWhole(Exchange exchange, LocalAnswer answering, KeysHere worker)
+      throws IOException {
+    try {
+      answering.from(worker);
+    } catch (KittenException e) {
+      if (exchange.committed()) {
+        throw new IOException("The answer broke off.", e);
       }
-    };
+      throw e;
+    }
   }
 
   /** Whether this node's copy takes no requests, but another copy of the key's group may. */
@@ -302,13 +333,13 @@ public final class KvRoutes {
    * Repeats a refusal before the request is tried here again: it may have taken seconds, so other
    * members come first.
    */
-  private static Here refusedBefore(KittenException refusal, Here here) {
+  private static Here refusedBefore(KeysHere refuser, KittenException refusal, Here here) {
     Iterator<KittenException> before = List.of(refusal).iterator();
-    return () -> {
-      if (before.hasNext()) {
+    return worker -> {
+      if (refuser.hasIndex(worker) && before.hasNext()) {
         throw before.next();
       }
-      here.answer();
+      here.answer(worker);
     };
   }
 }

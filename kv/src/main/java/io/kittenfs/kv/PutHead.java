@@ -4,13 +4,10 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.request.Conditions;
-import io.kittenfs.model.GivenTimes;
-import io.kittenfs.model.IdempotencyKey;
-import io.kittenfs.model.Precondition;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.PutOptions;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,24 +18,11 @@ import java.util.Set;
 /**
  * The header fields and parameters of a PUT, checked before its body is requested. Immutable.
  *
- * @param condition under which the value is stored
- * @param ttl the time after which the key expires; empty for never
- * @param times those that the client gives
- * @param fields the header fields stored with the value; without a type when the client names none
- * @param once the Idempotency-Key, by which a repeated request is recognised
- * @param wantsMd5 whether to store the MD5 of the value with it
+ * @param options how the value is stored
  * @param digests the claimed digests of the body and of the value in it
  * @param isRaw whether the body is the value, even if it has the type of a form
  */
-public record PutHead(
-    Precondition condition,
-    Optional<Duration> ttl,
-    GivenTimes times,
-    RepresentationFields fields,
-    Optional<IdempotencyKey> once,
-    boolean wantsMd5,
-    DigestClaims digests,
-    boolean isRaw) {
+public record PutHead(PutOptions options, DigestClaims digests, boolean isRaw) {
   /** Several lines of these fields form one list (RFC 9110, section 5.3). */
   private static final Set<String> LISTS =
       Set.of("Content-Encoding", "Content-Language", "Cache-Control");
@@ -58,7 +42,7 @@ public record PutHead(
       return ofRaw(exchange);
     }
     PutHead head = of(exchange, false);
-    head.fields.contentType().ifPresent(MultipartValue::checkType);
+    head.options.fields().contentType().ifPresent(MultipartValue::checkType);
     return head;
   }
 
@@ -67,15 +51,23 @@ public record PutHead(
     return of(exchange, true);
   }
 
+  /** The head of a value that comes from this process. */
+  public static PutHead of(PutOptions options) {
+    return new PutHead(options, DigestClaims.ofSha256(options.digest()), true);
+  }
+
   private static PutHead of(Exchange exchange, boolean isRaw) {
     requireWholeBody(exchange);
+    PutOptions options =
+        new PutOptions(
+            RepeatedWrites.ofPut(exchange),
+            fields(exchange),
+            exchange.header(RepresentationFields.MD5).isPresent(),
+            TimeToLive.of(exchange),
+            TimeParameters.of(exchange),
+            Optional.empty());
     return new PutHead(
-        Conditions.ofPut(exchange),
-        TimeToLive.of(exchange),
-        TimeParameters.of(exchange),
-        fields(exchange),
-        RepeatedWrites.key(exchange),
-        exchange.header(RepresentationFields.MD5).isPresent(),
+        isRaw ? options.withDefaultType(MediaTypes.BYTES) : options,
         DigestClaims.of(exchange),
         isRaw);
   }

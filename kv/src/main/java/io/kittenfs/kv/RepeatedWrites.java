@@ -7,6 +7,8 @@ import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
@@ -34,17 +36,18 @@ public final class RepeatedWrites {
    * @throws KittenException INVALID_REQUEST when it is malformed
    */
   public static Optional<IdempotencyKey> key(Exchange exchange) {
-    List<String> lines = exchange.headers(KvProtocol.ONCE);
-    if (lines.isEmpty()) {
-      return Optional.empty();
-    }
-    if (lines.size() > 1 || !lines.get(0).matches("[!-~]{1,255}")) {
-      throw KittenException.invalid(
-          "The "
-              + KvProtocol.ONCE
-              + " must have 1 to 255 visible ASCII characters. Nothing was stored.");
-    }
-    return Optional.of(new IdempotencyKey(lines.get(0), exchange.header(FINGERPRINT)));
+    return IdempotencyKey.parse(exchange.headers(KvProtocol.ONCE))
+        .map(key -> new IdempotencyKey(key.text(), exchange.header(KvProtocol.FINGERPRINT)));
+  }
+
+  /** That key, and the condition of a request that may create a key. */
+  public static ChangeOptions ofPut(Exchange exchange) {
+    return new ChangeOptions(Conditions.ofPut(exchange), key(exchange));
+  }
+
+  /** The same for a request that changes an existing key. */
+  public static ChangeOptions ofChange(Exchange exchange) {
+    return new ChangeOptions(Conditions.ofChange(exchange), key(exchange));
   }
 
   /** That key as a field for the owner; no field if there is none. */

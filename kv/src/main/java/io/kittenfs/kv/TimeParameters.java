@@ -4,6 +4,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.wire.KvProtocol;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -12,14 +13,9 @@ import java.util.TreeMap;
 
 /** Reads the parameters of a PUT that set the times of its value. */
 public final class TimeParameters {
-  /** When the value was last changed. */
-  public static final String MODIFIED = "modified_at";
 
-  /** When the key expires. */
-  public static final String EXPIRES = "expires_at";
-
-  private static final String TTL = "ttl";
-  private static final List<String> ALL = List.of(TTL, MODIFIED, EXPIRES);
+  private static final List<String> ALL =
+      List.of(KvProtocol.TTL, KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT);
 
   /** HTTP dates have four digits for the year. */
   private static final Instant MAX = Instant.parse("9999-12-31T23:59:59Z");
@@ -33,12 +29,12 @@ public final class TimeParameters {
    */
   static GivenTimes of(Exchange exchange) {
     Query query = exchange.query();
-    if (query.get(EXPIRES).isPresent() && query.get(TTL).isPresent()) {
+    if (query.get(KvProtocol.EXPIRES_AT).isPresent() && query.get(KvProtocol.TTL).isPresent()) {
       throw KittenException.invalid("Give either ?ttl= or ?expires_at=. Nothing was stored.");
     }
     return new GivenTimes(
-        query.get(MODIFIED).map(text -> parse(MODIFIED, text)),
-        query.get(EXPIRES).map(text -> parse(EXPIRES, text)));
+        query.get(KvProtocol.MODIFIED_AT).map(text -> parse(KvProtocol.MODIFIED_AT, text)),
+        query.get(KvProtocol.EXPIRES_AT).map(text -> parse(KvProtocol.EXPIRES_AT, text)));
   }
 
   /** These parameters and the time to live as they were sent, for the owner of the key. */

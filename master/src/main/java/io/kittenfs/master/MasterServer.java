@@ -5,8 +5,8 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
-import io.kittenfs.cluster.OwnSlots;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
@@ -16,6 +16,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
+import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
@@ -40,7 +41,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -241,15 +241,16 @@ public final class MasterServer implements Closeable {
   /** Forwards requests for cluster keys, by the last known map while the store is closed. */
   private static void addKeys(
       Routes routes, MasterNode node, NodeClient nodes, InstantSource clock, Machine machine) {
+    LocalWorkers<KeysHere> local = new LocalWorkers<>();
     ClusterClient client =
         new ClusterClient(
             nodes,
             new MapCache(node::view),
             List.of(),
-            OwnSlots.NONE,
+            local,
             new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),
             new Jitter(machine.random()));
-    KvRoutes keys = new KvRoutes(client, Optional.empty(), clock, machine.scheduler());
+    KvRoutes keys = new KvRoutes(client, local, clock, machine.scheduler());
     keys.addTo(routes);
     S3Routes.addTo(routes, client, keys, clock);
   }

@@ -69,7 +69,7 @@ final class Downloads {
     Optional<NodeStream> sent =
         client.send(
             request,
-            () -> {
+            worker -> {
               // An earlier attempt here may have broken off.
               own.reset();
               keys.values(key).get(own, key);

@@ -135,7 +135,7 @@ final class ObjectRoutes {
     OwnExchange own = new OwnExchange(exchange, put, body);
     Optional<NodeStream> sent;
     try {
-      sent = client.send(put, () -> keys.values(key).put(own, key, PutHead.ofRaw(own), body));
+      sent = client.send(put, worker -> keys.values(key).put(own, key, PutHead.ofRaw(own), body));
     } catch (KittenException refusal) {
       throw explained(S3Error.of(refusal), key, headers);
     }

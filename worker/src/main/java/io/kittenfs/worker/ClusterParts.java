@@ -5,12 +5,14 @@ import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
@@ -66,6 +68,7 @@ final class ClusterParts implements Closeable {
   private final CopyKeeper keeper;
   private final Scrubs scrubs;
   private final KeysOfWorker keys;
+  private final LocalWorkers<KeysHere> local;
   private final ClusterClient client;
   private final Runnable tellMaster;
   private final SlotMover mover;
@@ -89,6 +92,7 @@ final class ClusterParts implements Closeable {
    * @param tls for connections between members of replicated groups, if it is turned on
    * @param tellMaster called to send a heartbeat soon
    * @param machine its network, disk and clock
+   * @param local the workers in this process
    */
   ClusterParts(
       WorkerIdentity identity,
@@ -97,7 +101,9 @@ final class ClusterParts implements Closeable {
       StoreOpener stores,
       WorkerSettings settings,
       Runnable tellMaster,
-      WorkerMachine machine) {
+      WorkerMachine machine,
+      LocalWorkers<KeysHere> local) {
+    this.local = local;
     LongSupplier usableBytes = () -> machine.usableBytes().applyAsLong(stores.data());
     this.identity = identity;
     this.tls = tls;
@@ -148,7 +154,7 @@ final class ClusterParts implements Closeable {
             nodes,
             maps,
             settings.master().stream().map(NodeAddress::ofMaster).toList(),
-            keys,
+            local,
             new UnreachableWorkers(
                 clock,
                 index -> Optional.ofNullable(saidToBeDown.get(index)),
@@ -216,6 +222,11 @@ final class ClusterParts implements Closeable {
   /** Opens and closes them. */
   CopyKeeper keeper() {
     return keeper;
+  }
+
+  /** Their keys, for the nodes in this process. */
+  KeysHere keys() {
+    return keys;
   }
 
   /** Whether a store without other copies refuses writes, because its disk failed. */
@@ -295,7 +306,7 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    KvRoutes kv = new KvRoutes(client, Optional.of(keys), clock, scheduler);
+    KvRoutes kv = new KvRoutes(client, local, clock, scheduler);
     kv.addTo(routes);
     S3Routes.addTo(routes, client, kv, clock);
     new PeerRoutes(keys, identity, maps).addTo(routes);

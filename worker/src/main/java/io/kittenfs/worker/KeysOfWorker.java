@@ -1,8 +1,8 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.cluster.OwnSlots;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.kv.KeysHere;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param requests counts the requests for keys
  */
 record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
-    implements KeysHere, OwnSlots {
+    implements KeysHere {
   @Override
   public boolean answersFor(int slot) {
     return copies.answerFor(slot);
@@ -90,7 +90,12 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
   }
 
   @Override
-  public boolean areOf(int worker) {
+  public KeyOperations keys(int slot) {
+    return values(slot).keys();
+  }
+
+  @Override
+  public boolean hasIndex(int worker) {
     return identity.hasIndex(worker);
   }
 

@@ -18,7 +18,6 @@ import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.kv.PutHead;
 import io.kittenfs.kv.ReadConsistency;
-import io.kittenfs.kv.TimeParameters;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
@@ -77,8 +76,8 @@ final class PeerRoutes {
             this::putNow,
             answering(this::put),
             "ttl",
-            TimeParameters.MODIFIED,
-            TimeParameters.EXPIRES,
+            KvProtocol.MODIFIED_AT,
+            KvProtocol.EXPIRES_AT,
             KvProtocol.JOINED)
         .patchKey("/local/kv", answering(this::change), "ttl", KvProtocol.UNDO)
         .deleteKey(

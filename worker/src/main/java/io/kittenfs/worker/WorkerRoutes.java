@@ -11,12 +11,12 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
-import io.kittenfs.kv.TimeParameters;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.Store;
 import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WorkerEntries;
 import io.kittenfs.worker.groups.Copy;
 import io.kittenfs.worker.groups.OpenableStore;
@@ -72,8 +72,8 @@ final class WorkerRoutes {
             values::putNow,
             values::put,
             "ttl",
-            TimeParameters.MODIFIED,
-            TimeParameters.EXPIRES)
+            KvProtocol.MODIFIED_AT,
+            KvProtocol.EXPIRES_AT)
         .getValue(
             "/get",
             (exchange, key, none) -> QuickRoute.result(values.getNow(exchange, key)),

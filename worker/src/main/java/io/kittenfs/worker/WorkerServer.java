@@ -4,11 +4,13 @@ import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
+import io.kittenfs.kv.KeysHere;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;
@@ -130,10 +132,12 @@ public final class WorkerServer implements Closeable {
     // The two need each other; nothing uses this before it is set.
     AtomicReference<Optional<Registration>> registration = new AtomicReference<>(Optional.empty());
     Runnable tellMaster = () -> registration.get().ifPresent(Registration::heartbeatSoon);
+    LocalWorkers<KeysHere> local = new LocalWorkers<>();
     ClusterParts cluster =
         parts.register(
-            new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine));
+            new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine, local));
     cluster.keeper().open();
+    parts.register(local.add(cluster.keys()));
     RegistrationHooks hooks =
         new RegistrationHooks(
             url::findAgain,

@@ -12,10 +12,15 @@ public final class PreconditionFailedException extends Refusal {
    * @param etag of the key as it is now, quotes included; empty when it does not exist
    */
   public PreconditionFailedException(Optional<String> etag) {
-    super(
-        ErrorCode.PRECONDITION_FAILED,
+    this(
+        etag,
         etag.map(now -> "The key's ETag is now " + now + ". Fetch it again and retry.")
             .orElse("The key does not exist."));
+  }
+
+  /** The same with the explanation of another node. */
+  public PreconditionFailedException(Optional<String> etag, String detail) {
+    super(ErrorCode.PRECONDITION_FAILED, detail);
     this.currentEtag = etag.orElse(null);
   }
 

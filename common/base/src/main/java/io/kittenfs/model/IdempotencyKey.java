@@ -1,5 +1,9 @@
 package io.kittenfs.model;
 
+import com.google.common.hash.Hashing;
+import io.kittenfs.error.KittenException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +17,41 @@ public record IdempotencyKey(String text, Optional<String> fingerprint) {
   /** The key of a request whose attempts are all alike. */
   public IdempotencyKey(String text) {
     this(text, Optional.empty());
+  }
+
+  /**
+   * Reads the lines of a header field; empty if there are none.
+   *
+   * @throws KittenException INVALID_REQUEST when they are malformed
+   */
+  public static Optional<IdempotencyKey> parse(List<String> lines) {
+    if (lines.isEmpty()) {
+      return Optional.empty();
+    }
+    if (lines.size() > 1 || !lines.get(0).matches("[!-~]{1,255}")) {
+      throw KittenException.invalid(
+          "The Idempotency-Key must have 1 to 255 visible ASCII characters. Nothing was stored.");
+    }
+    return Optional.of(new IdempotencyKey(lines.get(0)));
+  }
+
+  /**
+   * This key for a copy, whose source may change between two attempts.
+   *
+   * @param request everything that the client asks for. Its text must be the same in all releases,
+   *     since an attempt may be repeated at another node
+   */
+  public IdempotencyKey forCopy(List<?> request) {
+    return new IdempotencyKey(text, Optional.of(digest(request.toString())));
+  }
+
+  /** The key for one line of a batch that has this key. */
+  public IdempotencyKey forLine(int line) {
+    return new IdempotencyKey(digest(line + " " + text));
+  }
+
+  private static String digest(String text) {
+    return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
   }
 
   /** The key under which the result of a write to the key with this hash is stored. */

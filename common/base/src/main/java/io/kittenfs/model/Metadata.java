@@ -74,13 +74,12 @@ public record Metadata(
    * Whether this is an entity tag of this value: the usual one, or its MD5, which S3 clients use.
    */
   public boolean isTagged(String tag) {
-    return tag.equals(etag())
-        || md5().filter(hex -> tag.length() == hex.length() + 2 && tag.contains(hex)).isPresent();
+    return tag.equals(etag()) || fields.isMd5Tag(tag);
   }
 
   /** The MD5 of the value in hex, if its PUT has asked for it. */
   public Optional<String> md5() {
-    return Optional.ofNullable(fields.values().get(RepresentationFields.MD5));
+    return fields.md5();
   }
 
   static String etagOf(long version) {

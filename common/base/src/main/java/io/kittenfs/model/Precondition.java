@@ -9,6 +9,12 @@ import java.util.Optional;
  * sections 13.1.1 and 13.1.2).
  */
 public sealed interface Precondition {
+
+  /** Holds while the key has this entity tag. */
+  static Precondition matching(String etag) {
+    return new Matches(List.of(etag));
+  }
+
   /** No condition: the write always applies. */
   record None() implements Precondition {}
 

@@ -4,6 +4,7 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Utf8;
+import com.google.common.collect.Maps;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import java.net.URLEncoder;
@@ -25,6 +26,9 @@ public record RepresentationFields(Map<String, String> values) {
   /** The type of the value. Every stored value has one. */
   public static final String CONTENT_TYPE = "Content-Type";
 
+  /** How long caches may keep the value. */
+  public static final String CACHE_CONTROL = "Cache-Control";
+
   /** Any data that a client keeps with the value. */
   public static final String METADATA = "Kitten-Metadata";
 
@@ -43,7 +47,7 @@ public record RepresentationFields(Map<String, String> values) {
           "Content-Encoding",
           "Content-Language",
           "Content-Disposition",
-          "Cache-Control",
+          CACHE_CONTROL,
           METADATA,
           MD5);
 
@@ -58,6 +62,9 @@ public record RepresentationFields(Map<String, String> values) {
   private static final CharMatcher VISIBLE = CharMatcher.inRange(' ', '~').or(CharMatcher.is('\t'));
 
   private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7f]+");
+
+  /** No fields, not even a type. */
+  public static final RepresentationFields NONE = new RepresentationFields(Map.of());
 
   /** Copies the map. */
   public RepresentationFields {
@@ -152,6 +159,23 @@ public record RepresentationFields(Map<String, String> values) {
   /** The type, if there is one. */
   public Optional<String> contentType() {
     return Optional.ofNullable(values.get(CONTENT_TYPE));
+  }
+
+  /** The MD5 of the value in hex, if its PUT has asked for it. */
+  public Optional<String> md5() {
+    return Optional.ofNullable(values.get(MD5));
+  }
+
+  /** Whether an entity tag is that MD5 in quotes, as S3 clients send it. */
+  public boolean isMd5Tag(String tag) {
+    return md5().filter(hex -> tag.length() == hex.length() + 2 && tag.contains(hex)).isPresent();
+  }
+
+  /** These fields without one of them. */
+  public RepresentationFields without(String name) {
+    return values.containsKey(name)
+        ? new RepresentationFields(Maps.filterKeys(values, other -> !other.equals(name)))
+        : this;
   }
 
   /** The size of all values together, in bytes. */

@@ -44,5 +44,17 @@ public final class KvProtocol {
   /** Header field of a PUT whose body is the value as it is, with any type. */
   public static final String RAW_BODY = "Kitten-Body";
 
+  /** Header field between nodes: an {@link io.kittenfs.model.IdempotencyKey#fingerprint}. */
+  public static final String FINGERPRINT = "Kitten-Fingerprint";
+
+  /** Parameter of a write: the time to live. */
+  public static final String TTL = "ttl";
+
+  /** Parameter of a PUT: when the value was last changed. */
+  public static final String MODIFIED_AT = "modified_at";
+
+  /** Parameter of a PUT: when the key expires. */
+  public static final String EXPIRES_AT = "expires_at";
+
   private KvProtocol() {}
 }

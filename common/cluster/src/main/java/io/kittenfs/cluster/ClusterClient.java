@@ -42,7 +42,7 @@ public final class ClusterClient {
    * @param client provides the connections, and the id of the cluster
    * @param maps the map of the cluster, which this client and others update
    * @param others nodes to ask for the map besides the known workers: the master, or any
-   * @param own the cluster keys on this node
+   * @param local the workers in this process
    * @param down the workers that do not answer, which this client updates
    * @param jitter of the pauses between attempts
    */
@@ -50,33 +50,33 @@ public final class ClusterClient {
       NodeClient client,
       MapCache maps,
       List<NodeAddress> others,
-      OwnSlots own,
+      LocalWorkers<?> local,
       UnreachableWorkers down,
       Jitter jitter) {
-    this(client, maps, others, own, down, jitter, TIMEOUT);
+    this(client, maps, others, local, down, jitter, TIMEOUT);
   }
 
   ClusterClient(
       NodeClient client,
       MapCache maps,
       List<NodeAddress> others,
-      OwnSlots own,
+      LocalWorkers<?> local,
       UnreachableWorkers down,
       Jitter jitter,
       Duration patience) {
     this.client = client;
     this.patience = new Patience(patience, jitter, client.http().scheduler());
     this.search = new LeaderSearch(scheduler());
-    this.known = new KnownCluster(maps, client, others, own, down, jitter);
+    this.known = new KnownCluster(maps, client, others, local, down, jitter);
     this.calls = new OwnerClient(client.http());
     this.first = new FirstAttempt(client.http(), calls, known);
   }
 
-  /** Answers a request from this node's own store. */
+  /** Answers a request from the store of a worker in this process. */
   @FunctionalInterface
   public interface Here {
     /**
-     * Answers the request.
+     * Answers the request for the worker with this index.
      *
      * @throws io.kittenfs.error.NotOwnerException when the slot is not here; nothing happened
      * @throws io.kittenfs.error.NotLeaderException when another member of the slot's group answers
@@ -84,7 +84,7 @@ public final class ClusterClient {
      * @throws KittenException UNAVAILABLE when the store takes no requests now; nothing happened,
      *     and no answer has begun
      */
-    void answer() throws IOException;
+    void answer(int worker) throws IOException;
   }
 
   /** Receives the response of a key's owner. */
@@ -117,6 +117,10 @@ public final class ClusterClient {
     return patience.scheduler();
   }
 
+  LocalWorkers<?> localWorkers() {
+    return known.local();
+  }
+
   /** The known map of the cluster. */
   public MapCache maps() {
     return known.maps();
@@ -125,7 +129,7 @@ public final class ClusterClient {
   /**
    * Sends a request to the owner of its key, or answers it here.
    *
-   * @param here answers it when this node is the owner
+   * @param here answers it when the owner is in this process
    * @return the owner's response, with any status, which the caller closes; empty when the request
    *     was answered here
    * @throws KittenException UNAVAILABLE naming the worker when the owner cannot be reached, is
@@ -149,11 +153,11 @@ public final class ClusterClient {
     return new RoutedCall(known, calls, search, request, here, new Backoff(patience)).run();
   }
 
-  /** Reads what this node's own copy has of a key. */
+  /** Reads what the copy of a worker in this process has of a key. */
   @FunctionalInterface
   public interface OwnCopy {
-    /** Reads it. */
-    KeyReplica look() throws IOException;
+    /** Reads that of the worker with this index. */
+    KeyReplica look(int worker) throws IOException;
   }
 
   /**
@@ -161,7 +165,7 @@ public final class ClusterClient {
    * seconds at most.
    *
    * @param group the id of the group
-   * @param here reads the copy of this node, if it is a member
+   * @param here reads the copies in this process
    * @return the answers, by the index of the worker; for a worker that cannot be asked, a failure
    *     whose message gives the reason
    */
@@ -171,7 +175,9 @@ public final class ClusterClient {
     for (GroupMember member : known.maps().members(group)) {
       copies.put(
           member.worker(),
-          known.own().areOf(member.worker()) ? look(here) : look(member, group, key));
+          known.local().contains(member.worker())
+              ? look(here, member.worker())
+              : look(member, group, key));
     }
     return copies;
   }
@@ -184,9 +190,9 @@ public final class ClusterClient {
         .orElseGet(() -> client.explain(member.address(), group, key, LOOK_DEADLINE));
   }
 
-  private static CompletableFuture<KeyReplica> look(OwnCopy here) {
+  private static CompletableFuture<KeyReplica> look(OwnCopy here, int worker) {
     try {
-      return CompletableFuture.completedFuture(here.look());
+      return CompletableFuture.completedFuture(here.look(worker));
     } catch (KittenException | IOException e) {
       return CompletableFuture.failedFuture(e);
     }

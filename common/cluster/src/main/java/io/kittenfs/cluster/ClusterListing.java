@@ -3,6 +3,7 @@ package io.kittenfs.cluster;
 import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.KeyListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
@@ -25,7 +26,7 @@ import java.util.concurrent.CompletionException;
  * While slots move, pages are fetched again from after the last returned key, until each slot was
  * in one of them, and merged slot by slot. The list is not a snapshot. Used by one thread.
  */
-public final class ClusterListing {
+public final class ClusterListing implements KeyListing {
   private static final int NOBODY = -1;
 
   private final PageSource source;
@@ -42,11 +43,7 @@ public final class ClusterListing {
     this.last = after;
   }
 
-  /**
-   * The next key or prefix, or empty at the end.
-   *
-   * @throws KittenException UNAVAILABLE naming the group or worker whose keys are missing
-   */
+  @Override
   public Optional<ListedKey> next() {
     while (true) {
       if (groups == null) {

@@ -89,7 +89,8 @@ final class FirstAttempt {
   }
 
   private boolean isToBeAvoided(SlotRoute route) {
-    return known.own().areOf(route.leader()) || known.isSilent(route.leader(), route.address());
+    return known.local().contains(route.leader())
+        || known.isSilent(route.leader(), route.address());
   }
 
   /** One running request. */

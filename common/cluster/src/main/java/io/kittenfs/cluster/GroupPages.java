@@ -155,8 +155,8 @@ final class GroupPages implements PageSource {
 
   private CompletableFuture<ListingPage> page(
       GroupMember member, OptionalInt group, Optional<Key> after, Duration deadline) {
-    if (known.own().areOf(member.worker())) {
-      return ownPage(member.group(), after);
+    if (known.local().contains(member.worker())) {
+      return localPage(member, after);
     }
     Optional<Instant> since = known.downSince(member.worker(), member.address());
     if (since.isPresent()) {
@@ -167,10 +167,10 @@ final class GroupPages implements PageSource {
         .whenComplete((page, failure) -> heard(member, failure));
   }
 
-  private CompletableFuture<ListingPage> ownPage(int group, Optional<Key> after) {
+  private CompletableFuture<ListingPage> localPage(GroupMember member, Optional<Key> after) {
     try {
       return CompletableFuture.completedFuture(
-          known.own().page(group, scope, after, limit(), bytes()));
+          known.local().get(member.worker()).page(member.group(), scope, after, limit(), bytes()));
     } catch (KittenException | IOException e) {
       return CompletableFuture.failedFuture(e);
     }

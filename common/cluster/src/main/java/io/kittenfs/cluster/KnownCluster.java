@@ -25,7 +25,7 @@ final class KnownCluster {
   private final MapCache maps;
   private final NodeClient client;
   private final List<NodeAddress> others;
-  private final OwnSlots own;
+  private final LocalWorkers<?> local;
   private final UnreachableWorkers down;
   private final Lock lock = new ReentrantLock();
   private final Jitter jitter;
@@ -39,14 +39,14 @@ final class KnownCluster {
       MapCache maps,
       NodeClient client,
       List<NodeAddress> others,
-      OwnSlots own,
+      LocalWorkers<?> local,
       UnreachableWorkers down,
       Jitter jitter) {
     this.down = down;
     this.jitter = jitter;
     this.scheduler = client.http().scheduler();
     this.last = scheduler.nanoTime() - INTERVAL_NANOS;
-    this.own = own;
+    this.local = local;
     this.maps = maps;
     this.client = client;
     this.others = List.copyOf(others);
@@ -56,8 +56,8 @@ final class KnownCluster {
     return maps;
   }
 
-  OwnSlots own() {
-    return own;
+  LocalWorkers<?> local() {
+    return local;
   }
 
   UnreachableWorkers down() {
@@ -118,7 +118,7 @@ final class KnownCluster {
     maps.workers()
         .forEach(
             (index, address) -> {
-              if (!own.areOf(index)) {
+              if (!local.contains(index)) {
                 nodes.add(address);
               }
             });

@@ -52,7 +52,7 @@ final class MembersInTurn {
     if (member.leads() && !takesAnyCopy) {
       return Reluctance.LEADER;
     }
-    if (known.own().areOf(member.worker())) {
+    if (known.local().contains(member.worker())) {
       return Reluctance.THIS_NODE;
     }
     return member.leads() ? Reluctance.SPARED : Reluctance.OTHER;

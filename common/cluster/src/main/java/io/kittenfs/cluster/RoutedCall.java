@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.keys.ReplayableBody;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,7 +92,7 @@ final class RoutedCall {
     if (waitingFor != null && waitingFor != member.worker()) {
       stopWaiting();
     }
-    if (here.isPresent() && known.own().areOf(member.worker())) {
+    if (here.isPresent() && known.local().contains(member.worker())) {
       return attemptHere(member);
     }
     Optional<Instant> since = known.downSince(member.worker(), member.address());
@@ -121,12 +122,14 @@ final class RoutedCall {
 
   private AttemptResult attemptHere(GroupMember member) throws IOException {
     try {
-      here.get().answer();
+      here.get().answer(member.worker());
       return new AttemptResult.AnsweredHere();
     } catch (NotOwnerException e) {
       return new AttemptResult.NotOwner(successor(e));
     } catch (NotLeaderException e) {
       return AttemptResult.NotLeader.of(e);
+    } catch (SlotFrozenException e) {
+      return new AttemptResult.Frozen();
     } catch (KittenException e) {
       // If no other worker can answer, the refusal of this node's store is the answer.
       if (e.code() != ErrorCode.UNAVAILABLE || member.isAlone() || isBodyGone()) {

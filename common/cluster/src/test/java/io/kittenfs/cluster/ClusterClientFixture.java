@@ -59,17 +59,19 @@ abstract class ClusterClientFixture {
   final ClusterClient impatient = clientWith(Duration.ofMillis(400));
 
   ClusterClient clientWith(Duration patience) {
-    return client(OwnSlots.NONE, patience);
+    return client(new LocalWorkers<>(), patience);
   }
 
-  /** The slots of a node that is a worker itself. */
-  ClusterClient clientOf(OwnSlots own) {
-    return client(own, GenerousWaits.PATIENCE);
+  /** The client of a node that is a worker itself. */
+  ClusterClient clientOf(LocalWorker worker) {
+    LocalWorkers<LocalWorker> local = new LocalWorkers<>();
+    local.add(worker);
+    return client(local, GenerousWaits.PATIENCE);
   }
 
-  private ClusterClient client(OwnSlots own, Duration patience) {
+  private ClusterClient client(LocalWorkers<?> local, Duration patience) {
     return new ClusterClient(
-        nodes, maps, List.of(), own, down, new Jitter(new Random(1)), patience);
+        nodes, maps, List.of(), local, down, new Jitter(new Random(1)), patience);
   }
 
   @AfterEach

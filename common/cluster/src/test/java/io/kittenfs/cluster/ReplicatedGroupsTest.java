@@ -15,6 +15,7 @@ import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Problem;
+import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -41,10 +42,20 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
       "Slot " + get().slot() + " is in group " + GROUP + " on workers 0, 1, 2; ";
 
   /** The slots of a node that is worker 0, a follower. */
-  private static final OwnSlots FIRST =
-      new OwnSlots() {
+  private static final LocalWorker FIRST =
+      new LocalWorker() {
         @Override
-        public boolean areOf(int worker) {
+        public boolean answersFor(int slot) {
+          return false;
+        }
+
+        @Override
+        public KeyOperations keys(int slot) {
+          throw new NotLeaderException(GROUP, 8, OptionalInt.of(2));
+        }
+
+        @Override
+        public boolean hasIndex(int worker) {
           return worker == 0;
         }
 
@@ -389,7 +400,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
   void thisNodeKnowsWhoLeadsAGroupOfWhichItHasACopy() throws IOException {
     learn(nobody(), null);
     ClusterClient.Here here =
-        () -> {
+        worker -> {
           throw new NotLeaderException(GROUP, 8, OptionalInt.of(2));
         };
     try (NodeStream answer = clientOf(FIRST).send(put("x"), here).orElseThrow()) {
@@ -400,7 +411,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
   }
 
   /** A copy that takes no requests. */
-  private static void refuse() {
+  private static void refuse(int worker) {
     throw new KittenException(ErrorCode.UNAVAILABLE, "The log stopped.");
   }
 

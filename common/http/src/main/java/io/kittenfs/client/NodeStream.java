@@ -1,9 +1,12 @@
 package io.kittenfs.client;
 
 import java.io.Closeable;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.eclipse.jetty.client.Response;
@@ -34,6 +37,17 @@ public final class NodeStream implements Closeable {
   /** The bytes; closing it closes this. */
   public InputStream body() {
     return body;
+  }
+
+  /** The same as a channel. */
+  public ReadableByteChannel channel() {
+    return Channels.newChannel(
+        new FilterInputStream(body) {
+          @Override
+          public void close() {
+            NodeStream.this.close();
+          }
+        });
   }
 
   /**
@@ -82,13 +96,9 @@ public final class NodeStream implements Closeable {
     return response.getHeaders().get(name);
   }
 
-  /**
-   * Idempotent; drops the connection when much of the body was not read.
-   *
-   * @throws IOException never in practice
-   */
+  /** Idempotent; drops the connection when much of the body was not read. */
   @Override
-  public void close() throws IOException {
+  public void close() {
     if (isClosed) {
       return;
     }

@@ -8,13 +8,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * One request and the response to it, as far as routes need them. Keeps routes independent of the
  * server that runs them. Used by one thread at a time.
  */
-public interface Exchange {
+public interface Exchange extends RequestHeaders {
   /** The method in the request line, such as {@code GET}. */
   String method();
 
@@ -47,17 +46,8 @@ public interface Exchange {
     return Integer.parseInt(text);
   }
 
-  /** The values of every header field of this name, in their order; empty when there is none. */
-  List<String> headers(String name);
-
   /** The names of all header fields of the request. */
   List<String> headerNames();
-
-  /** The value of the first header field of this name. */
-  default Optional<String> header(String name) {
-    List<String> values = headers(name);
-    return values.isEmpty() ? Optional.empty() : Optional.of(values.get(0));
-  }
 
   /** The IP address from which the request came: that of a client, or of a proxy in front. */
   String remoteAddress();

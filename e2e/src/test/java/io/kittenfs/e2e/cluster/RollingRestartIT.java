@@ -12,8 +12,8 @@ import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.KvRequest;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
-import io.kittenfs.cluster.OwnSlots;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.keys.ReplayableBody;
@@ -62,7 +62,7 @@ class RollingRestartIT {
         nodes,
         new MapCache(),
         List.of(NodeAddress.ofMaster(NodeUrl.parse(master.url("")))),
-        OwnSlots.NONE,
+        new LocalWorkers<>(),
         new UnreachableWorkers(
             InstantSource.system(), worker -> Optional.empty(), ClusterClient.TIMEOUT),
         new Jitter(new Random(1)));

@@ -9,6 +9,7 @@ import io.kittenfs.http.request.BodySource;
 import io.kittenfs.http.request.FormField;
 import io.kittenfs.http.request.LimitedOutput;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.kv.MultipartValue;
 import io.kittenfs.kv.PutHead;
 import io.kittenfs.model.Key;
@@ -81,7 +82,7 @@ public final class BodyRules {
   public RepresentationFields read(
       Exchange exchange, PutHead head, Key key, BodySource body, ValueWriter writer)
       throws IOException {
-    RepresentationFields fields = head.fields();
+    RepresentationFields fields = head.options().fields();
     String contentType = fields.contentType().orElse("");
     try (DigestCheck digests = new DigestCheck(head, cores)) {
       GuessedType guess = new GuessedType(writer);
@@ -92,27 +93,26 @@ public final class BodyRules {
             case MediaTypes.FORM -> readForm(exchange, checked, out, guess, writer);
             case MediaTypes.MULTIPART -> MultipartValue.read(checked.open(), contentType, out);
             default -> {
-              refuseTooLarge(exchange, writer);
+              refuseTooLarge(exchange.contentLength(), writer);
               copy(exchange, checked.open(), out);
-              yield head.isRaw() ? typed(head).contentType() : fields.contentType();
+              yield fields.contentType();
             }
           };
       return digests.verify(fields.withType(type.orElseGet(() -> guess.of(key.text()))));
     }
   }
 
-  /** Writes parts into one value, as {@link #read} does with a raw body. */
-  RepresentationFields join(PutHead head, JoinedParts parts, ValueWriter writer)
+  /** As {@link #read}, for a body that is the value. */
+  RepresentationFields write(Key key, PutHead head, ReplayableBody body, ValueWriter writer)
       throws IOException {
+    refuseTooLarge(body.contentLength(), writer);
+    RepresentationFields fields = head.options().fields();
     try (DigestCheck digests = new DigestCheck(head, cores)) {
-      parts.writeTo(digests.value(new LimitedOutput(writer, maximumBytes)));
-      return digests.verify(typed(head));
+      GuessedType guess = new GuessedType(writer);
+      body.writeTo(digests.value(new LimitedOutput(guess, maximumBytes)));
+      return digests.verify(
+          fields.withType(fields.contentType().orElseGet(() -> guess.of(key.text()))));
     }
-  }
-
-  private static RepresentationFields typed(PutHead head) {
-    RepresentationFields fields = head.fields();
-    return fields.contentType().isPresent() ? fields : fields.withType(MediaTypes.BYTES);
   }
 
   /** Reads an urlencoded form; returns the type of its value, if known. */
@@ -136,7 +136,7 @@ public final class BodyRules {
       whole.skipNBytes(FILE_FIELD.length());
       return Optional.of(guess.of(importFile(whole, directory, out)));
     }
-    refuseTooLarge(exchange, writer);
+    refuseTooLarge(exchange.contentLength(), writer);
     copy(exchange, whole, out);
     return Optional.empty();
   }
@@ -159,11 +159,11 @@ public final class BodyRules {
     return name;
   }
 
-  private void refuseTooLarge(Exchange exchange, ValueWriter writer) {
-    if (exchange.contentLength() > maximumBytes) {
+  private void refuseTooLarge(long length, ValueWriter writer) {
+    if (length > maximumBytes) {
       throw LimitedOutput.tooLarge(maximumBytes);
     }
-    writer.expect(exchange.contentLength());
+    writer.expect(length);
   }
 
   /**

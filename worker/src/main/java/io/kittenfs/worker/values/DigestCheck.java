@@ -36,7 +36,7 @@ final class DigestCheck implements AutoCloseable {
   DigestCheck(PutHead head, Semaphore cores) {
     this.cores = cores;
     this.claims = head.digests();
-    this.wantsMd5 = head.wantsMd5();
+    this.wantsMd5 = head.options().wantsMd5();
   }
 
   /** Wraps the body to compute its digests. It must be read to its end. */

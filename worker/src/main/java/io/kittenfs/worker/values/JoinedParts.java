@@ -2,6 +2,7 @@ package io.kittenfs.worker.values;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
@@ -11,13 +12,27 @@ import java.io.OutputStream;
 import java.util.List;
 
 /** Values of a store that become one, in their order. */
-record JoinedParts(Store store, List<ValuePart> parts) {
+final class JoinedParts extends ReplayableBody {
+  private final Store store;
+  private final List<ValuePart> parts;
+
+  JoinedParts(Store store, List<ValuePart> parts) {
+    this.store = store;
+    this.parts = parts;
+  }
+
+  @Override
+  public long contentLength() {
+    return -1;
+  }
+
   /**
    * Writes all of them.
    *
    * @throws KittenException UNAVAILABLE when one has changed or is gone
    */
-  void writeTo(OutputStream out) throws IOException {
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
     for (ValuePart part : parts) {
       try (OpenValue value = store.get(Key.of(part.key())).orElseThrow(() -> changed(part))) {
         if (!value.metadata().etag().equals(part.etag())) {

@@ -7,8 +7,8 @@ import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
-import io.kittenfs.cluster.OwnSlots;
 import io.kittenfs.cluster.StandInWorker;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
@@ -23,9 +23,9 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
+import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
-import io.kittenfs.kv.Values;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -81,27 +81,29 @@ class KeysOfReplicatedGroupsTest {
     return worker;
   }
 
-  private RawClient nodeWith(OwnSlots own, Optional<KeysHere> here) {
+  private RawClient nodeWith(KeysHere... workers) {
+    LocalWorkers<KeysHere> local = new LocalWorkers<>();
+    List.of(workers).forEach(local::add);
     UnreachableWorkers down =
         new UnreachableWorkers(
             InstantSource.system(),
             index -> Optional.ofNullable(saidToBeDown.get(index)),
             ClusterClient.TIMEOUT);
     ClusterClient client =
-        new ClusterClient(nodes, maps, List.of(), own, down, new Jitter(new Random(1)));
+        new ClusterClient(nodes, maps, List.of(), local, down, new Jitter(new Random(1)));
     HttpService service =
         HttpService.start(
             LoopbackSettings.anyPort(),
             () -> NodeIdentity.ofMaster(Optional.empty()),
             routes ->
-                new KvRoutes(client, here, InstantSource.system(), new SystemScheduler())
+                new KvRoutes(client, local, InstantSource.system(), new SystemScheduler())
                     .addTo(routes));
     running.add(0, service);
     return new RawClient(service.port());
   }
 
   private RawClient nodeWithoutCopy() {
-    return nodeWith(OwnSlots.NONE, Optional.empty());
+    return nodeWith();
   }
 
   /** Three workers have all slots, and this one leads. */
@@ -196,23 +198,24 @@ class KeysOfReplicatedGroupsTest {
     assertThat(now.requests).hasSize(2);
   }
 
-  /** A node that is worker 0, with a copy of a group that another worker leads. */
-  private static final OwnSlots FIRST =
-      new OwnSlots() {
-        @Override
-        public boolean areOf(int worker) {
-          return worker == 0;
-        }
+  /** Worker 0 with this copy of every slot, which serves no stale reads and explains nothing. */
+  private record OneCopy(boolean answers, ValueRoutes copy) implements KeysHere {
+    @Override
+    public boolean hasIndex(int worker) {
+      return worker == 0;
+    }
 
-        @Override
-        public ListingPage page(
-            int group, ListScope scope, Optional<Key> after, int limit, long bytes) {
-          throw new NotLeaderException(group, 8, OptionalInt.of(1));
-        }
-      };
+    @Override
+    public KeyOperations keys(int slot) {
+      return values(slot).keys();
+    }
 
-  /** A node with this copy of every slot, which serves no stale reads and explains nothing. */
-  private record OneCopy(boolean answers, Values copy) implements KeysHere {
+    @Override
+    public ListingPage page(
+        int group, ListScope scope, Optional<Key> after, int limit, long bytes) {
+      throw new NotLeaderException(group, 8, OptionalInt.of(1));
+    }
+
     @Override
     public boolean answersFor(int slot) {
       return answers;
@@ -224,7 +227,7 @@ class KeysOfReplicatedGroupsTest {
     }
 
     @Override
-    public Values values(int slot) {
+    public ValueRoutes values(int slot) {
       if (copy == null) {
         throw new NotOwnerException(slot, 0, OptionalInt.empty());
       }
@@ -253,7 +256,7 @@ class KeysOfReplicatedGroupsTest {
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
     KeysHere here = new OneCopy(true, following);
-    RawClient client = nodeWith(FIRST, Optional.of(here));
+    RawClient client = nodeWith(here);
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
     assertThat(client.send("GET", "/kv/mood").status()).isEqualTo(200);
@@ -273,7 +276,7 @@ class KeysOfReplicatedGroupsTest {
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
     KeysHere here = new OneCopy(true, stopped);
-    RawClient client = nodeWith(FIRST, Optional.of(here));
+    RawClient client = nodeWith(here);
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
     assertThat(client.send("GET", "/kv/mood").status()).isEqualTo(200);
@@ -288,7 +291,7 @@ class KeysOfReplicatedGroupsTest {
     StandInWorker leader = worker(StandInWorker.owner());
     learn(0, NOBODY, leader.address(), NOBODY);
     KeysHere here = new OneCopy(false, null);
-    RawClient client = nodeWith(FIRST, Optional.of(here));
+    RawClient client = nodeWith(here);
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
   }

@@ -4,11 +4,9 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Exchange;
-import io.kittenfs.model.Metadata;
+import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.model.Precondition;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,53 +24,9 @@ public final class Conditions {
 
   private Conditions() {}
 
-  /** The result of checking a read's conditions against the current value. */
-  public enum Verdict {
-    /** Answer with the value. */
-    SEND,
-    /** The client has it: 304. */
-    NOT_MODIFIED,
-    /** A condition does not hold: 412. */
-    FAILED
-  }
-
   /** Formats a time as an HTTP date, which has whole seconds. */
   public static String httpDate(Instant time) {
     return DateGenerator.formatDate(time);
-  }
-
-  /**
-   * Checks the conditions of a GET or HEAD, in the order of RFC 9110, section 13.2.2.
-   *
-   * @throws KittenException INVALID_REQUEST when a list of entity tags is malformed
-   */
-  public static Verdict ofRead(Exchange exchange, Metadata present) {
-    Optional<EntityTags> match = EntityTags.of(exchange, "If-Match");
-    Optional<EntityTags> noneMatch = EntityTags.of(exchange, "If-None-Match");
-    Instant modified = present.modified().truncatedTo(ChronoUnit.SECONDS);
-    boolean failed =
-        match.isPresent()
-            ? !match.get().matchStrongly(present::isTagged)
-            : date(exchange, "If-Unmodified-Since").filter(modified::isAfter).isPresent();
-    if (failed) {
-      return Verdict.FAILED;
-    }
-    boolean known =
-        noneMatch.isPresent()
-            ? noneMatch.get().matchWeakly(present::isTagged)
-            : date(exchange, "If-Modified-Since")
-                .filter(since -> !modified.isAfter(since))
-                .isPresent();
-    return known ? Verdict.NOT_MODIFIED : Verdict.SEND;
-  }
-
-  /**
-   * Whether If-Range lets a GET have the range that it asks for. A date in If-Range never does: two
-   * values may have been stored within its second, and half of each would be neither.
-   */
-  public static boolean rangeCounts(Exchange exchange, Metadata present) {
-    List<String> fields = exchange.headers("If-Range");
-    return fields.isEmpty() || (fields.size() == 1 && present.isTagged(fields.get(0)));
   }
 
   /**
@@ -81,9 +35,9 @@ public final class Conditions {
    * @throws KittenException INVALID_REQUEST when it is malformed, contradicts itself or cannot be
    *     checked
    */
-  public static Precondition ofPut(Exchange exchange) {
-    Optional<EntityTags> noneMatch = EntityTags.of(exchange, "If-None-Match");
-    Precondition match = ofMatch(exchange);
+  public static Precondition ofPut(RequestHeaders request) {
+    Optional<EntityTags> noneMatch = EntityTags.of(request, "If-None-Match");
+    Precondition match = ofMatch(request);
     if (noneMatch.isEmpty()) {
       return match;
     }
@@ -103,10 +57,10 @@ public final class Conditions {
    *
    * @throws KittenException as {@link #ofPut}
    */
-  public static List<Map.Entry<String, String>> headers(Exchange exchange) {
-    Precondition unused = ofPut(exchange);
+  public static List<Map.Entry<String, String>> headers(RequestHeaders request) {
+    Precondition unused = ofPut(request);
     return Stream.of("If-Match", "If-None-Match")
-        .flatMap(name -> exchange.headers(name).stream().map(value -> Map.entry(name, value)))
+        .flatMap(name -> request.headers(name).stream().map(value -> Map.entry(name, value)))
         .toList();
   }
 
@@ -115,14 +69,13 @@ public final class Conditions {
    *
    * @throws KittenException INVALID_REQUEST when it is malformed or cannot be checked
    */
-  public static Precondition ofChange(Exchange exchange) {
-    if (exchange.header("If-None-Match").isPresent()) {
+  public static Precondition ofChange(RequestHeaders request) {
+    if (request.header("If-None-Match").isPresent()) {
       throw invalid(
-          "If-None-Match is not supported on "
-              + exchange.method()
-              + ". Use If-Match with the ETag of the value.");
+          "If-None-Match is not supported on DELETE and PATCH. Use If-Match with the ETag of the"
+              + " value.");
     }
-    return ofMatch(exchange);
+    return ofMatch(request);
   }
 
   /**
@@ -130,9 +83,9 @@ public final class Conditions {
    *
    * @throws KittenException INVALID_REQUEST when there is one
    */
-  public static void refuse(Exchange exchange) {
+  public static void refuse(RequestHeaders request) {
     for (String name : List.of("If-Match", "If-None-Match", "If-Unmodified-Since")) {
-      if (exchange.header(name).isPresent()) {
+      if (request.header(name).isPresent()) {
         throw invalid(
             name
                 + " cannot be checked here: the request is not about one value. Nothing was done.");
@@ -140,13 +93,13 @@ public final class Conditions {
     }
   }
 
-  private static Precondition ofMatch(Exchange exchange) {
-    if (exchange.header("If-Unmodified-Since").isPresent()) {
+  private static Precondition ofMatch(RequestHeaders request) {
+    if (request.header("If-Unmodified-Since").isPresent()) {
       throw invalid(
           "If-Unmodified-Since cannot be checked here: a second is too coarse. Use If-Match with"
               + " the value's ETag.");
     }
-    return EntityTags.of(exchange, "If-Match")
+    return EntityTags.of(request, "If-Match")
         .map(Conditions::ofMatch)
         .orElseGet(Precondition.None::new);
   }
@@ -168,8 +121,8 @@ public final class Conditions {
    * Parses a date in one of the three HTTP forms (RFC 9110, section 5.6.7). Any other, such as one
    * with another time zone, is ignored (section 13.1.3).
    */
-  public static Optional<Instant> date(Exchange exchange, String header) {
-    return exchange
+  public static Optional<Instant> date(RequestHeaders request, String header) {
+    return request
         .header(header)
         .map(String::strip)
         .filter(text -> DATE.matcher(text).matches())

@@ -3,7 +3,7 @@ package io.kittenfs.http.request;
 import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Exchange;
+import io.kittenfs.http.RequestHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +32,8 @@ public record EntityTags(boolean any, List<String> tags) {
    * @return empty when the request has no such header field
    * @throws KittenException INVALID_REQUEST when it is malformed
    */
-  public static Optional<EntityTags> of(Exchange exchange, String header) {
-    List<String> fields = exchange.headers(header);
+  public static Optional<EntityTags> of(RequestHeaders request, String header) {
+    List<String> fields = request.headers(header);
     if (fields.isEmpty()) {
       return Optional.empty();
     }
@@ -65,6 +65,11 @@ public record EntityTags(boolean any, List<String> tags) {
 
   private static KittenException malformed(String header) {
     return invalid(header + " must be * or a list of ETags in double quotes, such as \"4f2a\".");
+  }
+
+  /** These tags as the value of a header field. */
+  public String text() {
+    return any ? "*" : String.join(", ", tags);
   }
 
   /** The tags that can be equal to another by the strong comparison. */

@@ -5,6 +5,7 @@ import io.kittenfs.store.record.InlineValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 
@@ -23,6 +24,11 @@ public record OpenInlineValue(Metadata metadata, InlineValue value) implements O
   public ReadableByteChannel read(long offset, long length) {
     return Channels.newChannel(
         new ByteArrayInputStream(value.array(), value.offset() + (int) offset, (int) length));
+  }
+
+  /** The same part without a copy. It must not be changed. */
+  public ByteBuffer buffer(long offset, long length) {
+    return ByteBuffer.wrap(value.array(), value.offset() + (int) offset, (int) length);
   }
 
   @Override

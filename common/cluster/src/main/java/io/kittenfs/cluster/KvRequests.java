@@ -1,0 +1,121 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.ValuePart;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The requests by which the operations of {@link KeyOperations} reach another node. */
+final class KvRequests {
+  private KvRequests() {}
+
+  static KvRequest get(Key key, ReadOptions options) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    options.ifMatch().ifPresent(tags -> headers.put("If-Match", tags.text()));
+    options.ifNoneMatch().ifPresent(tags -> headers.put("If-None-Match", tags.text()));
+    options
+        .ifModifiedSince()
+        .ifPresent(time -> headers.put("If-Modified-Since", Conditions.httpDate(time)));
+    options
+        .ifUnmodifiedSince()
+        .ifPresent(time -> headers.put("If-Unmodified-Since", Conditions.httpDate(time)));
+    options.range().ifPresent(range -> headers.put("Range", range));
+    options.ifRange().ifPresent(tag -> headers.put("If-Range", tag));
+    return request(options.wantsContent() ? "GET" : "HEAD", key, Map.of(), headers);
+  }
+
+  /** Without its body. */
+  static KvRequest put(Key key, PutOptions options) {
+    return request("PUT", key, parameters(options), headers(options));
+  }
+
+  static KvRequest join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+    Map<String, String> parameters = parameters(options);
+    parameters.put(KvProtocol.JOINED, "true");
+    return request("PUT", key, parameters, headers(options)).withBody(new PartList(parts, bytes));
+  }
+
+  static KvRequest delete(Key key, ChangeOptions options, boolean forever) {
+    return request(
+        "DELETE", key, forever ? Map.of(KvProtocol.FOREVER, "true") : Map.of(), headers(options));
+  }
+
+  static KvRequest touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
+    return request(
+        "PATCH", key, Map.of(KvProtocol.TTL, text(ttl.orElse(Duration.ZERO))), headers(options));
+  }
+
+  static KvRequest undo(Key key, ChangeOptions options) {
+    return request("PATCH", key, Map.of(KvProtocol.UNDO, "true"), headers(options));
+  }
+
+  private static KvRequest request(
+      String method, Key key, Map<String, String> parameters, Map<String, String> headers) {
+    return KvRequest.of(method, key, parameters, List.copyOf(headers.entrySet()));
+  }
+
+  private static Map<String, String> parameters(PutOptions options) {
+    Map<String, String> parameters = new HashMap<>();
+    options.ttl().ifPresent(ttl -> parameters.put(KvProtocol.TTL, text(ttl)));
+    options
+        .times()
+        .modified()
+        .ifPresent(time -> parameters.put(KvProtocol.MODIFIED_AT, time.toString()));
+    options
+        .times()
+        .expires()
+        .ifPresent(time -> parameters.put(KvProtocol.EXPIRES_AT, time.toString()));
+    return parameters;
+  }
+
+  /** In seconds if possible: the number has nine digits at most. */
+  private static String text(Duration ttl) {
+    return ttl.toMillisPart() == 0 ? Long.toString(ttl.toSeconds()) : ttl.toMillis() + "ms";
+  }
+
+  private static Map<String, String> headers(PutOptions options) {
+    Map<String, String> headers = headers(options.change());
+    headers.putAll(options.fields().values());
+    // Without a type the body cannot be taken for a form, and the owner guesses one.
+    options.fields().contentType().ifPresent(type -> headers.put(KvProtocol.RAW_BODY, "raw"));
+    options
+        .digest()
+        .ifPresent(digest -> headers.put(ValueHeaders.DIGEST, Metadata.reprDigestOf(digest)));
+    if (options.wantsMd5()) {
+      headers.put(RepresentationFields.MD5, "wanted");
+    }
+    return headers;
+  }
+
+  private static Map<String, String> headers(ChangeOptions options) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    if (options.condition() instanceof Precondition.Absent) {
+      headers.put("If-None-Match", "*");
+    } else if (options.condition() instanceof Precondition.Present) {
+      headers.put("If-Match", "*");
+    } else if (options.condition() instanceof Precondition.Matches matches) {
+      headers.put("If-Match", String.join(", ", matches.etags()));
+    }
+    options.idempotencyKey().ifPresent(key -> headers.put(KvProtocol.ONCE, key.text()));
+    options
+        .idempotencyKey()
+        .flatMap(IdempotencyKey::fingerprint)
+        .ifPresent(text -> headers.put(KvProtocol.FINGERPRINT, text));
+    return headers;
+  }
+}

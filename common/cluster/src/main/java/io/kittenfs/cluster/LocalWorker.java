@@ -1,0 +1,35 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.ListingPage;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * A worker in this process, whose cluster keys are used without HTTP. Safe for use by many threads.
+ */
+public interface LocalWorker {
+  /** Whether it is the worker with this index. */
+  boolean hasIndex(int worker);
+
+  /** Whether it answers for a slot, as far as it knows without waiting. */
+  boolean answersFor(int slot);
+
+  /** The keys of a slot in its store. They throw as a {@link ClusterClient.Here} does. */
+  KeyOperations keys(int slot);
+
+  /**
+   * Some of the keys of a group, in order.
+   *
+   * @param group the id of a group of which it is a member
+   * @param after only keys after this one
+   * @param limit how many at most
+   * @param bytes how many bytes the keys may take
+   * @throws io.kittenfs.error.NotLeaderException when another member leads the group
+   * @throws io.kittenfs.error.KittenException UNAVAILABLE while its store is closed, or not here
+   */
+  ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
+      throws IOException;
+}

@@ -1,0 +1,65 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Key;
+import java.io.Closeable;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+
+/**
+ * The workers that run in this process. All nodes of {@code kittenfs serve} share them; a master by
+ * itself has none. Safe for use by many threads.
+ *
+ * @param <W> what its users need of a worker
+ */
+public final class LocalWorkers<W extends LocalWorker> {
+  private final List<W> workers = new CopyOnWriteArrayList<>();
+
+  /** Adds a worker until the result is closed. */
+  public Closeable add(W worker) {
+    workers.add(worker);
+    return () -> workers.remove(worker);
+  }
+
+  /** The worker with this index, if it is here. */
+  public Optional<W> withIndex(int index) {
+    return find(worker -> worker.hasIndex(index));
+  }
+
+  /** Whether the worker with this index is here. */
+  public boolean contains(int index) {
+    return withIndex(index).isPresent();
+  }
+
+  /**
+   * The worker with this index, which was here a moment ago.
+   *
+   * @throws KittenException UNAVAILABLE when it has stopped since
+   */
+  public W get(int index) {
+    return withIndex(index)
+        .orElseThrow(
+            () ->
+                new KittenException(
+                    ErrorCode.UNAVAILABLE, "Worker " + index + " has stopped. Try again."));
+  }
+
+  /** The worker that answers for a key, if it is here and knows that without waiting. */
+  public Optional<W> ownerOf(Key key) {
+    int slot = key.slot();
+    return find(worker -> worker.answersFor(slot));
+  }
+
+  /** The first worker that meets a condition. */
+  public Optional<W> find(Predicate<W> condition) {
+    for (W worker : workers) {
+      if (condition.test(worker)) {
+        return Optional.of(worker);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,142 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.ProblemDocument;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.util.Promise;
+
+/**
+ * A response of a key's owner that has no value in it. The only place that turns its status into a
+ * result or an exception.
+ */
+record OwnerResponse(int status, HttpFields fields, byte[] body) {
+  /** The members of a write's response. */
+  record Written(
+      long size, String etag, Instant createdAt, Instant modifiedAt, Instant expiresAt) {}
+
+  /** Reads and closes a response. If its body breaks off, its status still holds. */
+  static OwnerResponse read(NodeStream response) {
+    byte[] body;
+    try (response) {
+      body = response.body().readNBytes(OwnerClient.LONGEST_REFUSAL);
+    } catch (IOException e) {
+      body = new byte[0];
+    }
+    return new OwnerResponse(response.status(), response.fields(), body);
+  }
+
+  /** Reads a response without a waiting thread. */
+  static CompletableFuture<OwnerResponse> read(
+      int status, HttpFields fields, Content.Source content) {
+    CompletableFuture<byte[]> body = new CompletableFuture<>();
+    Content.Source.asByteArrayAsync(
+        content, OwnerClient.LONGEST_REFUSAL, Promise.Invocable.toPromise(body));
+    return body.thenApply(bytes -> new OwnerResponse(status, fields, bytes));
+  }
+
+  /** Whether the response to a read has a value instead. */
+  static boolean hasValue(int status) {
+    return status == HttpStatus.OK_200 || status == HttpStatus.PARTIAL_CONTENT_206;
+  }
+
+  /** The result of a read. The caller closes it. */
+  static Optional<Value> value(NodeStream response) {
+    if (!hasValue(response.status())) {
+      read(response).requireMissing();
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          new Value(
+              ValueHeaders.info(response.fields()),
+              ValueHeaders.range(response.fields()),
+              response.channel(),
+              true));
+    } catch (IllegalArgumentException e) {
+      response.close();
+      throw new KittenException(
+          ErrorCode.BAD_GATEWAY, "The owner of the key sent a malformed response.", e);
+    }
+  }
+
+  /** Throws unless the key does not exist. */
+  void requireMissing() {
+    if (status == HttpStatus.NOT_MODIFIED_304) {
+      throw new NotModifiedException(ValueHeaders.validators(fields));
+    }
+    if (status != ErrorCode.NOT_FOUND.status()) {
+      throw failure();
+    }
+  }
+
+  /** Whether there was a key to change. */
+  boolean hasChanged() {
+    if (!HttpStatus.isSuccess(status)) {
+      requireMissing();
+    }
+    return HttpStatus.isSuccess(status);
+  }
+
+  /** The result of a change of a key that may be missing. */
+  Optional<WriteResult> changed() {
+    return hasChanged() ? Optional.of(written()) : Optional.empty();
+  }
+
+  /** The result of a put. */
+  WriteResult written() {
+    if (!HttpStatus.isSuccess(status)) {
+      throw failure();
+    }
+    try {
+      Written written = WireJson.read(body, Written.class);
+      return new WriteResult(
+          status == HttpStatus.CREATED_201,
+          written.etag(),
+          Optional.ofNullable(fields.get(RepresentationFields.MD5)),
+          written.size(),
+          written.createdAt(),
+          written.modifiedAt(),
+          Optional.ofNullable(written.expiresAt()));
+    } catch (IOException e) {
+      throw new KittenException(
+          ErrorCode.OUTCOME_UNKNOWN,
+          "The response of the key's owner broke off. The write may or may not have been stored:"
+              + " read the key before you try again.",
+          e);
+    }
+  }
+
+  private KittenException failure() {
+    ProblemDocument problem = ProblemDocument.parse(body);
+    String detail =
+        problem.equals(ProblemDocument.EMPTY)
+            ? "The owner of the key answered with " + status + "."
+            : problem.detail();
+    ErrorCode code = ErrorCode.ofAnswer(status, problem.reason());
+    if (code == ErrorCode.PRECONDITION_FAILED) {
+      return new PreconditionFailedException(
+          Optional.ofNullable(fields.get(HttpHeader.ETAG)), detail);
+    }
+    if (code == ErrorCode.BAD_GATEWAY) {
+      // That would promise that nothing was stored.
+      code = HttpStatus.isClientError(status) ? ErrorCode.INVALID_REQUEST : ErrorCode.INTERNAL;
+    }
+    return new KittenException(code, detail);
+  }
+}

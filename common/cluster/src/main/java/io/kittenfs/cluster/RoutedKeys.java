@@ -1,0 +1,207 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeStream;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The keys of the cluster: each operation runs on a store in this process if that has the key, and
+ * is sent to the key's owner if not. Safe for use by many threads.
+ */
+public final class RoutedKeys implements ClusterKeys {
+  private static final byte[] NO_BODY = {};
+
+  private final ClusterClient client;
+  private final LocalWorkers<?> local;
+  private final Optional<String> requestId;
+
+  /** Uses the map, the connections and the local workers of a client. */
+  public RoutedKeys(ClusterClient client) {
+    this(client, Optional.empty());
+  }
+
+  private RoutedKeys(ClusterClient client, Optional<String> requestId) {
+    this.client = client;
+    this.local = client.localWorkers();
+    this.requestId = requestId;
+  }
+
+  @Override
+  public ClusterKeys forRequest(String id) {
+    return new RoutedKeys(client, Optional.of(id));
+  }
+
+  @Override
+  public Optional<Value> get(Key key, ReadOptions options) {
+    return call(
+        store -> store.get(key, options), KvRequests.get(key, options), OwnerResponse::value);
+  }
+
+  @Override
+  public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
+    return write(
+        store -> store.put(key, options, body),
+        KvRequests.put(key, options).withBody(body),
+        OwnerResponse::written);
+  }
+
+  @Override
+  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+    return write(
+        store -> store.join(key, options, parts, bytes),
+        KvRequests.join(key, options, parts, bytes),
+        OwnerResponse::written);
+  }
+
+  @Override
+  public boolean delete(Key key, ChangeOptions options, boolean forever) {
+    return write(
+        store -> store.delete(key, options, forever),
+        KvRequests.delete(key, options, forever),
+        OwnerResponse::hasChanged);
+  }
+
+  @Override
+  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
+    return write(
+        store -> store.touch(key, options, ttl),
+        KvRequests.touch(key, options, ttl),
+        OwnerResponse::changed);
+  }
+
+  @Override
+  public Optional<WriteResult> undo(Key key, ChangeOptions options) {
+    return write(
+        store -> store.undo(key, options), KvRequests.undo(key, options), OwnerResponse::changed);
+  }
+
+  @Override
+  public KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
+    return client.list(scope, after, atMost);
+  }
+
+  private <T> T write(
+      Function<KeyOperations, T> locally, KvRequest request, Function<OwnerResponse, T> result) {
+    return call(locally, request, response -> result.apply(OwnerResponse.read(response)));
+  }
+
+  /** Runs an operation where the client finds the key, which may change between its attempts. */
+  private <T> T call(
+      Function<KeyOperations, T> locally, KvRequest request, Function<NodeStream, T> result) {
+    AtomicReference<T> localResult = new AtomicReference<>();
+    try {
+      return client
+          .send(
+              withId(request),
+              worker -> localResult.set(locally.apply(local.get(worker).keys(request.slot()))))
+          .map(result)
+          .orElseGet(localResult::get);
+    } catch (IOException | UncheckedIOException e) {
+      throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e);
+    }
+  }
+
+  private KvRequest withId(KvRequest request) {
+    return requestId.map(request::withId).orElse(request);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
+    Optional<? extends LocalWorker> owner = local.ownerOf(key);
+    if (owner.isPresent()) {
+      return tryLocally(() -> owner.get().keys(key.slot()).tryGet(key, options, receiver), false);
+    }
+    CompletableFuture<OwnerResponse> withoutValue = new CompletableFuture<>();
+    return client
+        .trySend(
+            withId(KvRequests.get(key, options)),
+            NO_BODY,
+            (status, fields, body) ->
+                OwnerResponse.hasValue(status)
+                    ? receiver
+                        .found(ValueHeaders.info(fields), ValueHeaders.range(fields), body)
+                        .thenApply(done -> true)
+                    : OwnerResponse.read(status, fields, body).thenApply(withoutValue::complete))
+        .thenCompose(
+            isAnswered -> {
+              if (!withoutValue.isDone()) {
+                return CompletableFuture.completedFuture(isAnswered);
+              }
+              withoutValue.join().requireMissing();
+              return receiver.missing().thenApply(done -> true);
+            });
+  }
+
+  @Override
+  public CompletableFuture<Optional<WriteResult>> tryPut(
+      Key key, PutOptions options, byte[] value) {
+    Optional<? extends LocalWorker> owner = local.ownerOf(key);
+    if (owner.isPresent()) {
+      return tryLocally(
+          () -> owner.get().keys(key.slot()).tryPut(key, options, value), Optional.empty());
+    }
+    CompletableFuture<OwnerResponse> response = new CompletableFuture<>();
+    return client
+        .trySend(
+            withId(KvRequests.put(key, options)),
+            value,
+            (status, fields, body) ->
+                OwnerResponse.read(status, fields, body).thenApply(response::complete))
+        .thenApply(
+            isAnswered -> isAnswered ? Optional.of(response.join().written()) : Optional.empty());
+  }
+
+  /**
+   * Runs an operation that does not block.
+   *
+   * @param needsThread the result if waiting, or another worker, may help
+   */
+  private static <T> CompletableFuture<T> tryLocally(
+      Supplier<CompletableFuture<T>> operation, T needsThread) {
+    CompletableFuture<T> result;
+    try {
+      result = operation.get();
+    } catch (KittenException | NotModifiedException e) {
+      result = CompletableFuture.failedFuture(e);
+    }
+    return result.exceptionallyCompose(
+        failure ->
+            isTemporary(failure)
+                ? CompletableFuture.completedFuture(needsThread)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  private static boolean isTemporary(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof KittenException refusal
+        && switch (refusal.code()) {
+          case NOT_OWNER, NOT_LEADER, SLOT_FROZEN, UNAVAILABLE, DISK_FULL -> true;
+          default -> false;
+        };
+  }
+}

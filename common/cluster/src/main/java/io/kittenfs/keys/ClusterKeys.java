@@ -1,0 +1,24 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import java.util.Optional;
+
+/**
+ * The keys of the cluster, linearizable, wherever they are stored. Safe for use by many threads.
+ */
+public interface ClusterKeys extends KeyOperations {
+  /**
+   * Lists keys in order.
+   *
+   * @param after only keys after this one; if it stands for all keys with that beginning, only keys
+   *     after all of those
+   * @param atMost roughly how many keys are wanted, so that no more are fetched
+   */
+  KeyListing list(ListScope scope, Optional<Key> after, int atMost);
+
+  /**
+   * The same keys for one request of a client, whose id then appears in the logs of other nodes.
+   */
+  ClusterKeys forRequest(String requestId);
+}

@@ -1,0 +1,56 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.EntityTags;
+import io.kittenfs.model.Key;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Stored values, one after the other, as the body of a copy. They are read anew each time it is
+ * sent, and must still be those that were chosen. Used by one thread.
+ */
+public final class CopiedValues extends ReplayableBody {
+  private final KeyOperations keys;
+  private final List<Source> sources = new ArrayList<>();
+  private long length;
+
+  private record Source(Key key, ReadOptions options) {}
+
+  /** Begins without values. */
+  public CopiedValues(KeyOperations keys) {
+    this.keys = keys;
+  }
+
+  /** Adds a whole value, which is checked against its digest as it is read. */
+  public CopiedValues add(Key key, String etag, long size) {
+    return add(key, etag, ReadOptions.NONE, size);
+  }
+
+  /** Adds a part of a value. */
+  public CopiedValues add(Key key, String etag, ByteRange.Part part) {
+    return add(key, etag, ReadOptions.NONE.withRange(part), part.length());
+  }
+
+  private CopiedValues add(Key key, String etag, ReadOptions options, long bytes) {
+    sources.add(new Source(key, options.matching(new EntityTags(false, List.of(etag)))));
+    length += bytes;
+    return this;
+  }
+
+  @Override
+  public long contentLength() {
+    return length;
+  }
+
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    for (Source source : sources) {
+      try (Value value = CopySteps.openSource(keys, source.key(), source.options())) {
+        value.writeTo(out, cause -> CopySteps.unreadable(source.key(), cause));
+      }
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import java.util.Optional;
+
+/** The steps that copies of keys have in all protocols. */
+public final class CopySteps {
+  /** No value has the version 0. */
+  private static final Precondition NEVER = Precondition.matching("\"0\"");
+
+  private CopySteps() {}
+
+  /**
+   * Describes the source of a copy.
+   *
+   * @throws KittenException NOT_FOUND or PRECONDITION_FAILED, which name it
+   */
+  public static ValueInfo source(KeyOperations keys, Key key, ReadOptions conditions) {
+    try (Value value = openSource(keys, key, conditions.withoutContent())) {
+      return value.info();
+    }
+  }
+
+  /** Its failures must not look like those of the target. */
+  static Value openSource(KeyOperations keys, Key key, ReadOptions options) {
+    Optional<Value> found;
+    try {
+      found = keys.get(key, options);
+    } catch (PreconditionFailedException e) {
+      throw new KittenException(
+          ErrorCode.PRECONDITION_FAILED,
+          "The key " + key + " has another value now. Nothing was stored.",
+          e);
+    } catch (NotModifiedException e) {
+      throw new KittenException(
+          ErrorCode.PRECONDITION_FAILED,
+          "The key " + key + " has not changed. Nothing was stored.",
+          e);
+    } catch (KittenException e) {
+      throw e.code() == ErrorCode.INTERNAL ? unreadable(key, e) : e;
+    }
+    return found.orElseThrow(
+        () ->
+            new KittenException(
+                ErrorCode.NOT_FOUND,
+                "There is no value under the key " + key + " to copy. Nothing was stored."));
+  }
+
+  static KittenException unreadable(Key key, Exception cause) {
+    return new KittenException(
+        ErrorCode.BAD_GATEWAY,
+        "Reading the key " + key + " failed during the copy. Nothing was stored; try again.",
+        cause);
+  }
+
+  /**
+   * The result of an earlier attempt of a copy, whose source has changed since. Stores nothing: it
+   * repeats the write under a condition that never holds.
+   *
+   * @param failure of this attempt; thrown unless an earlier one succeeded
+   */
+  public static WriteResult earlierResult(
+      KeyOperations keys, Key target, ChangeOptions change, KittenException failure) {
+    boolean hasChanged =
+        failure.code() == ErrorCode.NOT_FOUND || failure.code() == ErrorCode.PRECONDITION_FAILED;
+    if (!hasChanged || change.idempotencyKey().isEmpty()) {
+      throw failure;
+    }
+    try {
+      return keys.put(
+          target,
+          PutOptions.of(RepresentationFields.NONE).with(change.when(NEVER)),
+          ReplayableBody.of(new byte[0]));
+    } catch (PreconditionFailedException e) {
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.model.Key;
+import io.kittenfs.wire.ValuePart;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Reads and changes single keys. A missing key is a result, never an exception. Every failure is a
+ * {@link KittenException} with the code and the explanation of the key's owner: after
+ * OUTCOME_UNKNOWN and INTERNAL a write may have been stored, after any other code it was not. A
+ * condition that does not hold is a {@link PreconditionFailedException}. Safe for use by many
+ * threads.
+ */
+public interface KeyOperations {
+  /**
+   * Opens the value of a key. The caller closes it.
+   *
+   * @throws NotModifiedException if the options say that the caller has this value
+   */
+  Optional<Value> get(Key key, ReadOptions options);
+
+  /** Describes the value of a key. */
+  default Optional<ValueInfo> head(Key key) {
+    return head(key, ReadOptions.NONE);
+  }
+
+  /** The same under the conditions of {@link #get}. */
+  default Optional<ValueInfo> head(Key key, ReadOptions options) {
+    Optional<Value> found = get(key, options.withoutContent());
+    found.ifPresent(Value::close);
+    return found.map(Value::info);
+  }
+
+  /** Stores a value. Also throws what the body throws, and then stores nothing. */
+  WriteResult put(Key key, PutOptions options, ReplayableBody body);
+
+  /**
+   * Stores values of the key's slot, one after the other, as one value.
+   *
+   * @param options with a content type
+   * @param bytes the size of all parts together
+   * @throws KittenException UNAVAILABLE when a part has changed or is gone
+   */
+  WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes);
+
+  /**
+   * Deletes a key, and returns whether there was one.
+   *
+   * @param forever whether no value of it is kept for {@link #undo}
+   */
+  boolean delete(Key key, ChangeOptions options, boolean forever);
+
+  /**
+   * Sets the time to live of a key, if there is one.
+   *
+   * @param ttl empty for never
+   */
+  Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl);
+
+  /** Brings back the value that a key had before it was last deleted or replaced, if it is kept. */
+  Optional<WriteResult> undo(Key key, ChangeOptions options);
+
+  /**
+   * As {@link #get}, without blocking.
+   *
+   * @return completes with true once the receiver has the result, or with false if the caller must
+   *     use {@link #get}. Fails as that does, or as the receiver does
+   */
+  CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver);
+
+  /**
+   * As {@link #put}, without blocking. What follows the result must not block either.
+   *
+   * @return completes empty if nothing happened, and the caller must use {@link #put}. Fails as
+   *     that does
+   */
+  CompletableFuture<Optional<WriteResult>> tryPut(Key key, PutOptions options, byte[] value);
+}

@@ -1,0 +1,75 @@
+package io.kittenfs.keys;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.RepresentationFields;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How a value is stored.
+ *
+ * @param fields stored with the value; without a type, the owner guesses one from key and content
+ * @param wantsMd5 whether to store the MD5 of the value with it
+ * @param ttl the time after which the key expires; empty for never
+ * @param digest the SHA-256 that the value must have
+ */
+public record PutOptions(
+    ChangeOptions change,
+    RepresentationFields fields,
+    boolean wantsMd5,
+    Optional<Duration> ttl,
+    GivenTimes times,
+    Optional<HashCode> digest) {
+  /**
+   * For a value with these fields. If they have an MD5, it is computed anew.
+   *
+   * @throws io.kittenfs.error.KittenException as {@link RepresentationFields#checked}
+   */
+  public static PutOptions of(RepresentationFields fields) {
+    return new PutOptions(
+        ChangeOptions.NONE,
+        RepresentationFields.checked(fields.without(RepresentationFields.MD5).values()),
+        fields.md5().isPresent(),
+        Optional.empty(),
+        GivenTimes.NONE,
+        Optional.empty());
+  }
+
+  /** For a value with only a type. */
+  public static PutOptions ofType(String contentType) {
+    return of(RepresentationFields.ofType(contentType));
+  }
+
+  /** These options with a condition and an idempotency key. */
+  public PutOptions with(ChangeOptions other) {
+    return new PutOptions(other, fields, wantsMd5, ttl, times, digest);
+  }
+
+  /** These options, with this type if they have none. */
+  public PutOptions withDefaultType(String contentType) {
+    return fields.contentType().isPresent()
+        ? this
+        : new PutOptions(change, fields.withType(contentType), wantsMd5, ttl, times, digest);
+  }
+
+  /** These options, with or without an MD5. */
+  public PutOptions withMd5(boolean isWanted) {
+    return new PutOptions(change, fields, isWanted, ttl, times, digest);
+  }
+
+  /** These options with a time to live. */
+  public PutOptions withTtl(Optional<Duration> other) {
+    return new PutOptions(change, fields, wantsMd5, other, times, digest);
+  }
+
+  /** These options with the times that a client gives. */
+  public PutOptions withTimes(GivenTimes other) {
+    return new PutOptions(change, fields, wantsMd5, ttl, other, digest);
+  }
+
+  /** These options with a digest. */
+  public PutOptions withDigest(Optional<HashCode> other) {
+    return new PutOptions(change, fields, wantsMd5, ttl, times, other);
+  }
+}

@@ -1,0 +1,136 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.Problem;
+import io.kittenfs.http.RequestHeaders;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.request.EntityTags;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The conditions and the range of a read (RFC 9110, sections 13 and 14).
+ *
+ * @param range such as {@code bytes=0-99}; the size of the value decides what it means
+ * @param wantsContent false for a HEAD, which ignores the range
+ */
+public record ReadOptions(
+    Optional<EntityTags> ifMatch,
+    Optional<EntityTags> ifNoneMatch,
+    Optional<Instant> ifModifiedSince,
+    Optional<Instant> ifUnmodifiedSince,
+    Optional<String> range,
+    Optional<String> ifRange,
+    boolean wantsContent) {
+  /** The whole value, whichever it is. */
+  public static final ReadOptions NONE = of(name -> List.of());
+
+  /** The result of checking the conditions against a value. */
+  public enum Verdict {
+    /** Answer with the value. */
+    SEND,
+    /** The client has it: 304. */
+    NOT_MODIFIED,
+    /** A condition does not hold: 412. */
+    FAILED
+  }
+
+  /**
+   * Those of a GET.
+   *
+   * @throws KittenException INVALID_REQUEST when a list of entity tags is malformed
+   */
+  public static ReadOptions of(RequestHeaders request) {
+    List<String> ranges = request.headers("Range");
+    boolean hasRange = ranges.size() == 1 && request.headers("If-Range").size() <= 1;
+    return new ReadOptions(
+        EntityTags.of(request, "If-Match"),
+        EntityTags.of(request, "If-None-Match"),
+        Conditions.date(request, "If-Modified-Since"),
+        Conditions.date(request, "If-Unmodified-Since"),
+        hasRange ? Optional.of(ranges.get(0)) : Optional.empty(),
+        hasRange ? request.header("If-Range") : Optional.empty(),
+        true);
+  }
+
+  /** These options, only for a value with one of these tags. */
+  public ReadOptions matching(EntityTags tags) {
+    return new ReadOptions(
+        Optional.of(tags),
+        ifNoneMatch,
+        ifModifiedSince,
+        ifUnmodifiedSince,
+        range,
+        ifRange,
+        wantsContent);
+  }
+
+  /** These options for a part of the value. */
+  public ReadOptions withRange(ByteRange.Part part) {
+    String text = "bytes=" + part.first() + "-" + (part.first() + part.length() - 1);
+    return new ReadOptions(
+        ifMatch,
+        ifNoneMatch,
+        ifModifiedSince,
+        ifUnmodifiedSince,
+        Optional.of(text),
+        ifRange,
+        wantsContent);
+  }
+
+  /** These options for a HEAD. */
+  public ReadOptions withoutContent() {
+    return new ReadOptions(
+        ifMatch, ifNoneMatch, ifModifiedSince, ifUnmodifiedSince, range, ifRange, false);
+  }
+
+  /** Checks the conditions, in the order of RFC 9110, section 13.2.2. */
+  public Verdict check(ValueInfo present) {
+    Instant modified = present.modified();
+    boolean failed =
+        ifMatch.isPresent()
+            ? !ifMatch.get().matchStrongly(present::isTagged)
+            : ifUnmodifiedSince.filter(modified::isAfter).isPresent();
+    if (failed) {
+      return Verdict.FAILED;
+    }
+    boolean known =
+        ifNoneMatch.isPresent()
+            ? ifNoneMatch.get().matchWeakly(present::isTagged)
+            : ifModifiedSince.filter(since -> !modified.isAfter(since)).isPresent();
+    return known ? Verdict.NOT_MODIFIED : Verdict.SEND;
+  }
+
+  /**
+   * The range to send. A date in If-Range never allows a part: two values may have been stored
+   * within its second, and half of each would be neither.
+   */
+  public ByteRange rangeOf(ValueInfo present) {
+    return wantsContent && range.isPresent() && ifRange.map(present::isTagged).orElse(true)
+        ? ByteRange.of(List.of(range.get()), present.size())
+        : new ByteRange.Whole();
+  }
+
+  /**
+   * The part of a value that is asked for; empty for all. Throws as {@link KeyOperations#get} does.
+   */
+  public Optional<ByteRange.Part> select(ValueInfo present) {
+    Verdict verdict = check(present);
+    if (verdict == Verdict.NOT_MODIFIED) {
+      throw new NotModifiedException(present.validators());
+    }
+    if (verdict == Verdict.FAILED) {
+      throw new PreconditionFailedException(Optional.of(present.etag()));
+    }
+    ByteRange asked = rangeOf(present);
+    if (asked instanceof ByteRange.Unsatisfiable) {
+      throw new KittenException(
+          ErrorCode.RANGE_NOT_SATISFIABLE, Problem.unsatisfiableRange(present.size()).detail());
+    }
+    return asked instanceof ByteRange.Part part ? Optional.of(part) : Optional.empty();
+  }
+}

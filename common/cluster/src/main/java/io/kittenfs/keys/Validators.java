@@ -1,0 +1,15 @@
+package io.kittenfs.keys;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a reader who has a value already learns of it (RFC 9110, section 15.4.5); see {@link
+ * ValueInfo}.
+ */
+public record Validators(
+    String etag,
+    Optional<String> md5,
+    Instant modified,
+    Optional<Instant> expires,
+    Optional<String> cacheControl) {}

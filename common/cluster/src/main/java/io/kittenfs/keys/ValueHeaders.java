@@ -1,0 +1,139 @@
+package io.kittenfs.keys;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.hash.HashCode;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.request.StructuredDictionary;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpDateTime;
+import org.eclipse.jetty.http.HttpFields;
+
+/** The header fields that describe a value in the response to a read: written, and read back. */
+public final class ValueHeaders {
+  /** The field with the SHA-256 of a value (RFC 9530). */
+  public static final String DIGEST = "Repr-Digest";
+
+  private static final String DEFAULT_CACHE_CONTROL = "no-cache";
+
+  /**
+   * A stored page must not act in the name of its reader: it cannot run scripts, send forms or
+   * ping. Its links, downloads and fonts work.
+   */
+  private static final String SANDBOX =
+      "sandbox allow-downloads allow-popups allow-popups-to-escape-sandbox allow-same-origin;"
+          + " connect-src 'none'";
+
+  /** Characters without a byte in ISO 8859-1, which only the fields of the oldest stores have. */
+  private static final CharMatcher NO_BYTE = CharMatcher.inRange((char) 0x100, Character.MAX_VALUE);
+
+  private static final Pattern CONTENT_RANGE = Pattern.compile("bytes ([0-9]+)-[0-9]+/([0-9]+)");
+
+  private ValueHeaders() {}
+
+  /** Writes the fields of a 304. */
+  public static void write(Validators value, BiConsumer<String, String> header) {
+    header.accept("ETag", value.etag());
+    value.md5().ifPresent(md5 -> header.accept(RepresentationFields.MD5, md5));
+    header.accept("Last-Modified", Conditions.httpDate(value.modified()));
+    header.accept(
+        RepresentationFields.CACHE_CONTROL, value.cacheControl().orElse(DEFAULT_CACHE_CONTROL));
+    value.expires().ifPresent(end -> header.accept("Expires", Conditions.httpDate(end)));
+  }
+
+  /**
+   * Writes the fields of a 200 or, with a range, of a 206.
+   *
+   * @param header sets a field, and replaces one of the same name
+   */
+  public static void write(
+      ValueInfo value, Optional<ByteRange.Part> range, BiConsumer<String, String> header) {
+    range.ifPresent(part -> header.accept("Content-Range", part.contentRange(value.size())));
+    write(value.validators(), header);
+    value
+        .fields()
+        .values()
+        .forEach((name, text) -> header.accept(name, NO_BYTE.replaceFrom(text, '?')));
+    value.digest().ifPresent(digest -> header.accept(DIGEST, Metadata.reprDigestOf(digest)));
+    header.accept("Accept-Ranges", "bytes");
+    header.accept("X-Content-Type-Options", "nosniff");
+    header.accept("Content-Security-Policy", SANDBOX);
+    header.accept(
+        "Content-Length", Long.toString(range.isPresent() ? range.get().length() : value.size()));
+  }
+
+  /**
+   * Reads the fields of a 304.
+   *
+   * @throws IllegalArgumentException when one is missing or malformed, as do the methods below
+   */
+  public static Validators validators(HttpFields response) {
+    return new Validators(
+        required(response, "ETag"),
+        optional(response, RepresentationFields.MD5),
+        date(required(response, "Last-Modified")),
+        optional(response, "Expires").map(ValueHeaders::date),
+        optional(response, RepresentationFields.CACHE_CONTROL)
+            .filter(text -> !text.equals(DEFAULT_CACHE_CONTROL)));
+  }
+
+  /** Reads the fields of a 200 or 206. */
+  public static ValueInfo info(HttpFields response) {
+    Validators validators = validators(response);
+    Map<String, String> fields = new HashMap<>();
+    for (String name : RepresentationFields.NAMES) {
+      optional(response, name).ifPresent(text -> fields.put(name, text));
+    }
+    fields.remove(RepresentationFields.CACHE_CONTROL, DEFAULT_CACHE_CONTROL);
+    return new ValueInfo(
+        validators.etag(),
+        validators.modified(),
+        validators.expires(),
+        new RepresentationFields(fields),
+        contentRange(response)
+            .map(range -> Long.parseLong(range.group(2)))
+            .orElse(length(response)),
+        optional(response, DIGEST)
+            .flatMap(
+                text -> StructuredDictionary.parse(text).getOrDefault("sha-256", Optional.empty()))
+            .map(HashCode::fromBytes));
+  }
+
+  /** The part that a 206 has; empty for a 200. */
+  public static Optional<ByteRange.Part> range(HttpFields response) {
+    return contentRange(response)
+        .map(range -> new ByteRange.Part(Long.parseLong(range.group(1)), length(response)));
+  }
+
+  private static Optional<Matcher> contentRange(HttpFields response) {
+    Optional<Matcher> range = optional(response, "Content-Range").map(CONTENT_RANGE::matcher);
+    if (range.isPresent() && !range.get().matches()) {
+      throw new IllegalArgumentException("malformed Content-Range");
+    }
+    return range;
+  }
+
+  private static long length(HttpFields response) {
+    return Long.parseLong(required(response, "Content-Length"));
+  }
+
+  private static Instant date(String text) {
+    return HttpDateTime.parse(text).toInstant();
+  }
+
+  private static Optional<String> optional(HttpFields response, String name) {
+    return Optional.ofNullable(response.get(name));
+  }
+
+  private static String required(HttpFields response, String name) {
+    return optional(response, name).orElseThrow(() -> new IllegalArgumentException("no " + name));
+  }
+}

@@ -1,0 +1,53 @@
+package io.kittenfs.keys;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What readers know of a value. Its times have whole seconds, as in HTTP.
+ *
+ * @param etag with its quotes
+ * @param expires empty for never
+ * @param fields as they were put; they include a type
+ * @param digest its SHA-256; empty from workers of the oldest supported release
+ */
+public record ValueInfo(
+    String etag,
+    Instant modified,
+    Optional<Instant> expires,
+    RepresentationFields fields,
+    long size,
+    Optional<HashCode> digest) {
+  /** That of a stored value. */
+  public static ValueInfo of(Metadata stored) {
+    return new ValueInfo(
+        stored.etag(),
+        inSeconds(stored.modified()),
+        stored.expires().map(ValueInfo::inSeconds),
+        stored.fields(),
+        stored.size(),
+        Optional.of(stored.digest()));
+  }
+
+  private static Instant inSeconds(Instant time) {
+    return Instant.ofEpochSecond(time.getEpochSecond());
+  }
+
+  /** As {@link Metadata#isTagged}. */
+  public boolean isTagged(String tag) {
+    return tag.equals(etag) || fields.isMd5Tag(tag);
+  }
+
+  /** The part that caches need. */
+  public Validators validators() {
+    return new Validators(
+        etag,
+        fields.md5(),
+        modified,
+        expires,
+        Optional.ofNullable(fields.values().get(RepresentationFields.CACHE_CONTROL)));
+  }
+}

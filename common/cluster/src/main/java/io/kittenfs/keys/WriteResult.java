@@ -1,0 +1,31 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.model.Metadata;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The value that a key has after a write. The other components are as in {@link Metadata}.
+ *
+ * @param isNew whether a put has created the key
+ */
+public record WriteResult(
+    boolean isNew,
+    String etag,
+    Optional<String> md5,
+    long size,
+    Instant created,
+    Instant modified,
+    Optional<Instant> expires) {
+  /** That of a stored value. */
+  public static WriteResult of(Metadata stored, boolean isNew) {
+    return new WriteResult(
+        isNew,
+        stored.etag(),
+        stored.md5(),
+        stored.size(),
+        stored.created(),
+        stored.modified(),
+        stored.expires());
+  }
+}

@@ -1,0 +1,211 @@
+package io.kittenfs.worker.values;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.SlotFrozenException;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.kv.PutHead;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.PutRequest;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.OpenInlineValue;
+import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.record.StagedValue;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.eclipse.jetty.io.Content;
+
+/** The keys of one store. Safe for use by many threads. */
+final class StoreKeys implements KeyOperations {
+  private final StoreAccess stores;
+  private final BodyRules bodies;
+  private final FrozenSlots frozen = new FrozenSlots();
+
+  StoreKeys(StoreAccess stores, BodyRules bodies) {
+    this.stores = stores;
+    this.bodies = bodies;
+  }
+
+  /** Writes a value into a writer of a store, and returns its header fields. */
+  @FunctionalInterface
+  interface ValueSource {
+    RepresentationFields writeTo(Store store, ValueWriter writer) throws IOException;
+  }
+
+  @Override
+  public Optional<Value> get(Key key, ReadOptions options) {
+    return call(
+        store ->
+            options.wantsContent()
+                ? store.get(key).map(found -> open(found, options))
+                : store.metadata(key).map(found -> describe(found, options)));
+  }
+
+  private static Value describe(Metadata found, ReadOptions options) {
+    ValueInfo info = ValueInfo.of(found);
+    var unused = options.select(info);
+    return Value.withoutContent(info);
+  }
+
+  private static Value open(OpenValue found, ReadOptions options) {
+    try {
+      ValueInfo info = ValueInfo.of(found.metadata());
+      Optional<ByteRange.Part> range = options.select(info);
+      return new Value(
+          info,
+          range,
+          range
+              .map(part -> found.read(part.first(), part.length()))
+              .orElseGet(() -> found.read(0, info.size())),
+          false);
+    } catch (RuntimeException e) {
+      found.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
+    if (!(call(store -> store.getNow(key)).orElse(null) instanceof OpenInlineValue found)) {
+      return CompletableFuture.completedFuture(false);
+    }
+    ValueInfo info = ValueInfo.of(found.metadata());
+    Optional<ByteRange.Part> range = options.select(info);
+    ByteBuffer bytes =
+        range
+            .map(part -> found.buffer(part.first(), part.length()))
+            .orElseGet(() -> found.buffer(0, options.wantsContent() ? info.size() : 0));
+    return receiver.found(info, range, Content.Source.from(bytes)).thenApply(done -> true);
+  }
+
+  @Override
+  public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
+    return store(
+        key, options, (store, writer) -> bodies.write(key, PutHead.of(options), body, writer));
+  }
+
+  @Override
+  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+    return join(key, PutHead.of(options), parts);
+  }
+
+  WriteResult join(Key key, PutHead head, List<ValuePart> parts) {
+    return store(
+        key,
+        head.options(),
+        (store, writer) -> bodies.write(key, head, new JoinedParts(store, parts), writer));
+  }
+
+  /** As {@link #put}, from any source. */
+  WriteResult store(Key key, PutOptions options, ValueSource source) {
+    return call(store -> result(store(store, key, options, source)));
+  }
+
+  private Stored store(Store store, Key key, PutOptions options, ValueSource source)
+      throws IOException {
+    ChangeOptions change = options.change();
+    // Before the body is requested: it may be large, and after a refusal it can go to another
+    // worker. A repeated request may have met its condition the first time.
+    store.checkPut(
+        key, change.idempotencyKey().isPresent() ? new Precondition.None() : change.condition());
+    try (ValueWriter writer = store.newValue()) {
+      RepresentationFields fields = source.writeTo(store, writer);
+      StagedValue value = writer.finish();
+      try {
+        return frozen.write(store.slots(), () -> store.put(key, request(value, fields, options)));
+      } catch (SlotFrozenException e) {
+        store.discard(value);
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public CompletableFuture<Optional<WriteResult>> tryPut(
+      Key key, PutOptions options, byte[] value) {
+    return tryStore(
+        key,
+        options,
+        value.length,
+        (store, writer) ->
+            bodies.write(key, PutHead.of(options), ReplayableBody.of(value), writer));
+  }
+
+  /** As {@link #tryPut}, from a source of this size that does not block. */
+  CompletableFuture<Optional<WriteResult>> tryStore(
+      Key key, PutOptions options, int size, ValueSource source) {
+    return call(
+        store -> {
+          if (size > store.inlineMax()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+          }
+          try (ValueWriter writer = store.newValue()) {
+            RepresentationFields fields = source.writeTo(store, writer);
+            return store
+                .putNow(key, request(writer.finish(), fields, options))
+                .thenApply(stored -> Optional.of(result(stored)));
+          }
+        });
+  }
+
+  private static PutRequest request(
+      StagedValue value, RepresentationFields fields, PutOptions options) {
+    ChangeOptions change = options.change();
+    return new PutRequest(
+        value, fields, change.condition(), options.ttl(), change.idempotencyKey(), options.times());
+  }
+
+  private static WriteResult result(Stored stored) {
+    return WriteResult.of(stored.metadata(), stored.created());
+  }
+
+  @Override
+  public boolean delete(Key key, ChangeOptions options, boolean forever) {
+    return change(
+            store -> store.delete(key, options.condition(), forever, options.idempotencyKey()))
+        .isPresent();
+  }
+
+  @Override
+  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
+    return change(store -> store.touch(key, options.condition(), ttl, options.idempotencyKey()));
+  }
+
+  @Override
+  public Optional<WriteResult> undo(Key key, ChangeOptions options) {
+    return change(store -> store.undo(key, options.condition(), options.idempotencyKey()));
+  }
+
+  private Optional<WriteResult> change(Function<Store, Optional<Metadata>> change) {
+    return call(store -> frozen.write(store.slots(), () -> change.apply(store)))
+        .map(changed -> WriteResult.of(changed, false));
+  }
+
+  private <T> T call(StoreAccess.Call<T> call) {
+    try {
+      return stores.call(call);
+    } catch (IOException e) {
+      throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e);
+    }
+  }
+}
