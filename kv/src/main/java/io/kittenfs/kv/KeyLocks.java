@@ -3,21 +3,22 @@ package io.kittenfs.kv;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
 import io.kittenfs.model.Key;
-import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.model.Precondition;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,14 +37,14 @@ final class KeyLocks {
       "The body of LOCK and UNLOCK must be a JSON object with the \"ID\" of the lock, such as"
           + " {\"ID\": \"…\", \"Who\": \"…\"}. Nothing was changed.";
 
-  private final ClusterClient client;
+  private final ClusterKeys keys;
   private final Bulkhead bulkhead;
 
   /**
    * @param bulkhead limits requests that other nodes answer
    */
-  KeyLocks(ClusterClient client, Bulkhead bulkhead) {
-    this.client = client;
+  KeyLocks(ClusterKeys keys, Bulkhead bulkhead) {
+    this.keys = keys;
     this.bulkhead = bulkhead;
   }
 
@@ -138,50 +139,35 @@ final class KeyLocks {
     return document.path(ID).asText("");
   }
 
-  private boolean create(Exchange exchange, Key key, byte[] document) throws IOException {
-    KvRequest put =
-        request(
-                exchange,
-                "PUT",
-                key,
-                Map.of(
-                    "If-None-Match",
-                    "*",
-                    "Content-Type",
-                    "application/json",
-                    KvProtocol.RAW_BODY,
-                    "raw"))
-            .withBody(ReplayableBody.of(document));
-    return isDone(put);
-  }
-
-  private boolean remove(Exchange exchange, Key key, Held held) throws IOException {
-    return isDone(request(exchange, "DELETE", key, Map.of("If-Match", held.etag)));
-  }
-
-  /** Sends a change. Returns false when the lock has changed meanwhile. */
-  private boolean isDone(KvRequest change) throws IOException {
-    try (NodeStream answer = client.send(change)) {
-      int status = answer.status();
-      if (status >= 300
-          && status != ErrorCode.PRECONDITION_FAILED.status()
-          && status != ErrorCode.NOT_FOUND.status()) {
-        throw refusal(answer);
-      }
-      return status < 300;
+  /** Returns false if there is a lock already. */
+  private boolean create(Exchange exchange, Key key, byte[] document) {
+    PutOptions options = PutOptions.ofType("application/json").with(ChangeOptions.IF_ABSENT);
+    try {
+      keys.forRequest(exchange.requestId()).put(lockOf(key), options, ReplayableBody.of(document));
+      return true;
+    } catch (PreconditionFailedException e) {
+      return false;
     }
   }
 
-  private Optional<Held> find(Exchange exchange, Key key) throws IOException {
-    try (NodeStream answer = client.send(request(exchange, "GET", key, Map.of()))) {
-      if (answer.status() == ErrorCode.NOT_FOUND.status()) {
-        return Optional.empty();
-      }
-      if (answer.status() != 200) {
-        throw refusal(answer);
-      }
-      byte[] document = answer.body().readNBytes(MAX_BYTES);
-      return Optional.of(new Held(document, idOfAny(document), answer.header("ETag")));
+  /** Returns false if the lock has changed meanwhile. */
+  private boolean remove(Exchange exchange, Key key, Held held) {
+    ChangeOptions same = ChangeOptions.NONE.when(Precondition.matching(held.etag));
+    try {
+      return keys.forRequest(exchange.requestId()).delete(lockOf(key), same, false);
+    } catch (PreconditionFailedException e) {
+      return false;
+    }
+  }
+
+  private Optional<Held> find(Exchange exchange, Key key) {
+    return keys.forRequest(exchange.requestId()).get(lockOf(key), ReadOptions.NONE).map(this::held);
+  }
+
+  private Held held(Value lock) {
+    try (lock) {
+      byte[] document = lock.read(MAX_BYTES);
+      return new Held(document, idOfAny(document), lock.info().etag());
     }
   }
 
@@ -197,16 +183,7 @@ final class KeyLocks {
     }
   }
 
-  private static KittenException refusal(NodeStream answer) throws IOException {
-    return new KittenException(
-        ErrorCode.ofAnswer(answer.status(), null),
-        "The lock of this key cannot be read or changed: status " + answer.status() + ".");
-  }
-
-  private static KvRequest request(
-      Exchange exchange, String method, Key key, Map<String, String> headers) {
-    return KvRequest.of(
-            method, Key.of(key.text() + SUFFIX), Map.of(), List.copyOf(headers.entrySet()))
-        .withId(exchange.requestId());
+  private static Key lockOf(Key key) {
+    return Key.of(key.text() + SUFFIX);
   }
 }

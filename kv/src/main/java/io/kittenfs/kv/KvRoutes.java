@@ -5,6 +5,7 @@ import io.kittenfs.cluster.ClusterClient.Here;
 import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
@@ -17,6 +18,7 @@ import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
@@ -39,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class KvRoutes {
   private final LocalWorkers<KeysHere> local;
+  private final ClusterKeys keys;
   private final MapCache maps;
   private final RequestProxy proxy;
   private final KeyCopy copy;
@@ -61,11 +64,12 @@ public final class KvRoutes {
       Scheduler scheduler) {
     this.local = local;
     this.scheduler = scheduler;
+    this.keys = new RoutedKeys(client);
     this.maps = client.maps();
     this.forwarding = Bulkhead.forForwarding();
     this.proxy = new RequestProxy(client, forwarding);
     this.copy = new KeyCopy(client, proxy, forwarding);
-    this.locks = new KeyLocks(client, forwarding);
+    this.locks = new KeyLocks(keys, forwarding);
     this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
     this.list = new KvList(client, lists);
     this.pages = new KeyPages(client, forwarding, lists);
