@@ -2,7 +2,6 @@ package io.kittenfs.kv;
 
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.ClusterClient.Here;
-import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.RoutedKeys;
@@ -16,10 +15,11 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
-import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
 import io.kittenfs.tasks.Scheduler;
@@ -27,7 +27,6 @@ import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +72,7 @@ public final class KvRoutes {
     this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
     this.list = new KvList(client, lists);
     this.pages = new KeyPages(client, forwarding, lists);
-    this.many = new ManyKeys(client, lists, clock, scheduler);
+    this.many = new ManyKeys(keys, lists, clock, scheduler);
 
     this.explanation = new Explanation(client, local, forwarding);
   }
@@ -233,10 +232,12 @@ public final class KvRoutes {
 
   /** Brings back the value that a key had before it was last deleted or replaced. */
   private void undo(Exchange exchange, Key key) throws IOException {
-    List<Map.Entry<String, String>> headers = new ArrayList<>(Conditions.headers(exchange));
-    headers.addAll(RepeatedWrites.headers(exchange));
-    KvRequest request = KvRequest.undo(key, headers);
-    forwarding.run(() -> proxy.send(exchange, request));
+    ChangeOptions options = RepeatedWrites.ofPut(exchange);
+    forwarding.run(
+        () -> {
+          Optional<WriteResult> restored = keys.forRequest(exchange.requestId()).undo(key, options);
+          KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
+        });
   }
 
   private void put(Exchange exchange, Key key) throws IOException {

@@ -1,31 +1,32 @@
 package io.kittenfs.kv;
 
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterListing;
-import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Precondition;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
-import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -49,18 +49,20 @@ final class ManyKeys {
   /** Keys between two progress lines for the client. */
   private static final int STEP = 1000;
 
-  private final ClusterClient client;
+  private final ClusterKeys keys;
   private final Bulkhead bulkhead;
   private final InstantSource clock;
+  private final Scheduler scheduler;
   private final Executor threads;
 
   /**
    * @param bulkhead limits lists; each request counts as one
    */
-  ManyKeys(ClusterClient client, Bulkhead bulkhead, InstantSource clock, Scheduler scheduler) {
-    this.client = client;
+  ManyKeys(ClusterKeys keys, Bulkhead bulkhead, InstantSource clock, Scheduler scheduler) {
+    this.keys = keys;
     this.bulkhead = bulkhead;
     this.clock = clock;
+    this.scheduler = scheduler;
     this.threads = new ThreadShare(scheduler.threads("many-keys"), AT_ONCE);
   }
 
@@ -68,19 +70,19 @@ final class ManyKeys {
    * What happens to each key.
    *
    * @param done the same in the past tense, for the response
-   * @param request changes a key; an answer from 400 on that says that there is nothing to change
-   *     is no failure
+   * @param operation changes a key, and returns whether there was something to change
    */
-  private record Change(String done, Function<Key, KvRequest> request) {}
+  private record Change(String done, Predicate<Key> operation) {}
 
   /** Answers a request that deletes keys. */
   void delete(Exchange exchange) throws IOException {
     boolean forever = exchange.query().flag(KvProtocol.FOREVER);
     ListScope scope =
         scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
-    Map<String, String> parameters = forever ? Map.of(KvProtocol.FOREVER, "true") : Map.of();
-    List<Map.Entry<String, String>> once = RepeatedWrites.headers(exchange);
-    Change change = new Change("deleted", key -> KvRequest.of("DELETE", key, parameters, once));
+    ChangeOptions options =
+        new ChangeOptions(new Precondition.None(), RepeatedWrites.key(exchange));
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    Change change = new Change("deleted", key -> cluster.delete(key, options, forever));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
     answer(exchange, change, scopes, entry -> true);
   }
@@ -93,13 +95,23 @@ final class ManyKeys {
         TimeToLive.parse(exchange, "since")
             .map(time -> clock.instant().minus(time))
             .orElse(Instant.MIN);
-    List<Map.Entry<String, String>> onlyNew = new ArrayList<>(RepeatedWrites.headers(exchange));
-    onlyNew.add(Map.entry("If-None-Match", "*"));
+    ChangeOptions onlyNew =
+        new ChangeOptions(new Precondition.Absent(), RepeatedWrites.key(exchange));
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
     answer(
         exchange,
-        new Change("restored", key -> KvRequest.undo(key, onlyNew)),
+        new Change("restored", key -> restore(cluster, key, onlyNew)),
         List.of(scope.ofDeleted()),
         entry -> !entry.deletedAt().isBefore(since));
+  }
+
+  private static boolean restore(ClusterKeys keys, Key key, ChangeOptions onlyNew) {
+    try {
+      return keys.undo(key, onlyNew).isPresent();
+    } catch (PreconditionFailedException e) {
+      // The key exists again.
+      return false;
+    }
   }
 
   private void answer(
@@ -136,25 +148,14 @@ final class ManyKeys {
   }
 
   /** Changes a key; returns whether there was something to change. */
-  private boolean change(Change change, Key key, String requestId) {
-    try (NodeStream answer = client.send(change.request().apply(key).withId(requestId))) {
-      if (answer.status() < 300) {
-        return true;
-      }
-      if (answer.status() == ErrorCode.NOT_FOUND.status()
-          || answer.status() == ErrorCode.PRECONDITION_FAILED.status()) {
-        return false;
-      }
+  private static boolean change(Change change, Key key) {
+    try {
+      return change.operation().test(key);
+    } catch (KittenException e) {
       throw new KittenException(
-          ErrorCode.ofAnswer(answer.status(), null),
-          "The key "
-              + key
-              + " failed with status "
-              + answer.status()
-              + ". "
-              + ProblemDocument.parse(answer.body().readAllBytes()).detail());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+          e.code(),
+          "The key " + key + " failed with status " + e.code().status() + ". " + e.getMessage(),
+          e);
     }
   }
 
@@ -163,8 +164,8 @@ final class ManyKeys {
     private final Change change;
     private final Iterator<ListScope> scopes;
     private final Predicate<ListingEntry> which;
-    private ClusterListing listing;
-    private long keys;
+    private KeyListing listing;
+    private long found;
     private long bytes;
     private long changed;
 
@@ -176,7 +177,7 @@ final class ManyKeys {
     }
 
     private void nextScope() {
-      listing = client.list(scopes.next(), Optional.empty(), Integer.MAX_VALUE);
+      listing = keys.list(scopes.next(), Optional.empty(), Integer.MAX_VALUE);
     }
 
     private List<Key> nextStep() throws IOException {
@@ -195,7 +196,7 @@ final class ManyKeys {
           break;
         }
       }
-      keys += step.size();
+      found += step.size();
       return step;
     }
 
@@ -207,7 +208,7 @@ final class ManyKeys {
 
     Map<String, Object> tally() {
       Map<String, Object> tally = new LinkedHashMap<>();
-      tally.put("keys", keys);
+      tally.put("keys", found);
       tally.put("bytes", bytes);
       return tally;
     }
@@ -217,7 +218,7 @@ final class ManyKeys {
       try {
         List<Key> step = nextStep();
         do {
-          change(step, exchange.requestId());
+          change(step);
           tell(exchange);
           step = nextStep();
         } while (!step.isEmpty());
@@ -234,26 +235,26 @@ final class ManyKeys {
       }
     }
 
-    private void change(List<Key> step, String requestId) {
+    private void change(List<Key> step) {
       List<CompletableFuture<Boolean>> results =
           step.stream()
               .map(
-                  key ->
-                      CompletableFuture.supplyAsync(
-                          () -> ManyKeys.this.change(change, key, requestId), threads))
+                  key -> CompletableFuture.supplyAsync(() -> ManyKeys.change(change, key), threads))
               .toList();
-      CompletionException failure = null;
+      List<KittenException> failures = new ArrayList<>();
       for (CompletableFuture<Boolean> result : results) {
         try {
-          changed += client.scheduler().join(result) ? 1 : 0;
+          changed += scheduler.join(result) ? 1 : 0;
         } catch (CompletionException e) {
-          failure = e;
+          failures.add(
+              e.getCause() instanceof KittenException known
+                  ? known
+                  : new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e));
         }
       }
-      if (failure != null) {
-        throw failure.getCause() instanceof KittenException known
-            ? known
-            : new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, failure);
+      if (!failures.isEmpty()) {
+        // "Nothing was stored" about one key must not hide that another may have changed.
+        throw Collections.max(failures, Comparator.comparing(it -> it.code().mayHaveWritten()));
       }
     }
 

@@ -72,6 +72,11 @@ public enum ErrorCode {
     this.reason = reason;
   }
 
+  /** Whether a write that failed with this code may have been stored. */
+  public boolean mayHaveWritten() {
+    return this == OUTCOME_UNKNOWN || this == INTERNAL;
+  }
+
   /** The HTTP status of an answer with this code. */
   public int status() {
     return status;

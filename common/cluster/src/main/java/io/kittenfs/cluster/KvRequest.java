@@ -47,11 +47,6 @@ public record KvRequest(
     return new KvRequest(method, KvProtocol.VALUES, key, parameters, headers, Optional.empty());
   }
 
-  /** The request that brings back the value that a key had before it was deleted or replaced. */
-  public static KvRequest undo(Key key, List<Map.Entry<String, String>> headers) {
-    return of("PATCH", key, Map.of(KvProtocol.UNDO, "true"), headers);
-  }
-
   /** This request with a body. */
   public KvRequest withBody(ReplayableBody bytes) {
     return new KvRequest(method, route, key, parameters, headers, Optional.of(bytes));
