@@ -3,27 +3,29 @@ package io.kittenfs.kv;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.collect.Iterables;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.KvRequest;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.http.request.KeyPath;
-import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.CopiedValues;
+import io.kittenfs.keys.CopySteps;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Copies the value of one key to another within the cluster: {@code PUT /kv/{key}} with {@code
@@ -37,16 +39,16 @@ final class KeyCopy {
 
   private static final Set<String> OF_BROWSERS = Set.of("no-cache", "max-age=0");
 
-  private final ClusterClient client;
-  private final RequestProxy proxy;
+  private final ClusterKeys keys;
+
   private final Bulkhead bulkhead;
 
   /**
    * @param bulkhead limits requests that other nodes answer
    */
-  KeyCopy(ClusterClient client, RequestProxy proxy, Bulkhead bulkhead) {
-    this.proxy = proxy;
-    this.client = client;
+  KeyCopy(ClusterKeys keys, Bulkhead bulkhead) {
+
+    this.keys = keys;
     this.bulkhead = bulkhead;
   }
 
@@ -58,51 +60,42 @@ final class KeyCopy {
   void copy(Exchange exchange, Key to) throws IOException {
     requireOnlyCopy(exchange);
     Key from = KeyPath.ofCopy(exchange.header(FROM).orElseThrow());
-    List<Map.Entry<String, String>> headers = new ArrayList<>(Conditions.headers(exchange));
-    Optional<Duration> unused = TimeToLive.of(exchange);
-    Map<String, String> parameters = TimeParameters.sent(exchange);
-    List<Map.Entry<String, String>> once =
-        RepeatedWrites.ofCopy(
-            RepeatedWrites.headers(exchange),
-            List.of(from, exchange.headers(IF_MATCH), headers, parameters));
-    headers.addAll(once);
+    ChangeOptions change =
+        new ChangeOptions(
+            Conditions.ofPut(exchange),
+            RepeatedWrites.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))));
+    Optional<Duration> ttl = TimeToLive.of(exchange);
+    GivenTimes times = TimeParameters.of(exchange);
+    ReadOptions onSource =
+        EntityTags.of(exchange, IF_MATCH).map(ReadOptions.NONE::matching).orElse(ReadOptions.NONE);
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
     bulkhead.run(
         () -> {
+          WriteResult result;
           try {
-            copy(exchange, from, KvRequest.of("PUT", to, parameters, headers));
+            ValueInfo source = CopySteps.source(cluster, from, onSource);
+            PutOptions options =
+                PutOptions.of(source.fields())
+                    .with(change)
+                    .withTtl(ttl)
+                    .withTimes(times)
+                    .withDigest(source.digest());
+            result =
+                cluster.put(
+                    to, options, new CopiedValues(cluster).add(from, source.etag(), source.size()));
           } catch (KittenException e) {
-            if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.PRECONDITION_FAILED) {
-              throw e;
-            }
-            // The source may have changed since an earlier attempt copied it.
-            try (NodeStream earlier =
-                RepeatedWrites.earlierAnswer(client, to, once).orElseThrow(() -> e)) {
-              RequestProxy.answer(exchange, earlier);
-            }
+            result = CopySteps.earlierResult(cluster, to, change, e);
           }
+          KvResponses.written(exchange, to, result);
         });
   }
 
-  /** Sends a PUT with the value and the fields of another key. */
-  private void copy(Exchange exchange, Key from, KvRequest put) throws IOException {
-    try (NodeStream source = open("HEAD", from, exchange.headers(IF_MATCH), exchange.requestId())) {
-      List<Map.Entry<String, String>> headers = new ArrayList<>(put.headers());
-      for (String name : Iterables.concat(RepresentationFields.NAMES, List.of("Repr-Digest"))) {
-        Optional.ofNullable(source.header(name))
-            // This is the default that is sent with values stored without the field.
-            .filter(value -> !(name.equals("Cache-Control") && value.equals("no-cache")))
-            .ifPresent(value -> headers.add(Map.entry(name, value)));
-      }
-      headers.add(Map.entry(KvProtocol.RAW_BODY, "raw"));
-      Value value =
-          new Value(
-              from,
-              source.header("ETag"),
-              Long.parseLong(source.header("Content-Length")),
-              exchange.requestId());
-      proxy.send(
-          exchange, KvRequest.of("PUT", put.key(), put.parameters(), headers).withBody(value));
-    }
+  private static List<?> fingerprint(Exchange exchange, Key from) {
+    List<String> conditions =
+        Stream.of("If-Match", "If-None-Match")
+            .flatMap(name -> exchange.headers(name).stream().map(value -> name + "=" + value))
+            .toList();
+    return List.of(from, exchange.headers(IF_MATCH), conditions, TimeParameters.sent(exchange));
   }
 
   private static void requireOnlyCopy(Exchange exchange) {
@@ -124,74 +117,5 @@ final class KeyCopy {
   private static boolean isOfBrowser(Exchange exchange, String name) {
     return name.equals("Cache-Control")
         && exchange.header(name).filter(OF_BROWSERS::contains).isPresent();
-  }
-
-  private NodeStream open(String method, Key from, List<String> etags, String requestId)
-      throws IOException {
-    List<Map.Entry<String, String>> conditions =
-        etags.stream().map(etag -> Map.entry("If-Match", etag)).toList();
-    NodeStream source =
-        client.send(KvRequest.of(method, from, Map.of(), conditions).withId(requestId));
-    if (source.status() == 200) {
-      return source;
-    }
-    try (source) {
-      throw refusal(from, source.status());
-    }
-  }
-
-  private static KittenException refusal(Key from, int status) {
-    if (status == ErrorCode.NOT_FOUND.status()) {
-      return new KittenException(
-          ErrorCode.NOT_FOUND,
-          "There is no value under the key " + from + " to copy. Nothing was stored.");
-    }
-    if (status == ErrorCode.PRECONDITION_FAILED.status()) {
-      return new KittenException(
-          ErrorCode.PRECONDITION_FAILED,
-          "The key " + from + " has another value now. Nothing was stored.");
-    }
-    return status == ErrorCode.INVALID_REQUEST.status()
-        ? invalid(IF_MATCH + " must be an ETag with its quotes. Nothing was stored.")
-        : new KittenException(
-            ErrorCode.BAD_GATEWAY,
-            "The key " + from + " cannot be read: status " + status + ". Nothing was stored.");
-  }
-
-  /**
-   * The source value with the ETag that it had at the start. It is read anew each time it is sent.
-   */
-  private final class Value extends ReplayableBody {
-    private final Key key;
-    private final String etag;
-    private final long length;
-    private final String requestId;
-
-    Value(Key key, String etag, long length, String requestId) {
-      this.key = key;
-      this.etag = etag;
-      this.length = length;
-      this.requestId = requestId;
-    }
-
-    @Override
-    public long contentLength() {
-      return length;
-    }
-
-    @Override
-    public void writeTo(OutputStream out) throws IOException {
-      try (NodeStream value = open("GET", key, List.of(etag), requestId)) {
-        value.copyTo(
-            out,
-            cause ->
-                new KittenException(
-                    ErrorCode.BAD_GATEWAY,
-                    "Reading the key "
-                        + key
-                        + " failed during the copy. Nothing was stored; try again.",
-                    cause));
-      }
-    }
   }
 }

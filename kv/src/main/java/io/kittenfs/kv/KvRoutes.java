@@ -67,7 +67,7 @@ public final class KvRoutes {
     this.maps = client.maps();
     this.forwarding = Bulkhead.forForwarding();
     this.proxy = new RequestProxy(client, forwarding);
-    this.copy = new KeyCopy(client, proxy, forwarding);
+    this.copy = new KeyCopy(keys, forwarding);
     this.locks = new KeyLocks(keys, forwarding);
     this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
     this.list = new KvList(client, lists);

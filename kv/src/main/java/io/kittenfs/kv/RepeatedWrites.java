@@ -50,11 +50,6 @@ public final class RepeatedWrites {
     return new ChangeOptions(Conditions.ofChange(exchange), key(exchange));
   }
 
-  /** That key as a field for the owner; no field if there is none. */
-  static List<Map.Entry<String, String>> headers(Exchange exchange) {
-    return key(exchange).map(key -> Map.entry(KvProtocol.ONCE, key.text())).stream().toList();
-  }
-
   /**
    * The fields for a copy, whose source may change between two attempts.
    *

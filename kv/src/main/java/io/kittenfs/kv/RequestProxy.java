@@ -160,15 +160,8 @@ final class RequestProxy {
     return headers;
   }
 
-  /** Sends another request for a client, which gets the owner's response. */
-  void send(Exchange exchange, KvRequest request) throws IOException {
-    try (NodeStream answer = client.send(request.withId(exchange.requestId()))) {
-      answer(exchange, answer);
-    }
-  }
-
   /** Gives a client the response of an owner. */
-  static void answer(Exchange exchange, NodeStream answer) throws IOException {
+  private static void answer(Exchange exchange, NodeStream answer) throws IOException {
     describe(exchange, answer.status(), answer.fields());
     if (!exchange.method().equals("HEAD") && !HttpStatus.hasNoBody(answer.status())) {
       answer.copyTo(exchange.output(), cause -> brokenOff(exchange, cause));

@@ -8,10 +8,8 @@ import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.model.Precondition;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpDateTime;
 
@@ -50,18 +48,6 @@ public final class Conditions {
               + " value, use If-Match with its ETag.");
     }
     return new Precondition.Absent();
-  }
-
-  /**
-   * The fields of a write's condition, for the owner of the key, which checks it.
-   *
-   * @throws KittenException as {@link #ofPut}
-   */
-  public static List<Map.Entry<String, String>> headers(RequestHeaders request) {
-    Precondition unused = ofPut(request);
-    return Stream.of("If-Match", "If-None-Match")
-        .flatMap(name -> request.headers(name).stream().map(value -> Map.entry(name, value)))
-        .toList();
   }
 
   /**
