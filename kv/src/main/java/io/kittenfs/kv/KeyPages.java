@@ -2,16 +2,13 @@ package io.kittenfs.kv;
 
 import com.google.common.escape.Escaper;
 import com.google.common.html.HtmlEscapers;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterListing;
-import io.kittenfs.cluster.KvRequest;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.Accept;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.wire.ListedKey;
@@ -56,7 +53,7 @@ final class KeyPages {
       @media (max-width: 36em) { th:nth-child(3), td:nth-child(3) { display: none; } }
       """;
 
-  private final ClusterClient client;
+  private final ClusterKeys keys;
   private final Bulkhead forwarding;
   private final Bulkhead lists;
 
@@ -64,8 +61,8 @@ final class KeyPages {
    * @param forwarding limits requests that other nodes answer
    * @param lists limits lists over all workers
    */
-  KeyPages(ClusterClient client, Bulkhead forwarding, Bulkhead lists) {
-    this.client = client;
+  KeyPages(ClusterKeys keys, Bulkhead forwarding, Bulkhead lists) {
+    this.keys = keys;
     this.forwarding = forwarding;
     this.lists = lists;
   }
@@ -103,8 +100,8 @@ final class KeyPages {
   }
 
   /** The first of these keys that exists, or null. */
-  private Key firstThatIsThere(String... keys) throws IOException {
-    for (String key : keys) {
+  private Key firstThatIsThere(String... candidates) {
+    for (String key : candidates) {
       if (isThere(key)) {
         return Key.of(key);
       }
@@ -112,21 +109,18 @@ final class KeyPages {
     return null;
   }
 
-  private boolean isThere(String key) throws IOException {
+  private boolean isThere(String key) {
     if (key.isEmpty() || key.getBytes(StandardCharsets.UTF_8).length > Key.MAX_BYTES) {
       return false;
     }
-    try (NodeStream answer = client.send(KvRequest.of("HEAD", Key.of(key)))) {
-      return answer.status() != ErrorCode.NOT_FOUND.status();
-    }
+    return keys.head(Key.of(key)).isPresent();
   }
 
   private void write(Exchange exchange, String prefix) throws IOException {
-    ClusterListing listing =
-        client.list(new ListScope(prefix, "/"), Optional.empty(), Integer.MAX_VALUE);
+    KeyListing listing = keys.list(new ListScope(prefix, "/"), Optional.empty(), Integer.MAX_VALUE);
     Optional<ListedKey> entry = listing.next();
     if (entry.isEmpty() && !prefix.isEmpty()) {
-      throw new KittenException(ErrorCode.NOT_FOUND, "There is no value under this key.");
+      throw KvResponses.missing();
     }
     exchange.begin(200, "text/html; charset=utf-8");
     exchange.header("Vary", "Accept");

@@ -1,12 +1,12 @@
 package io.kittenfs.kv;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterListing;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.request.Accept;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,11 +25,11 @@ final class KvList {
   /** A page ends early when its prefixes have this many characters. */
   private static final int PREFIXES_MAX = 256 << 10;
 
-  private final ClusterClient client;
+  private final ClusterKeys keys;
   private final Bulkhead bulkhead;
 
-  KvList(ClusterClient client, Bulkhead bulkhead) {
-    this.client = client;
+  KvList(ClusterKeys keys, Bulkhead bulkhead) {
+    this.keys = keys;
     this.bulkhead = bulkhead;
   }
 
@@ -55,12 +55,12 @@ final class KvList {
     }
   }
 
-  private ClusterListing listing(ListQuery query, int atMost) {
-    return client.list(query.scope(), query.after(), atMost);
+  private KeyListing listing(ListQuery query, int atMost) {
+    return keys.list(query.scope(), query.after(), atMost);
   }
 
   /** Writes entries as they arrive, so that no list is in memory as a whole. */
-  private void writePage(Exchange exchange, ClusterListing listing, int limit, boolean hasPrefixes)
+  private void writePage(Exchange exchange, KeyListing listing, int limit, boolean hasPrefixes)
       throws IOException {
     Optional<ListedKey> entry = listing.next();
     JsonGenerator out = Json.begin(exchange, 200);
@@ -89,7 +89,7 @@ final class KvList {
     Json.end(out, exchange);
   }
 
-  private void writeLines(Exchange exchange, ClusterListing listing, int limit) throws IOException {
+  private void writeLines(Exchange exchange, KeyListing listing, int limit) throws IOException {
     Optional<ListedKey> entry = listing.next();
     exchange.begin(200, LINES);
     StringBuilder lines = new StringBuilder();

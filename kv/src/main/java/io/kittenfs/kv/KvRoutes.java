@@ -70,8 +70,8 @@ public final class KvRoutes {
     this.copy = new KeyCopy(keys, forwarding);
     this.locks = new KeyLocks(keys, forwarding);
     this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
-    this.list = new KvList(client, lists);
-    this.pages = new KeyPages(client, forwarding, lists);
+    this.list = new KvList(keys, lists);
+    this.pages = new KeyPages(keys, forwarding, lists);
     this.many = new ManyKeys(keys, lists, clock, scheduler);
 
     this.explanation = new Explanation(client, local, forwarding);
