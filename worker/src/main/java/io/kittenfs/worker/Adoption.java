@@ -1,13 +1,14 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.KvRequest;
+import com.google.common.collect.Maps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
@@ -16,22 +17,16 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
-import io.kittenfs.wire.KvProtocol;
-import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import org.eclipse.jetty.http.HttpDateTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +41,6 @@ final class Adoption {
   private static final Logger LOGGER = LoggerFactory.getLogger(Adoption.class);
 
   private static final int PAGE = 1000;
-  private static final int PROBLEM_BYTES_MAX = 64 << 10;
 
   /** How far apart two expiry times may be and still count as the same. */
   private static final Duration SAME_TIME = Duration.ofSeconds(10);
@@ -54,28 +48,14 @@ final class Adoption {
   /** The status reported for a value that cannot be read on this worker. */
   private static final int UNREADABLE = ErrorCode.INTERNAL.status();
 
-  /**
-   * Too busy, unreachable, closed, outcome unknown, disk full: these concern the cluster, not one
-   * key.
-   */
-  private static final Set<Integer> OF_THE_CLUSTER =
-      Set.of(
-          408,
-          429,
-          ErrorCode.NOT_OWNER.status(),
-          ErrorCode.BAD_GATEWAY.status(),
-          ErrorCode.UNAVAILABLE.status(),
-          ErrorCode.OUTCOME_UNKNOWN.status(),
-          ErrorCode.DISK_FULL.status());
-
   private final StoreAccess own;
-  private final ClusterClient client;
+  private final ClusterKeys keys;
   private final InstantSource clock;
   private final Lock lock = new ReentrantLock();
 
-  Adoption(StoreAccess own, ClusterClient client, InstantSource clock) {
+  Adoption(StoreAccess own, ClusterKeys keys, InstantSource clock) {
     this.own = own;
-    this.client = client;
+    this.keys = keys;
     this.clock = clock;
   }
 
@@ -92,7 +72,7 @@ final class Adoption {
     }
   }
 
-  private AdoptionReport adopt(Store store) throws IOException {
+  private AdoptionReport adopt(Store store) {
     AdoptionReport.Builder report = new AdoptionReport.Builder();
     Optional<Key> after = Optional.empty();
     do {
@@ -113,8 +93,7 @@ final class Adoption {
   }
 
   /** A key that cannot be adopted does not stop the others. */
-  private void adopt(Store store, Metadata entry, AdoptionReport.Builder report)
-      throws IOException {
+  private void adopt(Store store, Metadata entry, AdoptionReport.Builder report) {
     try {
       if (moveToCluster(store, entry.key())) {
         report.adopted(entry.size());
@@ -127,7 +106,7 @@ final class Adoption {
   }
 
   /** Whether the key is in the cluster now, with the value that it had here. */
-  private boolean moveToCluster(Store store, Key key) throws IOException, KeyRefusedException {
+  private boolean moveToCluster(Store store, Key key) throws KeyRefusedException {
     Optional<OpenValue> found = read(store, key);
     if (found.isEmpty()) {
       return false;
@@ -156,84 +135,71 @@ final class Adoption {
   }
 
   /** Whether the key was new to the cluster. */
-  private boolean create(OpenValue value) throws IOException, KeyRefusedException {
+  private boolean create(OpenValue value) throws KeyRefusedException {
     Metadata metadata = value.metadata();
-    KvRequest request =
-        KvRequest.of(
-                "PUT",
-                metadata.key(),
-                metadata.expires().map(this::ttl).orElse(Map.of()),
-                headers(metadata))
-            .withBody(new OwnValue(value));
-    try (NodeStream answer = client.send(request)) {
-      return switch (answer.status()) {
-        case 200, 201 -> true;
-        case 412 -> false;
-        default -> throw refusal(metadata.key(), answer);
-      };
+    RepresentationFields fields =
+        new RepresentationFields(
+            Maps.transformValues(metadata.fields().values(), RepresentationFields::inAscii));
+    try {
+      PutOptions options =
+          PutOptions.of(fields)
+              .with(ChangeOptions.IF_ABSENT)
+              .withTtl(metadata.expires().map(this::ttl))
+              .withDigest(Optional.of(metadata.digest()));
+      keys.put(metadata.key(), options, new OwnValue(value));
+      return true;
+    } catch (PreconditionFailedException e) {
+      return false;
+    } catch (KittenException e) {
+      throw refusal(metadata.key(), e);
     }
   }
 
   /**
    * Returns the refusal of this key.
    *
-   * @throws KittenException BAD_GATEWAY when the answer concerns the cluster, so that other keys
-   *     would fail, too
+   * @throws KittenException when the failure concerns the cluster, so that other keys would fail,
+   *     too
    */
-  private KeyRefusedException refusal(Key key, NodeStream answer) throws IOException {
-    int status = answer.status();
-    String detail = ProblemDocument.parse(answer.body().readNBytes(PROBLEM_BYTES_MAX)).detail();
-    if (OF_THE_CLUSTER.contains(status)) {
-      throw new KittenException(
-          ErrorCode.BAD_GATEWAY,
-          "The adoption stopped at the key "
-              + key
-              + ": status "
-              + status
-              + ". "
-              + detail
-              + " The keys before it are adopted; repeat the request for the others.");
-    }
-    return new KeyRefusedException(status, detail);
+  private static KeyRefusedException refusal(Key key, KittenException failure) {
+    return switch (failure.code()) {
+      case UNAVAILABLE, OUTCOME_UNKNOWN -> throw stopped(failure.code(), key, failure);
+      case REQUEST_TIMEOUT, BAD_GATEWAY, DISK_FULL ->
+          throw stopped(ErrorCode.BAD_GATEWAY, key, failure);
+      default -> new KeyRefusedException(failure.code().status(), failure.getMessage());
+    };
   }
 
-  private static List<Map.Entry<String, String>> headers(Metadata metadata) {
-    List<Map.Entry<String, String>> headers = new ArrayList<>();
-    metadata
-        .fields()
-        .values()
-        .forEach(
-            (name, value) -> headers.add(Map.entry(name, RepresentationFields.inAscii(value))));
-    headers.add(Map.entry("Repr-Digest", metadata.reprDigest()));
-    headers.add(Map.entry("If-None-Match", "*"));
-    headers.add(Map.entry(KvProtocol.RAW_BODY, "raw"));
-    return headers;
+  private static KittenException stopped(ErrorCode code, Key key, KittenException failure) {
+    return new KittenException(
+        code,
+        "The adoption stopped at the key "
+            + key
+            + ": status "
+            + failure.code().status()
+            + ". "
+            + failure.getMessage()
+            + " The keys before it are adopted; repeat the request for the others.",
+        failure);
   }
 
-  private Map<String, String> ttl(Instant end) {
-    long seconds = Duration.between(clock.instant(), end).toSeconds();
-    return Map.of("ttl", Long.toString(Math.max(1, seconds)));
+  private Duration ttl(Instant end) {
+    return Duration.ofSeconds(Math.max(1, Duration.between(clock.instant(), end).toSeconds()));
   }
 
   /** Whether the cluster has the same value and keeps it at least as long. */
-  private boolean isInCluster(Metadata own) throws IOException, KeyRefusedException {
-    try (NodeStream answer = client.send(KvRequest.of("HEAD", own.key()))) {
-      if (answer.status() == ErrorCode.NOT_FOUND.status()) {
-        return false;
-      }
-      if (answer.status() != 200) {
-        throw refusal(own.key(), answer);
-      }
-      return own.reprDigest().equals(answer.header("Repr-Digest"))
-          && lastsAsLong(own, answer.header("Expires"));
+  private boolean isInCluster(Metadata own) throws KeyRefusedException {
+    try {
+      return keys.head(own.key())
+          .filter(there -> there.digest().equals(Optional.of(own.digest())))
+          .filter(there -> there.expires().map(end -> endsBy(own, end)).orElse(true))
+          .isPresent();
+    } catch (KittenException e) {
+      throw refusal(own.key(), e);
     }
   }
 
-  private static boolean lastsAsLong(Metadata own, String expires) {
-    if (expires == null) {
-      return true;
-    }
-    Instant end = HttpDateTime.parse(expires).toInstant();
+  private static boolean endsBy(Metadata own, Instant end) {
     return own.expires().filter(mine -> end.isAfter(mine.minus(SAME_TIME))).isPresent();
   }
 

@@ -7,6 +7,7 @@ import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -314,7 +315,7 @@ final class ClusterParts implements Closeable {
     new GroupScrubRoutes(copies, keeper, scrubs).addTo(routes);
     new MoveRoutes(copies::ofGroup, tellMaster).addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
-    routes.command("/adopt", new Adoption(own, client, clock)::adopt);
+    routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
   }
 
   private void heartbeat(Exchange exchange) {
