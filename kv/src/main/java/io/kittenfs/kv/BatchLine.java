@@ -160,7 +160,7 @@ record BatchLine(
     if (line.has("value")) {
       headers.putIfAbsent("Content-Type", MediaTypes.TEXT);
     }
-    headers.put("Content-Length", Integer.toString(value.length));
+
     return value;
   }
 

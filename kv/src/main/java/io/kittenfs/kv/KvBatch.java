@@ -7,26 +7,23 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
-import io.kittenfs.http.KeyRoute;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
-import io.kittenfs.wire.ProblemDocument;
-import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
@@ -43,19 +40,26 @@ final class KvBatch {
 
   private static final int THREADS = 16;
 
-  private final Map<String, KeyRoute> routes;
+  private final ClusterKeys keys;
+  private final AccessControl control;
   private final Bulkhead batches;
   private final Bulkhead lists;
   private final Scheduler scheduler;
   private final Executor threads;
 
   /**
-   * @param routes the routes for one key, by method
+   * @param control checks each line
    * @param batches limits batches
    * @param lists limits lists; each batch counts as one
    */
-  KvBatch(Map<String, KeyRoute> routes, Bulkhead batches, Bulkhead lists, Scheduler scheduler) {
-    this.routes = routes;
+  KvBatch(
+      ClusterKeys keys,
+      AccessControl control,
+      Bulkhead batches,
+      Bulkhead lists,
+      Scheduler scheduler) {
+    this.keys = keys;
+    this.control = control;
     this.batches = batches;
     this.lists = lists;
     this.scheduler = scheduler;
@@ -139,7 +143,8 @@ final class KvBatch {
   /** One batch. */
   private final class Run {
     private final Exchange exchange;
-    private final BatchExchange.Sender sender;
+    private final ClusterKeys cluster;
+    private final Optional<IdempotencyKey> idempotencyKey;
     private final Deque<Pending> pending = new ArrayDeque<>();
 
     /** The last pending line for each key. */
@@ -149,79 +154,49 @@ final class KvBatch {
 
     Run(Exchange exchange) {
       this.exchange = exchange;
-      this.sender = BatchExchange.Sender.of(exchange);
+      this.cluster = keys.forRequest(exchange.requestId());
+      this.idempotencyKey = RepeatedWrites.key(exchange);
     }
 
     void answer(List<BatchLine> lines) throws IOException {
       for (int i = 0; i < lines.size(); i++) {
-        int number = i;
-        BatchLine line = lines.get(i);
         if (pending.size() == AT_ONCE) {
           writeNext();
         }
-        CompletableFuture<byte[]> answer =
-            last.getOrDefault(line.key(), CompletableFuture.completedFuture(null))
-                .handleAsync(
-                    (before, failed) -> KvBatch.this.answer(line, number, sender), threads);
-        last.put(line.key(), answer);
-        pending.add(new Pending(line.key(), answer));
+        pending.add(new Pending(lines.get(i).key(), start(lines.get(i), i)));
       }
       while (!pending.isEmpty()) {
         writeNext();
       }
     }
 
+    private CompletableFuture<byte[]> start(BatchLine line, int number) {
+      try {
+        control.requireForKey(exchange, line.method(), line.key().text());
+      } catch (KittenException e) {
+        return CompletableFuture.failedFuture(e);
+      }
+      Optional<IdempotencyKey> ofLine = idempotencyKey.map(key -> key.forLine(number));
+      CompletableFuture<byte[]> answer =
+          last.getOrDefault(line.key(), CompletableFuture.completedFuture(null))
+              .handleAsync((before, failed) -> BatchAnswers.run(cluster, line, ofLine), threads);
+      last.put(line.key(), answer);
+      return answer;
+    }
+
+    private byte[] await(Pending line) {
+      try {
+        return scheduler.join(line.answer());
+      } catch (CompletionException e) {
+        return BatchAnswers.failed(line.key(), Failures.problem(exchange, e.getCause()));
+      }
+    }
+
     private void writeNext() throws IOException {
       Pending next = pending.remove();
-      exchange.output().write(scheduler.join(next.answer()));
+      exchange.output().write(await(next));
       exchange.output().write('\n');
       last.remove(next.key(), next.answer());
     }
-  }
-
-  private byte[] answer(BatchLine line, int number, BatchExchange.Sender sender) {
-    BatchExchange exchange = new BatchExchange(line, number, sender);
-    try {
-      routes.get(line.method()).handle(exchange, line.key());
-    } catch (IOException | RuntimeException | Error e) {
-      // Errors too, so that running out of memory is answered and logged.
-      Failures.answer(exchange, e);
-    }
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("key", line.key().text());
-    answer.put("status", exchange.status());
-    Optional.ofNullable(exchange.answered().get("ETag"))
-        .ifPresent(etag -> answer.put("etag", etag));
-    if (exchange.status() >= 400) {
-      answer.put("detail", ProblemDocument.parse(exchange.answeredBody().toByteArray()).detail());
-    } else if (line.method().equals("GET")) {
-      Optional.ofNullable(exchange.answered().get("Content-Type"))
-          .ifPresent(type -> answer.put("content_type", type));
-      addValue(answer, exchange.answeredBody().toByteArray());
-    }
-    return WireJson.write(answer);
-  }
-
-  private static void addValue(Map<String, Object> answer, byte[] value) {
-    if (hasControls(value)) {
-      // Each control character would take six bytes as JSON text.
-      answer.put("base64", value);
-      return;
-    }
-    try {
-      answer.put(
-          "value", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString());
-    } catch (CharacterCodingException itIsNoText) {
-      answer.put("base64", value);
-    }
-  }
-
-  private static boolean hasControls(byte[] value) {
-    for (byte each : value) {
-      if (each >= 0 && each < ' ' && each != '\t' && each != '\n' && each != '\r') {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +88,13 @@ public final class KvRoutes {
 
   /** Adds the routes. */
   public void addTo(Routes routes) {
+    KvBatch batch =
+        new KvBatch(
+            keys,
+            routes.control(),
+            Bulkhead.forBatches(Runtime.getRuntime().maxMemory()),
+            lists,
+            scheduler);
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
@@ -113,19 +119,8 @@ public final class KvRoutes {
         .getKey("/explain", explanation::explain);
     routes
         .openTo(Access.KNOWN)
-        .post("/kv:batch", batch(perKey)::answer)
+        .post("/kv:batch", batch::answer)
         .post("/kv:sign", new KvSign(routes.control())::answer);
-  }
-
-  private KvBatch batch(Routes perKey) {
-    return new KvBatch(
-        Map.of(
-            "GET", perKey.guarded(this::getValue),
-            "PUT", perKey.guarded(this::put),
-            "DELETE", perKey.guarded(this::delete)),
-        Bulkhead.forBatches(Runtime.getRuntime().maxMemory()),
-        lists,
-        scheduler);
   }
 
   private CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key, byte[] none)

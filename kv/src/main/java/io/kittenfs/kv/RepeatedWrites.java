@@ -63,11 +63,6 @@ public final class RepeatedWrites {
         : List.of(once.get(0), Map.entry(FINGERPRINT, digest(request.toString())));
   }
 
-  /** The key for one line of a batch. */
-  static String ofLine(IdempotencyKey batch, int line) {
-    return digest(line + " " + batch.text());
-  }
-
   private static String digest(String text) {
     return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
   }

@@ -23,7 +23,12 @@ public final class TimeToLive {
    * @throws KittenException INVALID_REQUEST when it is invalid
    */
   static Optional<Duration> of(Exchange exchange) {
-    Optional<Duration> ttl = parse(exchange, NAME);
+    return of(exchange.query().get(NAME));
+  }
+
+  /** The same from the text of the parameter. */
+  static Optional<Duration> of(Optional<String> parameter) {
+    Optional<Duration> ttl = parameter.map(text -> parse(NAME, text));
     if (ttl.filter(Duration::isZero).isPresent()) {
       throw invalid(NAME, "");
     }

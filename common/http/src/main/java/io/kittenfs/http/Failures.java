@@ -26,13 +26,19 @@ public final class Failures {
     if (isClientGone(failure)) {
       LOG.debug("the client of {} has disconnected", nameOf(exchange), failure);
       exchange.abort(failure);
-    } else if (failure instanceof KittenException refusal) {
-      log(exchange, refusal);
-      write(exchange, Problem.of(refusal), failure);
     } else {
-      LOG.error("{} failed", nameOf(exchange), failure);
-      write(exchange, unexpected(), failure);
+      write(exchange, problem(exchange, failure), failure);
     }
+  }
+
+  /** Logs a failure as far as that is useful, and returns what the client may learn of it. */
+  public static Problem problem(Exchange exchange, Throwable failure) {
+    if (failure instanceof KittenException refusal) {
+      log(exchange, refusal);
+      return Problem.of(refusal);
+    }
+    LOG.error("{} failed", nameOf(exchange), failure);
+    return unexpected();
   }
 
   /**

@@ -88,6 +88,17 @@ public final class AccessControl {
     }
   }
 
+  /**
+   * Checks that the sender of a request may also send one with this method for a key.
+   *
+   * @throws KittenException UNAUTHENTICATED or FORBIDDEN when it may not
+   */
+  public void requireForKey(Exchange exchange, String method, String key) {
+    if (callers != null) {
+      require(callerOf(exchange), rightFor(method), key);
+    }
+  }
+
   /** Whether every request is allowed, because the cluster has no secret. */
   public boolean isOpen() {
     return callers == null;

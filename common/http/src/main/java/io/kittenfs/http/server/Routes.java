@@ -286,7 +286,7 @@ public final class Routes {
   }
 
   /** The same route, open only to the callers of routes declared here. */
-  public KeyRoute guarded(KeyRoute route) {
+  private KeyRoute guarded(KeyRoute route) {
     return (exchange, key) -> {
       control.require(exchange, access, key.text());
       route.handle(exchange, key);
