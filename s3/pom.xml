@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.kittenfs</groupId>
-      <artifactId>kittenfs-kv</artifactId>
+      <artifactId>kittenfs-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>

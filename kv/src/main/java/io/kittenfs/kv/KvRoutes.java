@@ -12,6 +12,7 @@ import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
@@ -30,7 +31,6 @@ import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -48,8 +48,7 @@ public final class KvRoutes {
   private final KeyPages pages;
   private final ManyKeys many;
   private final Explanation explanation;
-  private final Bulkhead forwarding;
-  private final Bulkhead lists;
+  private final Bulkheads limits;
   private final Scheduler scheduler;
 
   /**
@@ -58,17 +57,20 @@ public final class KvRoutes {
   public KvRoutes(
       ClusterClient client,
       LocalWorkers<KeysHere> local,
+      Bulkheads limits,
       InstantSource clock,
       Scheduler scheduler) {
     this.local = local;
     this.scheduler = scheduler;
     this.keys = new RoutedKeys(client);
     this.maps = client.maps();
-    this.forwarding = Bulkhead.forForwarding();
+    this.limits = limits;
+    Bulkhead forwarding = limits.forwarding();
+    Bulkhead lists = limits.lists();
     this.proxy = new RequestProxy(client, forwarding);
     this.copy = new KeyCopy(keys, forwarding);
     this.locks = new KeyLocks(keys, forwarding);
-    this.lists = Bulkhead.forLists(Runtime.getRuntime().maxMemory());
+
     this.list = new KvList(keys, lists);
     this.pages = new KeyPages(keys, forwarding, lists);
     this.many = new ManyKeys(keys, lists, clock, scheduler);
@@ -76,25 +78,10 @@ public final class KvRoutes {
     this.explanation = new Explanation(client, local, forwarding);
   }
 
-  /** Limits requests that other nodes answer, also those of other protocols. */
-  public Bulkhead forwarding() {
-    return forwarding;
-  }
-
-  /** Limits lists, also those of other protocols. */
-  public Bulkhead lists() {
-    return lists;
-  }
-
   /** Adds the routes. */
   public void addTo(Routes routes) {
     KvBatch batch =
-        new KvBatch(
-            keys,
-            routes.control(),
-            Bulkhead.forBatches(Runtime.getRuntime().maxMemory()),
-            lists,
-            scheduler);
+        new KvBatch(keys, routes.control(), limits.batches(), limits.lists(), scheduler);
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
@@ -153,11 +140,6 @@ public final class KvRoutes {
     return values.isPresent()
         ? values.get().putNow(exchange, key, head, body)
         : proxy.forwardNow(exchange, key, body);
-  }
-
-  /** Whether this node answers for a key, as far as it knows without waiting. */
-  public boolean isHere(Key key) {
-    return local.ownerOf(key).isPresent();
   }
 
   private Optional<Values> localValues(Key key) {
@@ -228,11 +210,14 @@ public final class KvRoutes {
   /** Brings back the value that a key had before it was last deleted or replaced. */
   private void undo(Exchange exchange, Key key) throws IOException {
     ChangeOptions options = RepeatedWrites.ofPut(exchange);
-    forwarding.run(
-        () -> {
-          Optional<WriteResult> restored = keys.forRequest(exchange.requestId()).undo(key, options);
-          KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
-        });
+    limits
+        .forwarding()
+        .run(
+            () -> {
+              Optional<WriteResult> restored =
+                  keys.forRequest(exchange.requestId()).undo(key, options);
+              KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
+            });
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
@@ -249,19 +234,6 @@ public final class KvRoutes {
         key,
         Optional.of(body),
         worker -> worker.values(key.slot()).put(exchange, key, head, body));
-  }
-
-  /**
-   * The copy on this node that has a key, for other protocols.
-   *
-   * @throws NotOwnerException when there is none
-   */
-  public Values values(Key key) {
-    int slot = key.slot();
-    return local
-        .find(any -> true)
-        .map(here -> here.values(slot))
-        .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
   }
 
   /** Answers a request from a worker in this process. Throws as a {@link Here} does. */

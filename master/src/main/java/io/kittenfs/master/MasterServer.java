@@ -7,10 +7,12 @@ import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
@@ -250,9 +252,9 @@ public final class MasterServer implements Closeable {
             local,
             new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),
             new Jitter(machine.random()));
-    KvRoutes keys = new KvRoutes(client, local, clock, machine.scheduler());
-    keys.addTo(routes);
-    S3Routes.addTo(routes, client, keys, clock);
+    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory());
+    new KvRoutes(client, local, limits, clock, machine.scheduler()).addTo(routes);
+    S3Routes.addTo(routes, new RoutedKeys(client), limits, clock);
   }
 
   /** The URL at which it listens. */

@@ -1,18 +1,20 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterListing;
+import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -30,12 +32,10 @@ final class Buckets {
   /** That of a bucket that nobody created. Clients need one, and may compare its text. */
   private static final Instant NO_DATE = Instant.EPOCH;
 
-  private final ClusterClient client;
-  private final ObjectRoutes objects;
+  private final ClusterKeys keys;
 
-  Buckets(ClusterClient client, ObjectRoutes objects) {
-    this.client = client;
-    this.objects = objects;
+  Buckets(ClusterKeys keys) {
+    this.keys = keys;
   }
 
   private static Key key(Target bucket) {
@@ -49,15 +49,13 @@ final class Buckets {
     // Programs create the bucket before they upload, also those that may use only a part of it.
     if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
       try {
-        objects.store(
-            key(bucket),
-            List.of(Map.entry(KvProtocol.RAW_BODY, "raw"), Map.entry("If-None-Match", "*")),
-            Map.of(),
-            ReplayableBody.of(new byte[0]));
-      } catch (S3Error refusal) {
-        if (refusal.status() != 412) {
-          throw refusal;
-        }
+        keys.forRequest(exchange.requestId())
+            .put(
+                key(bucket),
+                PutOptions.ofType(MediaTypes.BYTES).with(ChangeOptions.IF_ABSENT),
+                ReplayableBody.of(new byte[0]));
+      } catch (PreconditionFailedException e) {
+        // It exists, and keeps its date.
       }
     }
     exchange.header("Location", "/" + bucket.bucket());
@@ -92,15 +90,15 @@ final class Buckets {
   }
 
   private boolean isEmpty(Target bucket) {
-    return client.list(ListScope.of(bucket.text()), Optional.empty(), 1).next().isEmpty();
+    return keys.list(ListScope.of(bucket.text()), Optional.empty(), 1).next().isEmpty();
   }
 
   /** Deletes an empty bucket. One that nobody created has gone with its last object. */
-  void delete(Exchange exchange, Target bucket) throws IOException {
+  void delete(Exchange exchange, Target bucket) {
     if (!isEmpty(bucket)) {
       throw new S3Error(409, "BucketNotEmpty", "The bucket has objects. Delete them first.");
     }
-    objects.delete(key(bucket), Map.of(KvProtocol.FOREVER, "true"), List.of());
+    keys.forRequest(exchange.requestId()).delete(key(bucket), ChangeOptions.NONE, true);
     exchange.status(204);
   }
 
@@ -153,7 +151,7 @@ final class Buckets {
   /** The creation dates of all buckets, by name. */
   private NavigableMap<String, Instant> dates() throws IOException {
     NavigableMap<String, Instant> dates = new TreeMap<>();
-    ClusterListing used = client.list(new ListScope("", "/"), Optional.empty(), MOST);
+    KeyListing used = keys.list(new ListScope("", "/"), Optional.empty(), MOST);
     for (Optional<ListedKey> entry = used.next(); entry.isPresent(); entry = used.next()) {
       String text = entry.get().key().text();
       String name = text.substring(0, text.length() - 1);
@@ -161,7 +159,7 @@ final class Buckets {
         dates.put(name, NO_DATE);
       }
     }
-    ClusterListing created = client.list(ListScope.of(PLACE), Optional.empty(), MOST);
+    KeyListing created = keys.list(ListScope.of(PLACE), Optional.empty(), MOST);
     for (Optional<ListedKey> entry = created.next(); entry.isPresent(); entry = created.next()) {
       dates.put(
           entry.get().key().text().substring(PLACE.length()), entry.get().entry().modifiedAt());

@@ -2,21 +2,18 @@ package io.kittenfs.s3;
 
 import com.google.common.primitives.Longs;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.request.BodySource;
 import io.kittenfs.keys.ReplayableBody;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.Arrays;
 
 /**
  * The value in the body of a request. The owner of the key gets its end only after all signatures
  * and checksums were checked, so that a damaged value is never complete there. Used by one thread.
  */
-final class CheckedBody extends ReplayableBody implements BodySource {
+final class CheckedBody extends ReplayableBody {
   private static final String DECODED_LENGTH = "X-Amz-Decoded-Content-Length";
-  private static final int BUFFER_BYTES = 32 << 10;
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final int LONGEST_DOCUMENT = 4 << 20;
 
   private final Exchange exchange;
@@ -109,11 +106,7 @@ final class CheckedBody extends ReplayableBody implements BodySource {
   }
 
   /** The value as a stream, which throws {@link S3Error} instead of ending if it is damaged. */
-  @Override
-  public InputStream open() throws IOException {
-    if (kept != null) {
-      return new ByteArrayInputStream(kept);
-    }
+  private InputStream open() throws IOException {
     InputStream body = exchange.body();
     isConsumed = true;
     boolean isSigned = exchange.header(Checks.SHA256).filter(it -> it.contains("HMAC")).isPresent();
@@ -129,13 +122,16 @@ final class CheckedBody extends ReplayableBody implements BodySource {
       return;
     }
     InputStream value = open();
-    byte[] held = {};
+    long left = length;
     byte[] buffer = new byte[BUFFER_BYTES];
     for (int read = value.read(buffer); read >= 0; read = value.read(buffer)) {
-      out.write(held);
-      held = Arrays.copyOf(buffer, read);
+      left -= read;
+      if (left == 0) {
+        // The checks run at the end of the stream.
+        int unused = value.read();
+      }
+      out.write(buffer, 0, read);
     }
-    out.write(held);
   }
 
   /** Checks the length and the checksums of what is read. */

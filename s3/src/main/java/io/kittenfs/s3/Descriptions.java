@@ -1,8 +1,10 @@
 package io.kittenfs.s3;
 
 import com.google.common.base.Splitter;
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.ValueInfo;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +18,10 @@ final class Descriptions {
   private static final String ACL = "acl";
   private static final String ALL_RIGHTS = "FULL_CONTROL";
 
-  private final ObjectRoutes objects;
+  private final ClusterKeys keys;
 
-  Descriptions(ObjectRoutes objects) {
-    this.objects = objects;
+  Descriptions(ClusterKeys keys) {
+    this.keys = keys;
   }
 
   /** Whether a request is for this class. */
@@ -35,7 +37,7 @@ final class Descriptions {
     Parameters parameters = Parameters.of(exchange);
     if (parameters.has(ACL)) {
       if (target.isObject()) {
-        objects.open(target.key(), List.of()).close();
+        ValueInfo unused = existing(exchange, target);
       }
       if (exchange.method().equals("PUT")) {
         requirePrivate(exchange, signer);
@@ -91,26 +93,29 @@ final class Descriptions {
             .trimResults()
             .splitToList(String.join(",", exchange.headers("x-amz-object-attributes")));
     Xml answer = Xml.of("GetObjectAttributesResponse");
-    try (NodeStream value = objects.open(target.key(), List.of())) {
-      exchange.header("Last-Modified", value.header("Last-Modified"));
-      if (wanted.contains("ETag")) {
-        answer.add("ETag", ObjectFields.etag(value::header).replace("\"", ""));
-      }
-      if (wanted.contains("Checksum")) {
-        ObjectFields.sha256(value::header)
-            .ifPresent(it -> answer.begin("Checksum").add("ChecksumSHA256", it).end("Checksum"));
-      }
-      if (wanted.contains("ObjectParts") && ObjectFields.isOnePart(value::header)) {
-        answer.begin("ObjectParts").add("PartsCount", 1).begin("Part").add("PartNumber", 1);
-        answer.add("Size", ObjectRoutes.length(value)).end("Part").end("ObjectParts");
-      }
-      if (wanted.contains("StorageClass")) {
-        answer.add("StorageClass", "STANDARD");
-      }
-      if (wanted.contains("ObjectSize")) {
-        answer.add("ObjectSize", ObjectRoutes.length(value));
-      }
+    ValueInfo value = existing(exchange, target);
+    exchange.header("Last-Modified", Conditions.httpDate(value.modified()));
+    if (wanted.contains("ETag")) {
+      answer.add("ETag", ObjectFields.etag(value.validators()).replace("\"", ""));
+    }
+    if (wanted.contains("Checksum")) {
+      ObjectFields.sha256(value)
+          .ifPresent(it -> answer.begin("Checksum").add("ChecksumSHA256", it).end("Checksum"));
+    }
+    if (wanted.contains("ObjectParts") && ObjectFields.isOnePart(value)) {
+      answer.begin("ObjectParts").add("PartsCount", 1).begin("Part").add("PartNumber", 1);
+      answer.add("Size", value.size()).end("Part").end("ObjectParts");
+    }
+    if (wanted.contains("StorageClass")) {
+      answer.add("StorageClass", "STANDARD");
+    }
+    if (wanted.contains("ObjectSize")) {
+      answer.add("ObjectSize", value.size());
     }
     answer.write(exchange, 200);
+  }
+
+  private ValueInfo existing(Exchange exchange, Target target) {
+    return keys.forRequest(exchange.requestId()).head(target.key()).orElseThrow(S3Error::noSuchKey);
   }
 }

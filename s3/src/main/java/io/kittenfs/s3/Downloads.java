@@ -1,62 +1,61 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.KvRequest;
+import com.google.common.base.Throwables;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
-import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueReceiver;
 import io.kittenfs.model.Key;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.Content;
 
 /** Answers GET and HEAD of objects. Safe for use by many threads. */
 final class Downloads {
-  private static final byte[] NOTHING = {};
-  private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
+  private final ClusterKeys keys;
 
-  private final ClusterClient client;
-  private final KvRoutes keys;
-
-  /**
-   * @param keys has the values that are on this node
-   */
-  Downloads(ClusterClient client, KvRoutes keys) {
-    this.client = client;
+  Downloads(ClusterKeys keys) {
     this.keys = keys;
   }
 
-  private static KvRequest read(Exchange exchange, Key key) {
-    return KvRequest.of(exchange.method(), key, Map.of(), ObjectFields.conditions(exchange));
+  private static ReadOptions options(Exchange exchange) {
+    ReadOptions options = ReadOptions.of(ObjectFields.conditions(exchange));
+    return exchange.method().equals("HEAD") ? options.withoutContent() : options;
   }
 
   /** Answers without a waiting thread, however slowly the client reads; see {@link QuickRoute}. */
-  CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key) throws IOException {
-    KvRequest request = read(exchange, key);
-    if (!keys.isHere(key)) {
-      return client.trySend(
-          request,
-          NOTHING,
-          (status, fields, body) -> {
-            if (status >= 400) {
-              return S3Error.passOn(exchange, status, body);
-            }
-            exchange.status(status);
-            ObjectFields.answer(exchange, fields::get);
-            return exchange.send(body);
-          });
+  CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key) {
+    return keys.forRequest(exchange.requestId())
+        .tryGet(key, options(exchange), new ToClient(exchange))
+        .exceptionallyCompose(
+            failure -> {
+              if (Throwables.getRootCause(failure) instanceof NotModifiedException known) {
+                ObjectFields.answerNotModified(exchange, known.validators());
+                return QuickRoute.ANSWERED;
+              }
+              return CompletableFuture.failedFuture(failure);
+            });
+  }
+
+  private record ToClient(AsyncExchange exchange) implements ValueReceiver {
+    @Override
+    public CompletableFuture<?> found(
+        ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
+      ObjectFields.answer(exchange, info, range);
+      return exchange.send(content);
     }
-    OwnExchange own = new OwnExchange(exchange, request, InputStream::nullInputStream);
-    if (!keys.values(key).getNow(own, key)) {
-      return QuickRoute.NEEDS_THREAD;
+
+    @Override
+    public CompletableFuture<?> missing() {
+      return S3Error.noSuchKey().answerNow(exchange);
     }
-    own.passOn();
-    return QuickRoute.ANSWERED;
   }
 
   /** Answers on a thread that may wait. */
@@ -64,28 +63,34 @@ final class Downloads {
     if (Parameters.of(exchange).number("partNumber", 1, 1, Integer.MAX_VALUE) > 1) {
       throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
     }
-    KvRequest request = read(exchange, key);
-    OwnExchange own = new OwnExchange(exchange, request, InputStream::nullInputStream);
-    Optional<NodeStream> sent =
-        client.send(
-            request,
-            worker -> {
-              // An earlier attempt here may have broken off.
-              own.reset();
-              keys.values(key).get(own, key);
-            });
-    if (sent.isEmpty()) {
-      own.passOn();
-      return;
+    try {
+      send(
+          exchange,
+          keys.forRequest(exchange.requestId())
+              .get(key, options(exchange))
+              .orElseThrow(S3Error::noSuchKey));
+    } catch (NotModifiedException e) {
+      ObjectFields.answerNotModified(exchange, e.validators());
     }
-    try (NodeStream value = sent.get()) {
-      if (value.status() >= 400) {
-        throw S3Error.of(value);
+  }
+
+  /** Closes the value, now or when all of it is sent. */
+  private static void send(Exchange exchange, Value value) throws IOException {
+    boolean isHandedOver = false;
+    try {
+      ObjectFields.answer(exchange, value.info(), value.range());
+      if (exchange.method().equals("HEAD")) {
+        return;
       }
-      exchange.status(value.status());
-      ObjectFields.answer(exchange, value::header);
-      if (exchange.method().equals("GET") && !WITHOUT_BODY.contains(value.status())) {
-        value.body().transferTo(exchange.output());
+      if (value.isRemote()) {
+        value.writeTo(exchange.output());
+      } else {
+        exchange.send(value.content());
+        isHandedOver = true;
+      }
+    } finally {
+      if (!isHandedOver) {
+        value.close();
       }
     }
   }

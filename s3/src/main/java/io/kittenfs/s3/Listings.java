@@ -1,9 +1,9 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterListing;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PercentEncoding;
@@ -25,10 +25,10 @@ final class Listings {
   private static final String TOKEN = "continuation-token";
   private static final String START = "start-after";
 
-  private final ClusterClient client;
+  private final ClusterKeys keys;
 
-  Listings(ClusterClient client) {
-    this.client = client;
+  Listings(ClusterKeys keys) {
+    this.keys = keys;
   }
 
   static Xml addOwner(Xml answer) {
@@ -54,8 +54,8 @@ final class Listings {
     boolean isEncoded = parameters.text("encoding-type").equals("url");
     UnaryOperator<String> encoding = isEncoded ? PercentEncoding::encodePath : text -> text;
 
-    ClusterListing listing =
-        client.list(
+    KeyListing listing =
+        keys.list(
             new ListScope(bucket.text() + prefix, delimiter),
             after.filter(it -> !it.isEmpty()).map(it -> Key.of(bucket.text() + it)),
             limit + 1);

@@ -1,22 +1,30 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterListing;
-import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.CopiedValues;
+import io.kittenfs.keys.CopySteps;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,12 +47,16 @@ final class MultipartUploads {
 
   private static final String PLACE = ".s3/";
   private static final String DONE = "/done";
-  private static final Map<String, String> A_WEEK = Map.of("ttl", "7d");
-  private static final Map<String, String> FOREVER = Map.of(KvProtocol.FOREVER, "true");
+  private static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
+  private static final PutOptions TEMPORARY = PutOptions.ofType(MediaTypes.BYTES).withTtl(A_WEEK);
+
+  /** More than a key and an ETag take. */
+  private static final int MAX_TEXT_BYTES = 4096;
+
   private static final int MOST_PARTS = 10_000;
   private static final int ID_BYTES = 16;
 
-  private final ClusterClient client;
+  private final ClusterKeys keys;
   private final ObjectRoutes objects;
   private final RandomGenerator random;
   private final InstantSource clock;
@@ -69,8 +81,8 @@ final class MultipartUploads {
    * @param random a secure source: anyone who knows the id of an upload can add parts
    */
   MultipartUploads(
-      ClusterClient client, ObjectRoutes objects, RandomGenerator random, InstantSource clock) {
-    this.client = client;
+      ClusterKeys keys, ObjectRoutes objects, RandomGenerator random, InstantSource clock) {
+    this.keys = keys;
     this.objects = objects;
     this.random = random;
     this.clock = clock;
@@ -92,10 +104,9 @@ final class MultipartUploads {
     byte[] bytes = new byte[ID_BYTES];
     random.nextBytes(bytes);
     String id = BaseEncoding.base16().lowerCase().encode(bytes);
-    objects.store(
+    keys.put(
         Key.of(PLACE + id),
-        ObjectFields.stored(exchange),
-        A_WEEK,
+        ObjectFields.stored(exchange).withTtl(A_WEEK),
         ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
     Xml.of("InitiateMultipartUploadResult")
         .add("Bucket", target.bucket())
@@ -109,13 +120,11 @@ final class MultipartUploads {
    *
    * @throws S3Error when there is no such upload for this target
    */
-  private List<Map.Entry<String, String>> fields(String id, Target target) throws IOException {
+  private RepresentationFields fields(String id, Target target) {
     if (id.matches("[0-9a-f]{32}")) {
-      try (NodeStream upload = client.send(KvRequest.of("GET", Key.of(PLACE + id)))) {
-        if (text(upload).filter(target.text()::equals).isPresent()) {
-          return ObjectFields.stored(
-              name -> name.equals(RepresentationFields.MD5) ? null : upload.header(name));
-        }
+      Optional<Value> upload = keys.get(Key.of(PLACE + id), ReadOptions.NONE);
+      if (upload.isPresent() && text(upload.get()).equals(target.text())) {
+        return upload.get().info().fields();
       }
     }
     throw new S3Error(
@@ -126,35 +135,37 @@ final class MultipartUploads {
   void put(Exchange exchange, Signer signer, Target target, String id) throws IOException {
     int number = Parameters.of(exchange).number("partNumber", 0, 1, MOST_PARTS);
     var unused = fields(id, target);
-    List<Map.Entry<String, String>> raw =
-        List.of(
-            Map.entry(KvProtocol.RAW_BODY, "raw"), Map.entry(RepresentationFields.MD5, "wanted"));
+    PutOptions options = TEMPORARY.withMd5(true);
     if (!ObjectRoutes.isCopy(exchange)) {
-      objects.put(exchange, signer, part(id, number, target), raw, A_WEEK);
+      objects.put(exchange, signer, part(id, number, target), options);
       return;
     }
     Target source = objects.source(exchange, signer);
     SlowAnswer answer = new SlowAnswer(exchange);
-    try (NodeStream value = objects.open(source.key(), ObjectFields.conditionsOnSource(exchange))) {
+    try {
+      ValueInfo value =
+          CopySteps.source(keys, source.key(), ObjectFields.conditionsOnSource(exchange));
       Optional<String> range = exchange.header("x-amz-copy-source-range");
-      long whole = ObjectRoutes.length(value);
-      long length = range.isPresent() ? length(range.get(), whole) : whole;
-      JoinedValues body =
-          new JoinedValues(client).add(source.key(), value.header("ETag"), range, length);
-      String etag = answer.await(() -> objects.store(part(id, number, target), raw, A_WEEK, body));
+      CopiedValues body =
+          range.isPresent()
+              ? new CopiedValues(keys)
+                  .add(source.key(), value.etag(), range(range.get(), value.size()))
+              : new CopiedValues(keys).add(source.key(), value.etag(), value.size());
+      String etag =
+          ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException error) {
       answer.refuse(S3Error.ofEither(error));
     }
   }
 
-  private static long length(String range, long whole) {
+  private static ByteRange.Part range(String range, long whole) {
     if (range.matches("bytes=[0-9]{1,18}-[0-9]{1,18}")) {
       String[] ends = range.substring("bytes=".length()).split("-", 2);
       long first = Long.parseLong(ends[0]);
       long last = Long.parseLong(ends[1]);
       if (first <= last && last < whole) {
-        return last - first + 1;
+        return new ByteRange.Part(first, last - first + 1);
       }
       throw new S3Error(416, "InvalidRange", "The source has " + whole + " bytes.");
     }
@@ -169,14 +180,15 @@ final class MultipartUploads {
             "Part",
             List.of("PartNumber", "ETag"),
             MOST_PARTS);
-    List<Map.Entry<String, String>> headers = new ArrayList<>(ObjectFields.conditions(exchange));
+
     Optional<String> done = etagOfComplete(id, target);
     if (done.isPresent()) {
       completed(exchange, target, done.get()).write(exchange, 200);
       return;
     }
-    headers.addAll(fields(id, target));
-    headers.addAll(ObjectFields.once(exchange));
+    PutOptions options =
+        PutOptions.of(fields(id, target)).withMd5(false).with(ObjectFields.ofPut(exchange));
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
     SlowAnswer answer = new SlowAnswer(exchange);
     try {
@@ -193,13 +205,9 @@ final class MultipartUploads {
                 for (ObjectChecksum checksum : checksums) {
                   checksum.verify(parts.stream().map(part -> read(List.of(part))).toList());
                 }
-                String stored = join(parts, bytes, target.key(), headers);
-                objects.store(
-                    Key.of(PLACE + id + DONE),
-                    List.of(Map.entry(KvProtocol.RAW_BODY, "raw")),
-                    A_WEEK,
-                    ReplayableBody.of((stored + target.text()).getBytes(StandardCharsets.UTF_8)));
-                forget(id, uploaded);
+                String stored =
+                    ObjectFields.etag(join(cluster, parts, bytes, target.key(), options));
+                finish(id, stored + target.text(), uploaded);
                 return stored;
               });
       answer.end(completed(exchange, target, etag));
@@ -217,15 +225,13 @@ final class MultipartUploads {
   }
 
   /** The ETag of an upload that an earlier request has completed: clients repeat such requests. */
-  private Optional<String> etagOfComplete(String id, Target target) throws IOException {
+  private Optional<String> etagOfComplete(String id, Target target) {
     if (!id.matches("[0-9a-f]{32}")) {
       return Optional.empty();
     }
-    try (NodeStream done = client.send(KvRequest.of("GET", Key.of(PLACE + id + DONE)))) {
-      return text(done)
-          .filter(text -> text.endsWith('"' + target.text()))
-          .map(text -> text.substring(0, text.length() - target.text().length()));
-    }
+    return text(Key.of(PLACE + id + DONE))
+        .filter(text -> text.endsWith('"' + target.text()))
+        .map(text -> text.substring(0, text.length() - target.text().length()));
   }
 
   /** The parts that a client lists, which must be there with these ETags. */
@@ -251,25 +257,19 @@ final class MultipartUploads {
     return chosen;
   }
 
-  /** Stores parts under a key, one after the other, and returns the ETag. */
-  private String join(
-      List<Part> parts, long bytes, Key key, List<Map.Entry<String, String>> headers)
-      throws IOException {
+  /** Stores parts under a key, one after the other. */
+  private WriteResult join(
+      ClusterKeys cluster, List<Part> parts, long bytes, Key key, PutOptions options) {
     if (parts.stream().allMatch(part -> part.key().slot() == key.slot())) {
-      return objects.store(
-          key,
-          headers,
-          Map.of(KvProtocol.JOINED, "true"),
-          new PartList(parts.stream().map(Part::listed).toList(), bytes));
+      return cluster.join(key, options, parts.stream().map(Part::listed).toList(), bytes);
     }
     // An upload that an earlier release began: its parts are anywhere.
-    return objects.store(key, headers, Map.of(), read(parts));
+    return cluster.put(key, options, read(parts));
   }
 
-  private JoinedValues read(List<Part> parts) {
-    JoinedValues value = new JoinedValues(client);
-    parts.forEach(
-        part -> value.add(part.key(), part.entry().etag(), Optional.empty(), part.entry().size()));
+  private CopiedValues read(List<Part> parts) {
+    CopiedValues value = new CopiedValues(keys);
+    parts.forEach(part -> value.add(part.key(), part.entry().etag(), part.entry().size()));
     return value;
   }
 
@@ -287,38 +287,44 @@ final class MultipartUploads {
     exchange.status(204);
   }
 
-  /** Deletes an upload, as far as that is possible now. Parts that stay expire. */
-  private void forget(String id, List<Part> parts) throws IOException {
+  /**
+   * Marks an upload as complete and deletes it, as far as that is possible now. Its value is
+   * stored, so a failure here must not reach the client. Parts that stay expire.
+   */
+  private void finish(String id, String result, List<Part> parts) {
     try {
+      keys.put(
+          Key.of(PLACE + id + DONE),
+          TEMPORARY,
+          ReplayableBody.of(result.getBytes(StandardCharsets.UTF_8)));
       delete(id, parts);
-    } catch (KittenException | S3Error e) {
+    } catch (KittenException e) {
       LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());
     }
   }
 
   /** The upload itself goes last, so that an abort can be repeated after a failure. */
-  private void delete(String id, List<Part> parts) throws IOException {
+  private void delete(String id, List<Part> parts) {
     for (Part part : parts) {
-      objects.delete(part.key(), FOREVER, List.of());
+      keys.delete(part.key(), ChangeOptions.NONE, true);
     }
-    objects.delete(Key.of(PLACE + id), FOREVER, List.of());
+    keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
   }
 
   /** The text of a key that describes an upload; empty if there is no such key. */
-  private static Optional<String> text(NodeStream answer) throws IOException {
-    if (answer.status() == 404) {
-      return Optional.empty();
+  private Optional<String> text(Key key) {
+    return keys.get(key, ReadOptions.NONE).map(MultipartUploads::text);
+  }
+
+  private static String text(Value value) {
+    try (value) {
+      return new String(value.read(MAX_TEXT_BYTES), StandardCharsets.UTF_8);
     }
-    if (answer.status() != 200) {
-      throw S3Error.of(answer);
-    }
-    return Optional.of(new String(answer.body().readAllBytes(), StandardCharsets.UTF_8));
   }
 
   private List<Part> parts(String id) throws IOException {
     List<Part> parts = new ArrayList<>();
-    ClusterListing listing =
-        client.list(ListScope.of(PLACE + id + "/"), Optional.empty(), MOST_PARTS);
+    KeyListing listing = keys.list(ListScope.of(PLACE + id + "/"), Optional.empty(), MOST_PARTS);
     for (Optional<ListedKey> part = listing.next(); part.isPresent(); part = listing.next()) {
       if (!part.get().key().text().endsWith(DONE)) {
         parts.add(new Part(part.get().key(), part.get().entry()));
@@ -355,21 +361,19 @@ final class MultipartUploads {
             .add("Bucket", bucket.bucket())
             .add("IsTruncated", false);
     String start = bucket.text() + Parameters.of(exchange).text("prefix");
-    ClusterListing listing = client.list(new ListScope(PLACE, "/"), Optional.empty(), MOST_PARTS);
+    KeyListing listing = keys.list(new ListScope(PLACE, "/"), Optional.empty(), MOST_PARTS);
     for (Optional<ListedKey> entry = listing.next(); entry.isPresent(); entry = listing.next()) {
       if (entry.get().isPrefix()) {
         continue;
       }
-      try (NodeStream upload = client.send(KvRequest.of("GET", entry.get().key()))) {
-        String text = text(upload).orElse("");
-        if (text.startsWith(start)) {
-          answer
-              .begin("Upload")
-              .add("Key", text.substring(bucket.text().length()))
-              .add("UploadId", entry.get().key().text().substring(PLACE.length()))
-              .add("Initiated", entry.get().entry().modifiedAt())
-              .end("Upload");
-        }
+      String text = text(entry.get().key()).orElse("");
+      if (text.startsWith(start)) {
+        answer
+            .begin("Upload")
+            .add("Key", text.substring(bucket.text().length()))
+            .add("UploadId", entry.get().key().text().substring(PLACE.length()))
+            .add("Initiated", entry.get().entry().modifiedAt())
+            .end("Upload");
       }
     }
     answer.write(exchange, 200);

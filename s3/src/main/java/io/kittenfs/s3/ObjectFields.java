@@ -2,21 +2,32 @@ package io.kittenfs.s3;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
+import com.google.common.io.BaseEncoding;
 import com.google.common.net.PercentEscaper;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
+import io.kittenfs.http.RequestHeaders;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.Validators;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.RequestId;
-import io.kittenfs.wire.KvProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,23 +42,17 @@ final class ObjectFields {
   private static final String ENCODING = "Content-Encoding";
   private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/:@ ", false);
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
-  private static final Pattern SHA256 = Pattern.compile("sha-256=:(.*):");
-  private static final List<String> CONDITIONS =
-      List.of("If-Match", "If-None-Match", "If-Modified-Since", "If-Unmodified-Since", "If-Range");
+
+  /** Fields with entity tags. */
+  private static final Set<String> WITH_TAGS = Set.of("If-Match", "If-None-Match", "If-Range");
 
   /** Fields that a URL can change for its answer. */
   private static final List<String> REPLACEABLE =
       List.of("Content-Type", ENCODING, "Content-Language", "Content-Disposition", "Cache-Control");
 
-  private static final List<String> OF_ANSWERS =
-      List.of(
-          "Content-Length",
-          "Content-Range",
-          "Accept-Ranges",
-          "Last-Modified",
-          "Expires",
-          "X-Content-Type-Options",
-          "Content-Security-Policy");
+  /** Fields of a value that S3 has in another form. */
+  private static final Set<String> TRANSLATED =
+      Set.of("ETag", ValueHeaders.DIGEST, RepresentationFields.MD5, RepresentationFields.METADATA);
 
   private ObjectFields() {}
 
@@ -64,22 +69,21 @@ final class ObjectFields {
     return etag == null ? "" : etag.replaceFirst("\"$", "-1\"");
   }
 
-  /**
-   * The ETag for S3 in a response of a key's owner.
-   *
-   * @param header returns a header field of the response, or null
-   */
-  static String etag(UnaryOperator<String> header) {
-    return etag(header.apply(RepresentationFields.MD5), header.apply("ETag"));
+  static String etag(Validators value) {
+    return etag(value.md5().orElse(null), value.etag());
+  }
+
+  static String etag(WriteResult value) {
+    return etag(value.md5().orElse(null), value.etag());
   }
 
   /** Whether the ETag of a value ends in {@code -1}, which clients take for its number of parts. */
-  static boolean isOnePart(UnaryOperator<String> header) {
-    return header.apply(RepresentationFields.MD5) == null;
+  static boolean isOnePart(ValueInfo value) {
+    return value.fields().md5().isEmpty();
   }
 
   /** The ETags of the cluster in a condition of S3; clients may leave out the quotes. */
-  static String ofCluster(String etags) {
+  private static String ofCluster(String etags) {
     return Splitter.on(',')
         .trimResults()
         .splitToStream(etags)
@@ -88,34 +92,41 @@ final class ObjectFields {
         .collect(Collectors.joining(", "));
   }
 
-  /** The conditions of a request, and its range. */
-  static List<Map.Entry<String, String>> conditions(Exchange exchange) {
-    List<Map.Entry<String, String>> headers = new ArrayList<>();
-    headers.add(Map.entry(RequestId.HEADER, exchange.requestId()));
-    for (String name : CONDITIONS) {
-      headers.addAll(condition(exchange, name, name));
-    }
-    exchange.headers("Range").forEach(range -> headers.add(Map.entry("Range", range)));
-    return headers;
+  /** The header fields of a request, with the cluster's ETags in its conditions. */
+  static RequestHeaders conditions(RequestHeaders request) {
+    return name ->
+        WITH_TAGS.contains(name)
+            ? Lists.transform(request.headers(name), ObjectFields::ofCluster)
+            : request.headers(name);
   }
 
   /** The conditions on the object that a request copies. */
-  static List<Map.Entry<String, String>> conditionsOnSource(Exchange exchange) {
-    return CONDITIONS.stream()
-        .flatMap(name -> condition(exchange, ObjectRoutes.SOURCE + "-" + name, name).stream())
-        .toList();
+  static ReadOptions conditionsOnSource(Exchange exchange) {
+    return ReadOptions.of(conditions(name -> exchange.headers(ObjectRoutes.SOURCE + "-" + name)));
   }
 
-  /** The lines of a field, for the owner of the key, who knows it by this name. */
-  private static List<Map.Entry<String, String>> condition(
-      Exchange exchange, String field, String name) {
-    return Lists.transform(
-        exchange.headers(field),
-        value -> Map.entry(name, name.endsWith("Since") ? value : ofCluster(value)));
+  /** The condition and the idempotency key of a request that stores an object. */
+  static ChangeOptions ofPut(Exchange exchange) {
+    return new ChangeOptions(Conditions.ofPut(conditions(exchange)), idempotencyKey(exchange));
+  }
+
+  /** The same for a copy. */
+  static ChangeOptions ofCopy(Exchange exchange, Target source) {
+    List<Object> fields = new ArrayList<>(storedFields(exchange).entrySet());
+    // Part of the fingerprint in all releases.
+    fields.add("Kitten-Body=raw");
+    return new ChangeOptions(
+        Conditions.ofPut(conditions(exchange)),
+        idempotencyKey(exchange).map(key -> key.forCopy(List.of(source.text(), fields))));
   }
 
   /** The fields of a request that are stored with the value. */
-  static List<Map.Entry<String, String>> stored(Exchange exchange) {
+  static PutOptions stored(Exchange exchange) {
+    return PutOptions.of(new RepresentationFields(storedFields(exchange)))
+        .withDefaultType(MediaTypes.BYTES);
+  }
+
+  private static Map<String, String> storedFields(Exchange exchange) {
     Map<String, String> fields = new TreeMap<>();
     for (String name : RepresentationFields.NAMES) {
       String value = String.join(",", exchange.headers(name));
@@ -134,14 +145,12 @@ final class ObjectFields {
     put(fields, ENCODING, encoding);
     put(fields, RepresentationFields.METADATA, metadata(exchange));
     fields.put(RepresentationFields.MD5, "wanted");
-    return withRawBody(fields);
+    return fields;
   }
 
   /** By this the owner of the key recognises a repeated request: SDKs send it with each attempt. */
-  static List<Map.Entry<String, String>> once(Exchange exchange) {
-    return exchange.headers("amz-sdk-invocation-id").stream()
-        .map(id -> Map.entry(KvProtocol.ONCE, id))
-        .toList();
+  static Optional<IdempotencyKey> idempotencyKey(Exchange exchange) {
+    return IdempotencyKey.parse(exchange.headers("amz-sdk-invocation-id"));
   }
 
   private static void put(Map<String, String> fields, String name, String value) {
@@ -168,69 +177,54 @@ final class ObjectFields {
         .collect(Collectors.joining("&"));
   }
 
-  /**
-   * The fields that are stored with another value.
-   *
-   * @param header returns a header field of that value, or null
-   */
-  static List<Map.Entry<String, String>> stored(UnaryOperator<String> header) {
-    Map<String, String> fields = new TreeMap<>();
-    for (String name : RepresentationFields.NAMES) {
-      Optional.ofNullable(header.apply(name)).ifPresent(it -> fields.put(name, it));
-    }
-    // What every value without the field has.
-    fields.remove("Cache-Control", "no-cache");
-    return withRawBody(fields);
-  }
-
-  private static List<Map.Entry<String, String>> withRawBody(Map<String, String> fields) {
-    List<Map.Entry<String, String>> headers = new ArrayList<>(fields.entrySet());
-    headers.add(Map.entry(KvProtocol.RAW_BODY, "raw"));
-    return headers;
-  }
-
-  /**
-   * Describes a value to an S3 client.
-   *
-   * @param header returns a header field of the value, or null
-   */
-  static void answer(Exchange exchange, UnaryOperator<String> header) {
+  /** Describes a value, or a part of it, to an S3 client. */
+  static void answer(Exchange exchange, ValueInfo value, Optional<ByteRange.Part> range) {
     Parameters parameters = Parameters.of(exchange);
-    for (String name : REPLACEABLE) {
-      Optional.ofNullable(header.apply(name)).ifPresent(it -> exchange.header(name, it));
-      if (!parameters.values().isEmpty()) {
-        parameters
-            .get("response-" + name.toLowerCase(Locale.ROOT))
-            .ifPresent(it -> exchange.header(name, it));
-      }
-    }
-    for (String name : OF_ANSWERS) {
-      Optional.ofNullable(header.apply(name)).ifPresent(it -> exchange.header(name, it));
-    }
-    exchange.header("ETag", etag(header));
-    if (parameters.has("partNumber") && isOnePart(header)) {
+    exchange.status(range.isPresent() ? 206 : 200);
+    ValueHeaders.write(value, range, untranslated(exchange));
+    replaceAsAsked(exchange, parameters);
+    exchange.header("ETag", etag(value.validators()));
+    if (parameters.has("partNumber") && isOnePart(value)) {
       exchange.header("x-amz-mp-parts-count", "1");
     }
-    if (exchange.header("x-amz-checksum-mode").isPresent()
-        && header.apply("Content-Range") == null) {
-      sha256(header).ifPresent(it -> exchange.header("x-amz-checksum-sha256", it));
+    if (exchange.header("x-amz-checksum-mode").isPresent() && range.isEmpty()) {
+      sha256(value).ifPresent(it -> exchange.header("x-amz-checksum-sha256", it));
     }
-    String metadata = header.apply(RepresentationFields.METADATA);
+    String metadata = value.fields().values().get(RepresentationFields.METADATA);
     if (metadata != null) {
       Splitter.on('&').split(metadata).forEach(field -> describe(exchange, field));
     }
   }
 
-  /**
-   * The SHA-256 of a value, in Base64.
-   *
-   * @param header returns a header field of the value, or null
-   */
-  static Optional<String> sha256(UnaryOperator<String> header) {
-    return Optional.ofNullable(header.apply("Repr-Digest"))
-        .map(SHA256::matcher)
-        .filter(Matcher::matches)
-        .map(digest -> digest.group(1));
+  /** Answers a client that has the value. */
+  static void answerNotModified(Exchange exchange, Validators value) {
+    exchange.status(304);
+    ValueHeaders.write(value, untranslated(exchange));
+    replaceAsAsked(exchange, Parameters.of(exchange));
+    exchange.header("ETag", etag(value));
+  }
+
+  private static BiConsumer<String, String> untranslated(Exchange exchange) {
+    return (name, text) -> {
+      if (!TRANSLATED.contains(name)) {
+        exchange.header(name, text);
+      }
+    };
+  }
+
+  private static void replaceAsAsked(Exchange exchange, Parameters parameters) {
+    if (!parameters.values().isEmpty()) {
+      for (String name : REPLACEABLE) {
+        parameters
+            .get("response-" + name.toLowerCase(Locale.ROOT))
+            .ifPresent(it -> exchange.header(name, it));
+      }
+    }
+  }
+
+  /** The SHA-256 of a value, in Base64. */
+  static Optional<String> sha256(ValueInfo value) {
+    return value.digest().map(digest -> BaseEncoding.base64().encode(digest.asBytes()));
   }
 
   /** Fields of other clients that are not part of S3 are left out. */

@@ -1,16 +1,11 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
-import io.kittenfs.wire.ProblemDocument;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.util.Promise;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +17,6 @@ final class S3Error extends RuntimeException {
   static final String REQUEST_ID = "x-amz-request-id";
 
   private static final Logger LOG = LoggerFactory.getLogger(S3Error.class);
-  private static final int PROBLEM_BYTES = 64 << 10;
 
   private final int status;
   private final String code;
@@ -59,6 +53,9 @@ final class S3Error extends RuntimeException {
 
   /** The refusal of a route of KittenFS. */
   static S3Error of(KittenException refusal) {
+    if (refusal instanceof PreconditionFailedException failed && failed.currentEtag().isEmpty()) {
+      return noSuchKey();
+    }
     return switch (refusal.code()) {
       case UNAUTHENTICATED, FORBIDDEN -> new S3Error(403, "AccessDenied", refusal);
       case NOT_FOUND -> new S3Error(404, "NoSuchKey", refusal);
@@ -73,26 +70,9 @@ final class S3Error extends RuntimeException {
     };
   }
 
-  /**
-   * The refusal that the owner of a key sent.
-   *
-   * @param problem its body, a problem document; empty after HEAD
-   */
-  static S3Error of(int status, String problem) {
-    return of(new KittenException(ErrorCode.ofAnswer(status, null), detail(status, problem)));
-  }
-
-  /** The refusal in a response of a key's owner. */
-  static S3Error of(NodeStream answer) throws IOException {
-    byte[] problem = answer.body().readNBytes(PROBLEM_BYTES);
-    return of(answer.status(), new String(problem, StandardCharsets.UTF_8));
-  }
-
-  /** Answers with the refusal in a response of a key's owner, without a waiting thread. */
-  static CompletableFuture<Boolean> passOn(Exchange exchange, int status, Content.Source problem) {
-    Promise.Completable<String> text = new Promise.Completable<>();
-    Content.Source.asString(problem, StandardCharsets.UTF_8, text);
-    return text.thenCompose(read -> of(status, read).answerNow(exchange));
+  /** For an object that does not exist. */
+  static S3Error noSuchKey() {
+    return new S3Error(404, "NoSuchKey", "There is no value under this key.");
   }
 
   /** Answers with this refusal, or breaks off a response that has begun. Does not wait. */
@@ -117,13 +97,6 @@ final class S3Error extends RuntimeException {
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
-  }
-
-  private static String detail(int status, String problem) {
-    ProblemDocument document = ProblemDocument.parse(problem.getBytes(StandardCharsets.UTF_8));
-    return document.equals(ProblemDocument.EMPTY)
-        ? "The owner of the key answered with " + status + "."
-        : document.detail();
   }
 
   int status() {

@@ -1,16 +1,16 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Key;
 import java.io.IOException;
@@ -34,29 +34,27 @@ public final class S3Routes {
   private final Bulkhead forwarding;
   private final Bulkhead lists;
 
-  private S3Routes(
-      ClusterClient client, KvRoutes others, AccessControl control, InstantSource clock) {
+  private S3Routes(ClusterKeys keys, Bulkheads limits, AccessControl control, InstantSource clock) {
     this.control = control;
     this.signatures = new Signatures(control, clock);
-    this.downloads = new Downloads(client, others);
-    this.objects = new ObjectRoutes(client, others, control, clock);
-    this.buckets = new Buckets(client, objects);
-    this.listings = new Listings(client);
-    this.uploads = new MultipartUploads(client, objects, new SecureRandom(), clock);
+    this.downloads = new Downloads(keys);
+    this.objects = new ObjectRoutes(keys, control, clock);
+    this.buckets = new Buckets(keys);
+    this.listings = new Listings(keys);
+    this.uploads = new MultipartUploads(keys, objects, new SecureRandom(), clock);
     this.forms = new FormUploads(objects, signatures, control, clock);
-    this.descriptions = new Descriptions(objects);
-    this.forwarding = others.forwarding();
-    this.lists = others.lists();
+    this.descriptions = new Descriptions(keys);
+    this.forwarding = limits.forwarding();
+    this.lists = limits.lists();
   }
 
   /**
    * Adds the routes of a node.
    *
-   * @param others share their threads, and the values on this node, with these
+   * @param limits shared with the other protocols
    */
-  public static void addTo(
-      Routes routes, ClusterClient client, KvRoutes others, InstantSource clock) {
-    S3Routes s3 = new S3Routes(client, others, routes.control(), clock);
+  public static void addTo(Routes routes, ClusterKeys keys, Bulkheads limits, InstantSource clock) {
+    S3Routes s3 = new S3Routes(keys, limits, routes.control(), clock);
     routes.openTo(Access.EVERYBODY).aws(s3::answerNow, s3::answer);
   }
 
@@ -67,7 +65,7 @@ public final class S3Routes {
     Admitted admitted;
     try {
       Parameters parameters = Parameters.of(exchange);
-      if (!parameters.arePlain() || (isPut ? !ObjectRoutes.isOneStep(exchange) : body.length > 0)) {
+      if (!parameters.arePlain() || (isPut ? ObjectRoutes.isCopy(exchange) : body.length > 0)) {
         return QuickRoute.NEEDS_THREAD;
       }
       begin(exchange);
@@ -80,21 +78,21 @@ public final class S3Routes {
     }
     Key key = admitted.target().key();
     try {
-      return isPut
-          ? objects
-              .putNow(exchange, admitted.signer(), key)
-              .exceptionallyCompose(failure -> afterFailedWrite(exchange, failure))
-          : downloads.getNow(exchange, key);
+      CompletableFuture<Boolean> answer =
+          isPut
+              ? objects.putNow(exchange, admitted.signer(), key)
+              : downloads.getNow(exchange, key);
+      return answer.exceptionallyCompose(failure -> afterFailure(exchange, failure));
     } catch (S3Error e) {
       return e.answerNow(exchange);
     }
   }
 
-  /** A write that may have been stored must not be repeated on a thread, as other failures are. */
-  private static CompletableFuture<Boolean> afterFailedWrite(
+  /** Answers with a refusal, unless another attempt on a thread may succeed. */
+  private static CompletableFuture<Boolean> afterFailure(
       AsyncExchange exchange, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof KittenException refusal && refusal.code() == ErrorCode.OUTCOME_UNKNOWN
+    return cause instanceof KittenException refusal && refusal.code() != ErrorCode.UNAVAILABLE
         ? S3Error.of(refusal).answerNow(exchange)
         : CompletableFuture.failedFuture(cause);
   }

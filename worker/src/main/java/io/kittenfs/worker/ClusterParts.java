@@ -11,8 +11,10 @@ import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.model.Group;
@@ -307,15 +309,16 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    KvRoutes kv = new KvRoutes(client, local, clock, scheduler);
-    kv.addTo(routes);
-    S3Routes.addTo(routes, client, kv, clock);
+    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory());
+    ClusterKeys cluster = new RoutedKeys(client);
+    new KvRoutes(client, local, limits, clock, scheduler).addTo(routes);
+    S3Routes.addTo(routes, cluster, limits, clock);
     new PeerRoutes(keys, identity, maps).addTo(routes);
     new GroupBlobRoutes(group -> copies.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
     new GroupScrubRoutes(copies, keeper, scrubs).addTo(routes);
     new MoveRoutes(copies::ofGroup, tellMaster).addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
-    routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
+    routes.command("/adopt", new Adoption(own, cluster, clock)::adopt);
   }
 
   private void heartbeat(Exchange exchange) {

@@ -138,18 +138,6 @@ public final class ClusterClient {
    * @throws IOException what {@code here} throws
    */
   public Optional<NodeStream> send(KvRequest request, Here here) throws IOException {
-    return deliver(request, Optional.of(here));
-  }
-
-  /**
-   * Sends a request to the owner of its key, even if that is this node, for callers that need the
-   * response itself. Otherwise like {@link #send(KvRequest, Here)}.
-   */
-  public NodeStream send(KvRequest request) throws IOException {
-    return deliver(request, Optional.empty()).orElseThrow();
-  }
-
-  private Optional<NodeStream> deliver(KvRequest request, Optional<Here> here) throws IOException {
     return new RoutedCall(known, calls, search, request, here, new Backoff(patience)).run();
   }
 

@@ -29,7 +29,7 @@ final class RoutedCall {
   private final OwnerClient calls;
   private final LeaderSearch search;
   private final KvRequest request;
-  private final Optional<ClusterClient.Here> here;
+  private final ClusterClient.Here here;
   private final int slot;
   private final Backoff deadline;
   private final MembersInTurn members;
@@ -52,7 +52,7 @@ final class RoutedCall {
       OwnerClient calls,
       LeaderSearch search,
       KvRequest request,
-      Optional<ClusterClient.Here> here,
+      ClusterClient.Here here,
       Backoff deadline) {
     this.known = known;
     this.calls = calls;
@@ -92,7 +92,7 @@ final class RoutedCall {
     if (waitingFor != null && waitingFor != member.worker()) {
       stopWaiting();
     }
-    if (here.isPresent() && known.local().contains(member.worker())) {
+    if (known.local().contains(member.worker())) {
       return attemptHere(member);
     }
     Optional<Instant> since = known.downSince(member.worker(), member.address());
@@ -122,7 +122,7 @@ final class RoutedCall {
 
   private AttemptResult attemptHere(GroupMember member) throws IOException {
     try {
-      here.get().answer(member.worker());
+      here.answer(member.worker());
       return new AttemptResult.AnsweredHere();
     } catch (NotOwnerException e) {
       return new AttemptResult.NotOwner(successor(e));

@@ -121,7 +121,7 @@ abstract class ClusterClientFixture {
   }
 
   static String send(ClusterClient client, KvRequest request) {
-    try (NodeStream answer = client.send(request)) {
+    try (NodeStream answer = client.send(request, worker -> {}).orElseThrow()) {
       return answer.status()
           + " "
           + new String(answer.body().readAllBytes(), StandardCharsets.UTF_8);

@@ -7,16 +7,19 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
-import io.kittenfs.cluster.KvRequest;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.e2e.Node;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
@@ -69,14 +72,18 @@ class RollingRestartIT {
   }
 
   private void readAndWrite(ClusterClient client) {
+    ClusterKeys keys = new RoutedKeys(client);
     for (int number = 0; !over.get(); number++) {
       Key key = Key.of("key" + number % KEYS);
       String value = "value " + number;
-      expect(
-          client,
-          KvRequest.of("PUT", key).withBody(ReplayableBody.of(value.getBytes(UTF_8))),
-          Optional.empty());
-      expect(client, KvRequest.of("GET", key), Optional.of(value));
+      try {
+        keys.put(key, PutOptions.ofType("text/plain"), ReplayableBody.of(value.getBytes(UTF_8)));
+        try (Value stored = keys.get(key, ReadOptions.NONE).orElseThrow()) {
+          assertThat(stored.read(100)).asString(UTF_8).isEqualTo(value);
+        }
+      } catch (RuntimeException | AssertionError e) {
+        failures.add(key + ": " + e);
+      }
       done.incrementAndGet();
     }
   }
@@ -114,17 +121,6 @@ class RollingRestartIT {
                               BodyHandlers.ofString()))
                   .statusCode())
           .isIn(200, 201);
-    }
-  }
-
-  private void expect(ClusterClient client, KvRequest request, Optional<String> value) {
-    try (NodeStream answer = client.send(request)) {
-      String body = new String(answer.body().readAllBytes(), UTF_8);
-      if (answer.status() >= 300 || value.filter(stored -> !stored.equals(body)).isPresent()) {
-        failures.add(request.method() + ": " + answer.status() + " " + body);
-      }
-    } catch (IOException | RuntimeException e) {
-      failures.add(request.method() + ": " + e);
     }
   }
 

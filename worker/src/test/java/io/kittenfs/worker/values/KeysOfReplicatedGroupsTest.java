@@ -17,6 +17,7 @@ import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Samples;
+import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
@@ -96,7 +97,12 @@ class KeysOfReplicatedGroupsTest {
             LoopbackSettings.anyPort(),
             () -> NodeIdentity.ofMaster(Optional.empty()),
             routes ->
-                new KvRoutes(client, local, InstantSource.system(), new SystemScheduler())
+                new KvRoutes(
+                        client,
+                        local,
+                        Bulkheads.forHeap(1 << 30),
+                        InstantSource.system(),
+                        new SystemScheduler())
                     .addTo(routes));
     running.add(0, service);
     return new RawClient(service.port());

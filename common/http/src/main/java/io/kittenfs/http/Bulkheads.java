@@ -1,0 +1,16 @@
+package io.kittenfs.http;
+
+/**
+ * The limits that all protocols of a node share.
+ *
+ * @param forwarding for requests that other nodes may have to answer
+ * @param lists for lists over all workers
+ * @param batches for batches
+ */
+public record Bulkheads(Bulkhead forwarding, Bulkhead lists, Bulkhead batches) {
+  /** Those of a node whose process may use this many bytes of heap. */
+  public static Bulkheads forHeap(long bytes) {
+    return new Bulkheads(
+        Bulkhead.forForwarding(), Bulkhead.forLists(bytes), Bulkhead.forBatches(bytes));
+  }
+}
