@@ -1,16 +1,15 @@
 package io.kittenfs.app;
 
-import com.google.common.io.Closer;
 import com.google.common.net.InetAddresses;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProcess;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.worker.HostAddress;
-import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.groups.Rehearsal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -114,8 +113,7 @@ final class Serve implements Callable<Integer> {
     Rehearsal.ifRequested();
     Home home = new Home(directory);
     CompletableFuture<Integer> end = new CompletableFuture<>();
-    Closer running = Closer.create();
-    // Closes the workers first, because they report their stop to the master.
+    ProcessNodes running = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
     NodeProcess.closeAtExit(running);
     if (join == null) {
       serve(home, running, end);
@@ -126,18 +124,16 @@ final class Serve implements Callable<Integer> {
     return end.join();
   }
 
-  private void serve(Home home, Closer running, CompletableFuture<Integer> end)
+  private void serve(Home home, ProcessNodes running, CompletableFuture<Integer> end)
       throws IOException, GeneralSecurityException {
     boolean isFirst = !Files.exists(home.secret());
     boolean isNew = home.isNew();
     NodeFlags flags = flags(home, Optional.empty());
     Home.Node place = master(home);
     MasterServer master =
-        running.register(
-            MasterServer.start(
-                io.kittenfs.master.Main.settings(nodes, flags.with(place, "--new-cluster=" + isNew))
-                    .withTimes(MasterTimes.ONE_MACHINE),
-                InstantSource.system()));
+        running.startMaster(
+            io.kittenfs.master.Main.settings(nodes, flags.with(place, "--new-cluster=" + isNew))
+                .withTimes(MasterTimes.ONE_MACHINE));
     String url = flags.url(URI.create(master.url()).getPort());
     for (Home.Node worker : home.workers(flags.isOpen() ? place.port() + 1 : 0)) {
       startWorker(worker, flags, url, running, end);
@@ -157,7 +153,7 @@ final class Serve implements Callable<Integer> {
     }
   }
 
-  private void join(Home home, Closer running, CompletableFuture<Integer> end)
+  private void join(Home home, ProcessNodes running, CompletableFuture<Integer> end)
       throws IOException, GeneralSecurityException {
     if (secret.isPresent()) {
       Protection.keepSecret(home, secret.get());
@@ -219,17 +215,15 @@ final class Serve implements Callable<Integer> {
       Home.Node worker,
       NodeFlags flags,
       String master,
-      Closer running,
+      ProcessNodes running,
       CompletableFuture<Integer> end)
       throws IOException {
-    running.register(
-        WorkerServer.start(
-            io.kittenfs.worker.Main.settings(nodes, flags.with(worker, "--master=" + master)),
-            InstantSource.system(),
-            reason -> {
-              command.commandLine().getErr().println("This worker must stop: " + reason);
-              end.complete(ExitCode.USAGE);
-            }));
+    running.startWorker(
+        io.kittenfs.worker.Main.settings(nodes, flags.with(worker, "--master=" + master)),
+        reason -> {
+          command.commandLine().getErr().println("This worker must stop: " + reason);
+          end.complete(ExitCode.USAGE);
+        });
   }
 
   private PrintWriter out() {

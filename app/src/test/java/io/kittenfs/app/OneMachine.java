@@ -3,10 +3,10 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.master.MasterServer;
-import io.kittenfs.worker.WorkerServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,24 +21,20 @@ import java.util.Map;
 final class OneMachine implements Closeable {
   private final int port = LeasedPorts.next();
   private final RawClient client = new RawClient(port);
-  private final MasterServer master;
-  private final WorkerServer worker;
+  private final ProcessNodes nodes = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
   private StringWriter out = new StringWriter();
   private StringWriter messages = new StringWriter();
 
   OneMachine(Path data) throws IOException {
     Map<String, String> environment = Map.of();
-    master =
-        MasterServer.start(
+    MasterServer master =
+        nodes.startMaster(
             io.kittenfs.master.Main.settings(
-                environment, "--port=" + port, "--data=" + data.resolve("m"), "--new-cluster"),
-            InstantSource.system());
-    worker =
-        WorkerServer.start(
-            io.kittenfs.worker.Main.settings(
-                environment, "--port=0", "--data=" + data.resolve("w"), "--master=" + master.url()),
-            InstantSource.system(),
-            reason -> {});
+                environment, "--port=" + port, "--data=" + data.resolve("m"), "--new-cluster"));
+    nodes.startWorker(
+        io.kittenfs.worker.Main.settings(
+            environment, "--port=0", "--data=" + data.resolve("w"), "--master=" + master.url()),
+        reason -> {});
     await().until(master::isReady);
   }
 
@@ -86,7 +82,6 @@ final class OneMachine implements Closeable {
 
   @Override
   public void close() throws IOException {
-    worker.close();
-    master.close();
+    nodes.close();
   }
 }

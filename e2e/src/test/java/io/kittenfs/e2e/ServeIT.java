@@ -1,12 +1,19 @@
 package io.kittenfs.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.e2e.cluster.SlotCounts;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.http.Reply;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One jar and one command run a whole store, and another command adds a machine. */
 class ServeIT {
@@ -140,5 +150,103 @@ class ServeIT {
     serve(home);
     assertThat(client.send("GET", "/kv/mood").text()).isEqualTo("happy");
     assertThat(new RawClient(worker).send("GET", "/get/own").text()).isEqualTo("x");
+  }
+
+  /** Uses keys in every way, with values of this size. */
+  private void useKeys(int size) {
+    String value = "x".repeat(size);
+    String signed = "Authorization: AWS any";
+    String id =
+        client
+            .send("POST", "/all/joined?uploads", signed)
+            .text()
+            .replaceAll("(?s).*<UploadId>|</UploadId>.*", "");
+    String upload = "/all/joined?uploadId=" + id;
+    String etag = client.sendText("PUT", upload + "&partNumber=1", value, signed).header("ETag");
+    String parts =
+        "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>"
+            + etag
+            + "</ETag></Part></CompleteMultipartUpload>";
+    List<Reply> replies =
+        List.of(
+            client.sendText("POST", upload, parts, signed),
+            client.sendText("PUT", "/all/object", value, signed),
+            client.sendText("PUT", "/all/copy", "", signed, "x-amz-copy-source: all/joined"),
+            client.send("GET", "/all?list-type=2", signed),
+            client.send("DELETE", "/all/object", signed),
+            client.sendText("PUT", "/kv/all/key", value),
+            client.send("PUT", "/kv/all/second", "Kitten-Copy-From: all/copy"),
+            client.send("PATCH", "/kv/all/key?ttl=1h"),
+            client.send("GET", "/kv/all/key?consistency=stale"),
+            client.send("GET", "/explain/all/key"),
+            client.send("GET", "/kv/all/", "Accept: text/html"),
+            client.sendText("LOCK", "/kv/all/key", "{\"ID\": \"1\"}"),
+            client.sendText("UNLOCK", "/kv/all/key", ""),
+            client.sendText("POST", "/kv:batch", "{\"get\": \"all/key\"}"),
+            client.send("DELETE", "/kv/all/key"),
+            client.send("POST", "/kv:undo?key=all/key"),
+            client.send("DELETE", "/kv?prefix=all/"),
+            client.send("POST", "/kv:undo?prefix=all/"));
+    assertThat(replies)
+        .allSatisfy(reply -> assertThat(reply.status()).as(reply.text()).isBetween(200, 204));
+    assertThat(client.send("GET", "/kv/all/second").text()).isEqualTo(value);
+    assertThat(client.send("GET", "/all/key", signed).text()).isEqualTo(value);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void noRequestForAKeyCausesOneInsideTheProcess(int workers) throws IOException {
+    Path home = directory.resolve("home");
+    List<Integer> ports = Stream.generate(LeasedPorts::next).limit(workers).toList();
+    for (int worker : ports) {
+      Files.createDirectories(home.resolve("data/worker-" + worker));
+    }
+    serve(home, "--port=" + port);
+    await().until(() -> SlotCounts.of(client.send("GET", "/map").json()).areSpreadOver(workers));
+    List<String> before = requestsOfNodes(ports);
+
+    useKeys(100);
+    useKeys(300_000);
+
+    assertThat(requestsOfNodes(ports)).isEqualTo(before);
+    assertThat(client.send("GET", "/metrics").text()).contains("route=\"/kv\"", "route=\"/s3\"");
+  }
+
+  /** The counters of requests to workers by other nodes. Those with POST are not about keys. */
+  private static List<String> requestsOfNodes(List<Integer> workers) {
+    return workers.stream()
+        .flatMap(worker -> new RawClient(worker).send("GET", "/metrics").text().lines())
+        .filter(
+            line ->
+                line.contains("_count{")
+                    && line.contains("route=\"/local\"")
+                    && !line.contains("POST"))
+        .toList();
+  }
+
+  @Test
+  void anUploadThatHasBegunIsStoredBeforeTheProcessEnds() throws Exception {
+    Path home = directory.resolve("data");
+    serve(home, "--port=" + port);
+    try (Socket upload = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      BufferedReader response =
+          new BufferedReader(new InputStreamReader(upload.getInputStream(), UTF_8));
+      upload
+          .getOutputStream()
+          .write(
+              ("PUT /kv/late HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
+                      + "Content-Length: 300000\r\n\r\n")
+                  .getBytes(UTF_8));
+      assertThat(response.readLine()).contains("100");
+      running.get(0).toHandle().destroy();
+      await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> client.send("GET", "/health"))
+                      .hasRootCauseInstanceOf(IOException.class));
+      upload.getOutputStream().write(new byte[300_000]);
+      assertThat(response.lines().filter(line -> line.startsWith("HTTP")).findFirst())
+          .contains("HTTP/1.1 201 Created");
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
@@ -178,6 +179,7 @@ public final class WorkerInProcess {
             new SystemMachine(),
             ConsensusLibrary.RATIS,
             directory -> usableBytes.getAsLong(),
-            observer));
+            observer,
+            new LocalWorkers<>()));
   }
 }

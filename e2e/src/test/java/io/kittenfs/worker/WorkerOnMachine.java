@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.worker.groups.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
@@ -26,6 +27,10 @@ public final class WorkerOnMachine {
         clock,
         mustStop,
         new WorkerMachine(
-            machine, consensus, directory -> usableBytes.getAsLong(), MoveObserver.NONE));
+            machine,
+            consensus,
+            directory -> usableBytes.getAsLong(),
+            MoveObserver.NONE,
+            new LocalWorkers<>()));
   }
 }

@@ -134,15 +134,20 @@ public final class MasterServer implements Closeable {
    * @throws KittenException when another process uses the directory or the port
    */
   public static MasterServer start(Settings settings, InstantSource clock) throws IOException {
-    return start(settings, clock, new SystemMachine());
+    return start(settings, clock, new SystemMachine(), new LocalWorkers<>());
   }
 
-  /** Does the same on this machine. */
-  public static MasterServer start(Settings settings, InstantSource clock, Machine machine)
+  /**
+   * Does the same on this machine.
+   *
+   * @param local the workers in this process, whose stores it uses directly
+   */
+  public static MasterServer start(
+      Settings settings, InstantSource clock, Machine machine, LocalWorkers<KeysHere> local)
       throws IOException {
     Closer parts = Closer.create();
     try {
-      return start(settings, clock, machine, parts);
+      return start(settings, clock, machine, local, parts);
     } catch (IOException | RuntimeException e) {
       try (parts) {
         throw e;
@@ -155,7 +160,12 @@ public final class MasterServer implements Closeable {
   }
 
   private static MasterServer start(
-      Settings settings, InstantSource clock, Machine machine, Closer parts) throws IOException {
+      Settings settings,
+      InstantSource clock,
+      Machine machine,
+      LocalWorkers<KeysHere> local,
+      Closer parts)
+      throws IOException {
     // First, so that a node that cannot listen leaves no directory behind.
     Port port = parts.register(machine.listen(settings.http()));
     Scheduler scheduler = machine.scheduler();
@@ -222,7 +232,7 @@ public final class MasterServer implements Closeable {
                           hasSecret)
                       .addTo(routes);
                   new EventRoutes(history, ofEvents).addTo(routes);
-                  addKeys(routes, node, client, clock, machine);
+                  addKeys(routes, node, client, local, clock, machine);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(routes);
                 }));
     // Closed first, because the HTTP service waits for open feeds.
@@ -240,10 +250,15 @@ public final class MasterServer implements Closeable {
     return server;
   }
 
-  /** Forwards requests for cluster keys, by the last known map while the store is closed. */
+  /** Adds the routes of cluster keys. They use the last known map while the store is closed. */
   private static void addKeys(
-      Routes routes, MasterNode node, NodeClient nodes, InstantSource clock, Machine machine) {
-    LocalWorkers<KeysHere> local = new LocalWorkers<>();
+      Routes routes,
+      MasterNode node,
+      NodeClient nodes,
+      LocalWorkers<KeysHere> local,
+      InstantSource clock,
+      Machine machine) {
+
     ClusterClient client =
         new ClusterClient(
             nodes,

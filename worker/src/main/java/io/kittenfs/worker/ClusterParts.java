@@ -95,7 +95,6 @@ final class ClusterParts implements Closeable {
    * @param tls for connections between members of replicated groups, if it is turned on
    * @param tellMaster called to send a heartbeat soon
    * @param machine its network, disk and clock
-   * @param local the workers in this process
    */
   ClusterParts(
       WorkerIdentity identity,
@@ -104,9 +103,8 @@ final class ClusterParts implements Closeable {
       StoreOpener stores,
       WorkerSettings settings,
       Runnable tellMaster,
-      WorkerMachine machine,
-      LocalWorkers<KeysHere> local) {
-    this.local = local;
+      WorkerMachine machine) {
+    this.local = machine.local();
     LongSupplier usableBytes = () -> machine.usableBytes().applyAsLong(stores.data());
     this.identity = identity;
     this.tls = tls;

@@ -1,5 +1,7 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.kv.KeysHere;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.worker.groups.ConsensusLibrary;
@@ -12,18 +14,21 @@ import java.util.function.ToLongFunction;
  *
  * @param usableBytes returns the free bytes on the disk of a directory
  * @param observer receives the steps of moves from this worker
+ * @param local the workers in its process, to which it adds itself
  */
 record WorkerMachine(
     Machine base,
     ConsensusLibrary consensus,
     ToLongFunction<Path> usableBytes,
-    MoveObserver observer) {
+    MoveObserver observer,
+    LocalWorkers<KeysHere> local) {
   /** The real machine. */
-  static WorkerMachine ofSystem(MoveObserver observer) {
+  static WorkerMachine ofSystem(MoveObserver observer, LocalWorkers<KeysHere> local) {
     return new WorkerMachine(
         new SystemMachine(),
         ConsensusLibrary.RATIS,
         directory -> directory.toFile().getUsableSpace(),
-        observer);
+        observer,
+        local);
   }
 }

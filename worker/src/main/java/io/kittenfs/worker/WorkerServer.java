@@ -40,10 +40,17 @@ public final class WorkerServer implements Closeable {
   private final AdvertisedUrl url;
   private final ClusterParts cluster;
   private final Port.Service http;
+  private final Optional<Registration> registration;
   private final int port;
 
   private WorkerServer(
-      Closer parts, AdvertisedUrl url, ClusterParts cluster, Port.Service http, int port) {
+      Closer parts,
+      AdvertisedUrl url,
+      ClusterParts cluster,
+      Port.Service http,
+      Optional<Registration> registration,
+      int port) {
+    this.registration = registration;
     this.port = port;
     this.parts = parts;
     this.url = url;
@@ -61,7 +68,17 @@ public final class WorkerServer implements Closeable {
    */
   public static WorkerServer start(
       WorkerSettings settings, InstantSource clock, Consumer<String> mustStop) throws IOException {
-    return start(settings, clock, mustStop, WorkerMachine.ofSystem(MoveObserver.NONE));
+    return start(settings, clock, mustStop, new LocalWorkers<>());
+  }
+
+  /** As above, beside other nodes in this process, which use the stores of its workers directly. */
+  public static WorkerServer start(
+      WorkerSettings settings,
+      InstantSource clock,
+      Consumer<String> mustStop,
+      LocalWorkers<KeysHere> local)
+      throws IOException {
+    return start(settings, clock, mustStop, WorkerMachine.ofSystem(MoveObserver.NONE, local));
   }
 
   /** As above, with the given network, disk and clock. */
@@ -132,12 +149,12 @@ public final class WorkerServer implements Closeable {
     // The two need each other; nothing uses this before it is set.
     AtomicReference<Optional<Registration>> registration = new AtomicReference<>(Optional.empty());
     Runnable tellMaster = () -> registration.get().ifPresent(Registration::heartbeatSoon);
-    LocalWorkers<KeysHere> local = new LocalWorkers<>();
+
     ClusterParts cluster =
         parts.register(
-            new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine, local));
+            new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine));
     cluster.keeper().open();
-    parts.register(local.add(cluster.keys()));
+    parts.register(machine.local().add(cluster.keys()));
     RegistrationHooks hooks =
         new RegistrationHooks(
             url::findAgain,
@@ -178,7 +195,7 @@ public final class WorkerServer implements Closeable {
             WireName.of(settings.fsync()));
     registration.get().map(parts::register).ifPresent(Registration::start);
     cluster.start();
-    return new WorkerServer(parts, url, cluster, http, port.url().port());
+    return new WorkerServer(parts, url, cluster, http, registration.get(), port.url().port());
   }
 
   /** The URL under which other nodes reach it. */
@@ -199,6 +216,14 @@ public final class WorkerServer implements Closeable {
   /** All its routes, as {@link Port.Service#routes} returns them. */
   List<String> routes() {
     return http.routes();
+  }
+
+  /**
+   * Tells the master that it stops, and sends no more heartbeats. Its stores stay open until {@link
+   * #close}.
+   */
+  public void deregister() {
+    registration.ifPresent(Registration::close);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.kittenfs.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.client.Connections;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
@@ -36,7 +37,11 @@ class FailedCloseTest {
             InstantSource.system(),
             reason -> {},
             new WorkerMachine(
-                machine, ConsensusLibrary.RATIS, any -> Long.MAX_VALUE, MoveObserver.NONE))) {
+                machine,
+                ConsensusLibrary.RATIS,
+                any -> Long.MAX_VALUE,
+                MoveObserver.NONE,
+                new LocalWorkers<>()))) {
 
       RawClient client = new RawClient(worker.port());
       // Only databases that are opened from now on fail: that of node-local keys is open already.

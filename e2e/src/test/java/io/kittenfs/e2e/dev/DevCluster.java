@@ -3,6 +3,7 @@ package io.kittenfs.e2e.dev;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.Closer;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.e2e.cluster.SlotCounts;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.SideBySide;
@@ -302,7 +303,10 @@ public final class DevCluster implements AutoCloseable {
         port,
         mustStop ->
             MasterServer.start(
-                settings, () -> clock.instant().plus(ahead.get()), new SystemMachine()));
+                settings,
+                () -> clock.instant().plus(ahead.get()),
+                new SystemMachine(),
+                new LocalWorkers<>()));
   }
 
   /** Starts another worker with an empty directory, and waits until it has the next index. */

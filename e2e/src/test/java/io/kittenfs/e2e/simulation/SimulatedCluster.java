@@ -2,6 +2,7 @@ package io.kittenfs.e2e.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
@@ -89,7 +90,8 @@ final class SimulatedCluster {
             MasterServer.Settings.MAX_GROUPS,
             MasterServer.Settings.KEEP_DELETED),
         host.clock(),
-        machine);
+        machine,
+        new LocalWorkers<>());
   }
 
   private Closeable startWorker(Host host, Machine machine) throws IOException {

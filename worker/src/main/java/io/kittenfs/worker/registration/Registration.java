@@ -247,7 +247,7 @@ public final class Registration implements Closeable {
 
   /** Reports to a master that answered last time that this worker stops serving its slots. */
   private void sayGoodbye() {
-    if (status.state() != State.REGISTERED) {
+    if (status.state() != State.REGISTERED || queue.isStopped()) {
       return;
     }
     CompletableFuture<?> goodbye =
