@@ -48,8 +48,9 @@ class PackageArrowsTest {
             "error")
         .from("tls", "files", "tasks", "error")
         .from("client", "tls", "wire", "model", "tasks", "error")
-        .from("keys", "http.request", "wire", "model", "error")
-        .from("cluster", "keys", "http.request", "client", "wire", "model", "tasks", "error")
+        .from("keys", "http", "http.request", "wire", "model", "error")
+        .from(
+            "cluster", "keys", "http", "http.request", "client", "wire", "model", "tasks", "error")
         .from("http", "wire", "model", "error")
         .from("http.request", "http", "model", "error")
         .from("http.access", "http", "http.request", "model", "error")
@@ -84,9 +85,6 @@ class PackageArrowsTest {
         .from("raft.ratis", "raft", "log", "tls", "files", "model", "tasks", "error")
         .from(
             "s3",
-            "kv",
-            "client",
-            "cluster",
             "keys",
             "http",
             "http.access",
@@ -98,6 +96,8 @@ class PackageArrowsTest {
         .from(
             "worker.values",
             "kv",
+            "keys",
+            "tasks",
             "http",
             "http.request",
             "store",
@@ -224,6 +224,9 @@ class PackageArrowsTest {
             "error")
         .from(
             "app",
+            "cluster",
+            "kv",
+            "machine",
             "master",
             "master.membership",
             "worker",
@@ -238,6 +241,21 @@ class PackageArrowsTest {
             "files",
             "model",
             "error")
+        .check(CLASSES);
+  }
+
+  /** Only what passes requests on, or reports where a key is, may know how its owner is reached. */
+  @Test
+  void usersOfKeysDoNotKnowTheHttpClient() {
+    noClasses()
+        .that()
+        .haveNameMatching("io\\.kittenfs\\.((kv|s3|keys)\\.|worker\\.Adoption).*")
+        .and()
+        .haveNameNotMatching(".*\\.(KvRoutes|KeysHere|RequestProxy|Explanation)\\b.*")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.kittenfs.client", "io.kittenfs.cluster", "org.eclipse.jetty.client..")
         .check(CLASSES);
   }
 

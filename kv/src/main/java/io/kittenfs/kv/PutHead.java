@@ -5,6 +5,7 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.http.request.MultipartValue;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;

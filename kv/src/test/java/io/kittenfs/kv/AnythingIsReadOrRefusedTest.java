@@ -17,6 +17,7 @@ import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.http.request.FormField;
 import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.http.request.MultipartValue;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;

@@ -1,6 +1,6 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.kv.MultipartValue;
+import io.kittenfs.http.request.MultipartValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

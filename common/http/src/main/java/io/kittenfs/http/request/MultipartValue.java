@@ -1,11 +1,10 @@
-package io.kittenfs.kv;
+package io.kittenfs.http.request;
 
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.base.Throwables;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.request.MediaTypes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -85,7 +84,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
    * @param contentType the Content-Type of a request, which may be no such form
    * @throws KittenException INVALID_REQUEST
    */
-  static void checkType(String contentType) {
+  public static void checkType(String contentType) {
     if (MediaTypes.of(contentType).equals(MediaTypes.MULTIPART)) {
       boundary(contentType);
     }
