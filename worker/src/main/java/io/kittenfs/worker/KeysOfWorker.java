@@ -13,15 +13,12 @@ import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListedKey;
-import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.ListingPage;
-import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.groups.Copies;
 import io.kittenfs.worker.groups.Copy;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -120,27 +117,12 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
   private static List<ListedKey> inOrder(Listing listing, boolean isOfDeleted) {
     Stream<ListedKey> keys =
         Stream.concat(
-            listing.entries().stream().map(found -> entry(found, isOfDeleted)),
+            listing.entries().stream().map(found -> ListedKey.of(found, isOfDeleted)),
             listing.unread().stream().map(ListedKey::ofName));
     return listing.prefixes().isEmpty()
         ? keys.toList()
         : Stream.concat(keys, listing.prefixes().stream().map(ListedKey::ofPrefix))
             .sorted(Comparator.comparing(ListedKey::key))
             .toList();
-  }
-
-  private static ListedKey entry(Metadata metadata, boolean isDeleted) {
-    ListingEntry entry =
-        new ListingEntry(
-            metadata.key().text(),
-            metadata.size(),
-            isDeleted ? null : metadata.etag(),
-            metadata.contentType(),
-            "sha-256:" + metadata.digest(),
-            metadata.md5().orElse(null),
-            metadata.modified(),
-            metadata.expires().orElse(null),
-            isDeleted ? metadata.written() : null);
-    return new ListedKey(metadata.key(), new String(WireJson.write(entry), StandardCharsets.UTF_8));
   }
 }

@@ -3,6 +3,7 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -31,6 +32,22 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
    */
   public ListingEntry entry() throws IOException {
     return WireJson.read(json.getBytes(StandardCharsets.UTF_8), ListingEntry.class);
+  }
+
+  /** A key with a value, or a deleted one whose value is kept. */
+  public static ListedKey of(Metadata metadata, boolean isDeleted) {
+    ListingEntry entry =
+        new ListingEntry(
+            metadata.key().text(),
+            metadata.size(),
+            isDeleted ? null : metadata.etag(),
+            metadata.contentType(),
+            "sha-256:" + metadata.digest(),
+            metadata.md5().orElse(null),
+            metadata.modified(),
+            metadata.expires().orElse(null),
+            isDeleted ? metadata.written() : null);
+    return new ListedKey(metadata.key(), new String(WireJson.write(entry), StandardCharsets.UTF_8));
   }
 
   /** A prefix that stands for all keys that begin with it. */

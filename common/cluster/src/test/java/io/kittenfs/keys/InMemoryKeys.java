@@ -1,0 +1,264 @@
+package io.kittenfs.keys;
+
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.Digests;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ValuePart;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.eclipse.jetty.io.Content;
+
+/**
+ * The keys of a cluster in maps, for tests of protocols. It keeps {@link ClusterKeysContract}, but
+ * guesses no types.
+ */
+public final class InMemoryKeys implements ClusterKeys {
+  private final InstantSource clock;
+  private final NavigableMap<Key, Entry> live = new TreeMap<>();
+  private final NavigableMap<Key, Entry> kept = new TreeMap<>();
+  private final Map<Key, Remembered> results = new HashMap<>();
+  private long version;
+
+  private record Entry(Metadata metadata, byte[] bytes) {}
+
+  private record Remembered(Object request, WriteResult result) {}
+
+  /** Begins empty. */
+  public InMemoryKeys(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public ClusterKeys forRequest(String requestId) {
+    return this;
+  }
+
+  private synchronized Optional<Entry> find(Key key) {
+    return Optional.ofNullable(live.get(key))
+        .filter(entry -> entry.metadata().expires().map(clock.instant()::isBefore).orElse(true));
+  }
+
+  @Override
+  public Optional<Value> get(Key key, ReadOptions options) {
+    return find(key).map(entry -> open(entry, options));
+  }
+
+  private static Value open(Entry entry, ReadOptions options) {
+    ValueInfo info = ValueInfo.of(entry.metadata());
+    Optional<ByteRange.Part> range = options.select(info);
+    ByteRange.Part part =
+        range.orElse(new ByteRange.Part(0, options.wantsContent() ? info.size() : 0));
+    return new Value(
+        info,
+        range,
+        Channels.newChannel(
+            new ByteArrayInputStream(entry.bytes(), (int) part.first(), (int) part.length())),
+        false);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
+    return CompletableFuture.supplyAsync(() -> get(key, options), Runnable::run)
+        .thenCompose(found -> deliver(found, receiver).thenApply(done -> true));
+  }
+
+  private static CompletableFuture<?> deliver(Optional<Value> found, ValueReceiver receiver) {
+    if (found.isEmpty()) {
+      return receiver.missing();
+    }
+    Value value = found.get();
+    return receiver.found(
+        value.info(),
+        value.range(),
+        Content.Source.from(ByteBuffer.wrap(value.read(Integer.MAX_VALUE))));
+  }
+
+  @Override
+  public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
+    byte[] bytes = body.bytes();
+    HashCode digest = Hashing.sha256().hashBytes(bytes);
+    if (!options.digest().orElse(digest).equals(digest)) {
+      throw KittenException.invalid("The value has another digest.");
+    }
+    RepresentationFields typed = options.withDefaultType(MediaTypes.BYTES).fields();
+    RepresentationFields fields =
+        options.wantsMd5()
+            ? typed.withMd5(HashCode.fromBytes(Digests.of("MD5").digest(bytes)))
+            : typed;
+    return change(
+            key,
+            options.change(),
+            List.of(options, digest),
+            () -> {
+              Instant now = clock.instant();
+              Optional<Instant> created = find(key).map(entry -> entry.metadata().created());
+              Metadata metadata =
+                  new Metadata(
+                      key,
+                      nextVersion(),
+                      created.orElse(now),
+                      options.times().modified().orElse(now),
+                      fields,
+                      bytes.length,
+                      digest,
+                      options.times().expires().or(() -> options.ttl().map(now::plus)));
+              keep(key);
+              return Optional.of(store(metadata, bytes, created.isEmpty()));
+            })
+        .orElseThrow();
+  }
+
+  @Override
+  public CompletableFuture<Optional<WriteResult>> tryPut(
+      Key key, PutOptions options, byte[] value) {
+    return CompletableFuture.supplyAsync(
+        () -> Optional.of(put(key, options, ReplayableBody.of(value))), Runnable::run);
+  }
+
+  @Override
+  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+    ByteArrayOutputStream joined = new ByteArrayOutputStream();
+    for (ValuePart part : parts) {
+      joined.writeBytes(
+          find(Key.of(part.key()))
+              .filter(entry -> entry.metadata().etag().equals(part.etag()))
+              .orElseThrow(() -> new KittenException(ErrorCode.UNAVAILABLE, "A part has changed."))
+              .bytes());
+    }
+    return put(key, options, ReplayableBody.of(joined.toByteArray()));
+  }
+
+  @Override
+  public boolean delete(Key key, ChangeOptions options, boolean forever) {
+    return change(
+            key,
+            options,
+            List.of("delete", options, forever),
+            () -> {
+              Optional<Entry> deleted = find(key);
+              keep(key);
+              live.remove(key);
+              if (forever) {
+                Entry old = kept.remove(key);
+                deleted = deleted.or(() -> Optional.ofNullable(old));
+              }
+              return deleted.map(entry -> WriteResult.of(entry.metadata(), false));
+            })
+        .isPresent();
+  }
+
+  @Override
+  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
+    return change(
+        key,
+        options,
+        List.of("touch", options, ttl),
+        () ->
+            find(key)
+                .map(
+                    entry ->
+                        store(
+                            entry.metadata().withExpiry(ttl.map(clock.instant()::plus)),
+                            entry.bytes(),
+                            false)));
+  }
+
+  @Override
+  public Optional<WriteResult> undo(Key key, ChangeOptions options) {
+    return change(
+        key,
+        options,
+        List.of("undo", options),
+        () ->
+            Optional.ofNullable(kept.remove(key))
+                .map(
+                    entry -> {
+                      keep(key);
+                      return store(
+                          entry.metadata().withVersion(nextVersion()), entry.bytes(), false);
+                    }));
+  }
+
+  private synchronized Optional<WriteResult> change(
+      Key key, ChangeOptions options, Object content, Supplier<Optional<WriteResult>> change) {
+    Optional<Key> id = options.idempotencyKey().map(it -> it.id(key.hash()));
+    Object request =
+        options.idempotencyKey().<Object>flatMap(IdempotencyKey::fingerprint).orElse(content);
+    Optional<Remembered> earlier = id.map(results::get);
+    if (earlier.isPresent()) {
+      if (!earlier.get().request().equals(request)) {
+        throw new KittenException(ErrorCode.KEY_REUSED, "Another request had this key.");
+      }
+      return Optional.of(earlier.get().result());
+    }
+    options.condition().require(find(key).map(Entry::metadata));
+    Optional<WriteResult> result = change.get();
+    if (id.isPresent() && result.isPresent()) {
+      results.put(id.get(), new Remembered(request, result.get()));
+    }
+    return result;
+  }
+
+  private long nextVersion() {
+    version = Math.max(version + 1, clock.millis() * Metadata.PER_MILLI);
+    return version;
+  }
+
+  private void keep(Key key) {
+    find(key)
+        .ifPresent(
+            entry ->
+                kept.put(
+                    key, new Entry(entry.metadata().withVersion(nextVersion()), entry.bytes())));
+  }
+
+  private WriteResult store(Metadata metadata, byte[] bytes, boolean isNew) {
+    live.put(metadata.key(), new Entry(metadata, bytes));
+    return WriteResult.of(metadata, isNew);
+  }
+
+  @Override
+  public synchronized KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
+    NavigableMap<Key, ListedKey> listed = new TreeMap<>();
+    (scope.deleted() ? kept : live)
+        .forEach(
+            (key, entry) -> {
+              if (key.text().startsWith(scope.prefix()) && find(key).isEmpty() == scope.deleted()) {
+                ListedKey line =
+                    scope
+                        .beginning(key)
+                        .map(ListedKey::ofPrefix)
+                        .orElseGet(() -> ListedKey.of(entry.metadata(), scope.deleted()));
+                listed.put(line.key(), line);
+              }
+            });
+    Queue<ListedKey> rest =
+        new ArrayDeque<>(after.map(key -> listed.tailMap(key, false)).orElse(listed).values());
+    return () -> Optional.ofNullable(rest.poll());
+  }
+}
