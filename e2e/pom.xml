@@ -77,6 +77,11 @@
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-store</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-http</artifactId>
       <type>test-jar</type>
     </dependency>

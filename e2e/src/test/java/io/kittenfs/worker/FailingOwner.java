@@ -1,0 +1,160 @@
+package io.kittenfs.worker;
+
+import com.google.common.reflect.Reflection;
+import io.kittenfs.e2e.dev.OneProcess;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.fixture.Samples;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.server.HttpService;
+import io.kittenfs.http.server.LoopbackSettings;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.kv.KeysHere;
+import io.kittenfs.kv.ListQuery;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.worker.values.ValueRoutes;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A real worker, of whose operations one kind fails: for nodes in its process, and over HTTP. */
+final class FailingOwner implements AutoCloseable {
+  private final KeysHere worker;
+  private final HttpService service;
+  private final ClusterMap map;
+  private final AtomicInteger failures = new AtomicInteger();
+  private volatile String failing = "";
+  private volatile KittenException failure;
+
+  FailingOwner(OneProcess cluster) {
+    worker = cluster.local().get(0);
+    ClusterMap real = cluster.map();
+    service =
+        HttpService.start(
+            LoopbackSettings.anyPort(),
+            () -> NodeIdentity.ofWorker(real.uuids().get(0), Optional.empty()),
+            this::addTo);
+    map =
+        Samples.clusterMap(
+            1, new TreeMap<>(Map.of(0, service.url())), real.uuids(), real.slots(), real.epochs());
+  }
+
+  /**
+   * Lets operations fail from now on.
+   *
+   * @param operation a method of {@link KeyOperations}; empty for none
+   */
+  void fail(String operation, ErrorCode code) {
+    failures.set(0);
+    failure =
+        code == ErrorCode.PRECONDITION_FAILED
+            ? new PreconditionFailedException(Optional.of("\"1\""))
+            : new KittenException(code, "The owner says so.");
+    failing = operation;
+  }
+
+  /** How many have failed since. */
+  int failures() {
+    return failures.get();
+  }
+
+  private void check(String operation) {
+    if (operation.equals(failing)) {
+      failures.incrementAndGet();
+      throw failure;
+    }
+  }
+
+  /** A map that leads to it. */
+  ClusterMap map() {
+    return map;
+  }
+
+  /** The same as a worker in this process. */
+  KeysHere local() {
+    return Reflection.newProxy(
+        KeysHere.class,
+        (proxy, method, arguments) -> {
+          Object result = invoke(worker, method, arguments);
+          return result instanceof KeyOperations keys ? failing(keys) : result;
+        });
+  }
+
+  private KeyOperations failing(KeyOperations keys) {
+    return Reflection.newProxy(
+        KeyOperations.class,
+        (proxy, method, arguments) -> {
+          try {
+            check(method.getName().toLowerCase(Locale.ROOT).replace("try", ""));
+          } catch (KittenException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) {
+              throw e;
+            }
+            return switch (method.getName()) {
+              case "get", "undo" -> Optional.empty();
+              case "delete" -> false;
+              default -> throw e;
+            };
+          }
+          return invoke(keys, method, arguments);
+        });
+  }
+
+  private static Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  private void addTo(Routes routes) {
+    routes
+        .getValue(KvProtocol.VALUES, this::answer)
+        .putKey(KvProtocol.VALUES, this::answer, KvProtocol.TTL, KvProtocol.JOINED)
+        .patchKey(KvProtocol.VALUES, this::answer, KvProtocol.UNDO)
+        .deleteKey(KvProtocol.VALUES, this::answer, KvProtocol.FOREVER)
+        .getList(KvProtocol.VALUES, this::list);
+  }
+
+  private void list(Exchange exchange) throws IOException {
+    ListQuery query = ListQuery.of(exchange);
+    Json.write(exchange, 200, worker.page(0, query.scope(), query.after(), 1000, 1 << 20));
+  }
+
+  private void answer(Exchange exchange, Key key) throws IOException {
+    exchange.header(NodeIdentity.CLUSTER, "any");
+    String operation =
+        switch (exchange.method()) {
+          case "PUT" -> exchange.query().flag(KvProtocol.JOINED) ? "join" : "put";
+          case "PATCH" -> "undo";
+          case "DELETE" -> "delete";
+          default -> "get";
+        };
+    check(operation);
+    ValueRoutes values = (ValueRoutes) worker.values(key.slot());
+    switch (operation) {
+      case "put" -> values.put(exchange, key);
+      case "join" -> values.putJoined(exchange, key);
+      case "undo" -> values.undo(exchange, key);
+      case "delete" -> values.delete(exchange, key);
+      default -> values.get(exchange, key);
+    }
+  }
+
+  @Override
+  public void close() {
+    service.close();
+  }
+}
