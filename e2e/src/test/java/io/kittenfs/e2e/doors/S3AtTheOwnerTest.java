@@ -151,4 +151,28 @@ class S3AtTheOwnerTest {
           .doesNotContainPattern("method=\"(PUT|HEAD)\".*route=\"/local\"");
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"AWSAccessKeyId", "X-Amz-Signature"})
+  void aKeyThatLooksLikeASignedUrlIsAKey(String name) {
+    assertThat(cluster.master().send("PUT", "/kv?key=cache/x?" + name + "=1", "x").status())
+        .isEqualTo(201);
+  }
+
+  @Test
+  void everyNodeStoresTheFileOfAForm() {
+    String field = "--cut\r\nContent-Disposition: form-data; name=";
+    for (DevNode node : cluster.nodes()) {
+      String file = Integer.toString(node.port()).repeat(50_000);
+      String form =
+          field + "key\r\n\r\nform\r\n" + field + "file\r\n\r\n" + file + "\r\n--cut--\r\n";
+      assertThat(
+              node.client()
+                  .sendText(
+                      "POST", "/owner", form, "Content-Type: multipart/form-data; boundary=cut")
+                  .status())
+          .isEqualTo(204);
+      assertThat(readAtBoth("GET", "/owner/form").text()).isEqualTo(file);
+    }
+  }
 }

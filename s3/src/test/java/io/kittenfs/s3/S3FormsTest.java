@@ -1,10 +1,8 @@
-package io.kittenfs.e2e.doors;
+package io.kittenfs.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.e2e.dev.DevNode;
-import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
 import java.util.Base64;
 import java.util.HashMap;
@@ -18,22 +16,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An HTML form stores a file if a token has signed a policy that allows it. */
 class S3FormsTest {
-  @RegisterExtension static final SharedCluster CLUSTER = SharedCluster.guarded();
-  @RegisterExtension static final SharedCluster OPEN = SharedCluster.withOneCopy();
+  @RegisterExtension static final S3Server SERVER = S3Server.guarded();
+  @RegisterExtension static final S3Server OPEN = S3Server.open();
 
   private static final String TYPE = "Content-Type: multipart/form-data; boundary=cut";
   private static final String ORIGIN = "Origin: https://shop.example";
   private static final String SCOPE = "20260101/us-east-1/s3/aws4_request";
   private static final String END = "\r\n--cut--\r\n";
 
-  private static S3Keys keys;
+  private static Credentials keys;
 
   @BeforeAll
   static void createToken() {
-    keys =
-        S3Keys.create(
-            CLUSTER.get(),
-            "{\"name\": \"forms\", \"rights\": [\"read\", \"write\"], \"prefixes\": [\"forms/\"]}");
+    keys = SERVER.createToken("forms/");
   }
 
   /** A policy for any key in the bucket. Single quotes stand for double ones. */
@@ -70,45 +65,39 @@ class S3FormsTest {
     return form + start + "\"file\"; filename=\"my cat.txt\"\r\n\r\n" + file;
   }
 
-  private static Reply post(DevNode node, String bucket, String body) {
+  private static Reply post(S3Server node, String bucket, String body) {
     return node.client().sendText("POST", "/" + bucket, body, TYPE, ORIGIN);
   }
 
   private static Reply post(Map<String, String> fields, String file) {
-    return post(CLUSTER.get().master(), "forms", form(fields, file) + END);
-  }
-
-  private static Reply stored(String key) {
-    return CLUSTER.get().master().send("GET", "/kv/" + key);
+    return post(SERVER, "forms", form(fields, file) + END);
   }
 
   private static void assertRefused(Reply reply, int status, String words, String key) {
     assertThat(reply.status()).as(reply.text()).isEqualTo(status);
     assertThat(reply.text()).contains(words);
     assertThat(reply.header("Access-Control-Allow-Origin")).isEqualTo("*");
-    assertThat(stored(key).status()).isEqualTo(404);
+    assertThat(SERVER.text(key)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 100_000})
-  void everyNodeStoresTheFileWithItsFields(int lines) {
-    for (DevNode node : CLUSTER.get().nodes()) {
-      String file = (node.port() + "\r\n--cu").repeat(lines);
-      Map<String, String> fields =
-          allowing(
-              "in/${filename}",
-              "['starts-with', '$Content-Type', 'text/'], {'x-amz-meta-cat': 'Tom'}");
-      fields.putAll(Map.of("content-type", "text/csv", "X-Amz-Meta-Cat", "Tom"));
-      Reply reply = post(node, "forms", form(fields, file) + END);
+  void theFileIsStoredWithItsFields(int lines) {
+    String file = "meow\r\n--cu".repeat(lines);
+    Map<String, String> fields =
+        allowing(
+            "in/${filename}",
+            "['starts-with', '$Content-Type', 'text/'], {'x-amz-meta-cat': 'Tom'}");
+    fields.putAll(Map.of("content-type", "text/csv", "X-Amz-Meta-Cat", "Tom"));
+    Reply reply = post(SERVER, "forms", form(fields, file) + END);
 
-      assertThat(reply.status()).as(reply.text()).isEqualTo(204);
-      assertThat(reply.header("Access-Control-Allow-Origin")).isEqualTo("*");
-      Reply read = stored("forms/in/my%20cat.txt");
-      assertThat(read.text()).isEqualTo(file);
-      assertThat(read.header("Content-Type")).isEqualTo("text/csv");
-      assertThat(read.header("Kitten-Metadata")).isEqualTo("cat=Tom");
-      assertThat(reply.header("ETag")).isEqualTo('"' + read.header("Kitten-MD5") + '"');
-    }
+    assertThat(reply.status()).as(reply.text()).isEqualTo(204);
+    assertThat(reply.header("Access-Control-Allow-Origin")).isEqualTo("*");
+    assertThat(SERVER.text("forms/in/my cat.txt")).hasValue(file);
+    Map<String, String> stored = SERVER.fields("forms/in/my cat.txt");
+    assertThat(stored.get("Content-Type")).isEqualTo("text/csv");
+    assertThat(stored.get("Kitten-Metadata")).isEqualTo("cat=Tom");
+    assertThat(reply.header("ETag")).isEqualTo('"' + stored.get("Kitten-MD5") + '"');
   }
 
   @Test
@@ -118,7 +107,8 @@ class S3FormsTest {
     fields.putAll(Map.of("x-amz-meta-algorithm", "a", "x-amz-meta-c~t", "b"));
 
     assertThat(post(fields, "meow").status()).isEqualTo(204);
-    assertThat(stored("forms/names").header("Kitten-Metadata")).contains("algorithm=a", "c~t=b");
+    assertThat(SERVER.fields("forms/names").get("Kitten-Metadata"))
+        .contains("algorithm=a", "c~t=b");
   }
 
   @Test
@@ -169,15 +159,13 @@ class S3FormsTest {
     if (field != null) {
       fields.put(field, value);
     }
-    for (DevNode node : CLUSTER.get().nodes()) {
-      Reply reply = post(node, "forms", form(fields, "x".repeat(100_000)) + END);
-      assertRefused(reply, status, words, "forms/refused");
-    }
+    Reply reply = post(SERVER, "forms", form(fields, "x".repeat(100_000)) + END);
+    assertRefused(reply, status, words, "forms/refused");
   }
 
   @Test
   void nothingIsStoredWithoutTheRightOrFromHalfAForm() {
-    DevNode node = CLUSTER.get().worker(0);
+    S3Server node = SERVER;
     assertRefused(post(Map.of("key", "no"), "meow"), 403, "signed policy", "forms/no");
     assertRefused(
         post(signed("no", policy("2001", "forms", "")), "meow"),
@@ -209,24 +197,21 @@ class S3FormsTest {
 
   @Test
   void withoutASecretPagesOfOtherSitesCannotPostForms() {
-    DevNode node = OPEN.get().master();
+    S3Server node = OPEN;
     String form = form(Map.of("key", "open"), "meow") + END;
     Reply refusal = post(node, "forms", form);
     assertThat(refusal.status()).isEqualTo(403);
     assertThat(refusal.header("Access-Control-Allow-Origin")).isNull();
-    assertThat(node.send("GET", "/kv/forms/open").status()).isEqualTo(404);
+    assertThat(OPEN.text("forms/open")).isEmpty();
 
     assertThat(node.client().sendText("POST", "/forms", form, TYPE).status()).isEqualTo(204);
-    assertThat(node.send("GET", "/kv/forms/open").text()).isEqualTo("meow");
+    assertThat(OPEN.text("forms/open")).hasValue("meow");
   }
 
   @Test
   void aFormForAnotherRouteIsLeftToThatRoute() {
     Reply reply =
-        OPEN.get()
-            .master()
-            .client()
-            .sendText("POST", "/health", form(Map.of("key", "k"), "") + END, TYPE);
+        OPEN.client().sendText("POST", "/health", form(Map.of("key", "k"), "") + END, TYPE);
     assertThat(reply.status()).isEqualTo(405);
   }
 }

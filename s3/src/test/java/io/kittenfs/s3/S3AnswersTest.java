@@ -1,11 +1,19 @@
-package io.kittenfs.e2e.doors;
+package io.kittenfs.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.ListedKey;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers on which S3 clients rely. */
 class S3AnswersTest {
-  @RegisterExtension static final SharedCluster CLUSTER = SharedCluster.withOneCopy();
+  @RegisterExtension static final S3Server SERVER = S3Server.open();
 
   private static final String HELLO_MD5 = "\"5d41402abc4b2a76b9719d911017c592\"";
   private static final String HELLO_SHA256 = "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ=";
@@ -22,7 +30,7 @@ class S3AnswersTest {
   private static Reply send(String method, String target, String body, String... headers) {
     String[] all = Arrays.copyOf(headers, headers.length + 1);
     all[headers.length] = "Authorization: AWS4-HMAC-SHA256 Credential=any";
-    return CLUSTER.get().worker(0).client().sendText(method, target, body, all);
+    return SERVER.client().sendText(method, target, body, all);
   }
 
   private static Reply put(String target, String... headers) {
@@ -177,7 +185,14 @@ class S3AnswersTest {
     put("/times/a");
     assertThat(send("PUT", "/times/b", "", "x-amz-copy-source: times/a").text())
         .containsPattern(":\\d\\d\\.\\d{3}Z<");
-    CLUSTER.get().master().send("PUT", "/kv/times/c?modified_at=2001-01-01T00:00:00Z", "x");
+    GivenTimes times =
+        new GivenTimes(Optional.of(Instant.parse("2001-01-01T00:00:00Z")), Optional.empty());
+    SERVER
+        .keys()
+        .put(
+            Key.of("times/c"),
+            PutOptions.ofType("text/plain").withTimes(times),
+            ReplayableBody.of(new byte[1]));
     assertThat(send("GET", "/times", "").text()).contains("2001-01-01T00:00:00.000Z");
   }
 
@@ -237,14 +252,9 @@ class S3AnswersTest {
         send("POST", upload, first, typed, "x-amz-checksum-crc32: AAAAAA=="), 400, "BadDigest");
     assertThat(send("POST", upload, first, typed, "x-amz-checksum-crc32: " + crc32).text())
         .containsPattern("<Location>http://[^/]+/answers/in%20parts</Location>");
-    assertThat(
-            CLUSTER
-                .get()
-                .master()
-                .send("GET", "/kv?prefix=.s3/" + id)
-                .json()
-                .findValuesAsText("key"))
-        .containsExactly(".s3/" + id + "/done");
+    KeyListing left = SERVER.keys().list(ListScope.of(".s3/" + id), Optional.empty(), 9);
+    assertThat(left.next()).map(ListedKey::key).contains(Key.of(".s3/" + id + "/done"));
+    assertThat(left.next()).isEmpty();
   }
 
   @Test
@@ -258,9 +268,7 @@ class S3AnswersTest {
     byte[] chunks =
         "%x\r\n%s\r\n0\r\n\r\n".formatted(list.length(), list).getBytes(StandardCharsets.UTF_8);
     Reply deleted =
-        CLUSTER
-            .get()
-            .master()
+        SERVER
             .client()
             .sendBytes(
                 "POST",
@@ -290,12 +298,5 @@ class S3AnswersTest {
     assertThat(send("DELETE", "/answers/once/from", "", "amz-sdk-invocation-id: delete").status())
         .isEqualTo(204);
     assertThat(send("HEAD", "/answers/once/from", "").status()).isEqualTo(200);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"AWSAccessKeyId", "X-Amz-Signature"})
-  void aKeyThatLooksLikeASignedUrlIsAKey(String name) {
-    assertThat(CLUSTER.get().master().send("PUT", "/kv?key=cache/x?" + name + "=1", "x").status())
-        .isEqualTo(201);
   }
 }

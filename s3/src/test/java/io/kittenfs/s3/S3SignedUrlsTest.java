@@ -1,9 +1,8 @@
-package io.kittenfs.e2e.doors;
+package io.kittenfs.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import java.net.URLEncoder;
@@ -13,18 +12,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A URL with a signature of version 2 allows one request, also from a page of another site. */
 class S3SignedUrlsTest {
-  @RegisterExtension static final SharedCluster CLUSTER = SharedCluster.guarded();
-  @RegisterExtension static final SharedCluster OPEN = SharedCluster.withOneCopy();
+  @RegisterExtension static final S3Server SERVER = S3Server.guarded();
+  @RegisterExtension static final S3Server OPEN = S3Server.open();
 
   private static final long LATER = 9_999_999_999L;
   private static final String ORIGIN = "Origin: https://shop.example";
   private static final String ALLOWED = "Access-Control-Allow-Origin";
 
-  private static S3Keys keys;
+  private static Credentials keys;
 
   @BeforeAll
   static void createToken() {
-    keys = S3Keys.create(CLUSTER.get(), "{\"name\": \"urls\", \"rights\": [\"read\", \"write\"]}");
+    keys = SERVER.createToken();
   }
 
   private static String url(String method, String path, long end) {
@@ -34,7 +33,7 @@ class S3SignedUrlsTest {
   }
 
   private static RawClient client() {
-    return CLUSTER.get().worker(0).client();
+    return SERVER.client();
   }
 
   @Test
@@ -66,7 +65,7 @@ class S3SignedUrlsTest {
 
   @Test
   void withoutASecretOtherSitesCanNeitherStoreNorRead() {
-    RawClient open = OPEN.get().worker(0).client();
+    RawClient open = OPEN.client();
     String any = url("PUT", "/urls/open", LATER);
     assertThat(open.send("OPTIONS", any, ORIGIN).status()).isEqualTo(403);
     assertThat(open.sendText("PUT", any, "meow", ORIGIN).status()).isEqualTo(403);
@@ -91,7 +90,6 @@ class S3SignedUrlsTest {
     assertThat(ofForm.header(ALLOWED)).isEqualTo("*");
     assertThat(ofSdk.header("Access-Control-Allow-Headers")).contains("Authorization");
     assertThat(client().send("OPTIONS", "/kv/cat", ORIGIN, post).header(ALLOWED)).isNull();
-    assertThat(OPEN.get().master().client().send("OPTIONS", "/urls", ORIGIN, post).status())
-        .isEqualTo(403);
+    assertThat(OPEN.client().send("OPTIONS", "/urls", ORIGIN, post).status()).isEqualTo(403);
   }
 }

@@ -1,0 +1,103 @@
+package io.kittenfs.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kittenfs.http.Bulkheads;
+import io.kittenfs.http.RawClient;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.http.server.HttpService;
+import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.ListeningPort;
+import io.kittenfs.http.server.LoopbackSettings;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.InMemoryKeys;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** A real server with the routes of S3, on keys in memory. Runs for all tests of a class. */
+final class S3Server implements BeforeAllCallback, AfterAllCallback {
+  private final InstantSource clock = InstantSource.system();
+  private final ClusterKeys keys = new InMemoryKeys(clock);
+  private final Optional<ClusterSecret> secret;
+  private volatile List<AccessToken> tokens = List.of();
+  private HttpService service;
+
+  private S3Server(Optional<ClusterSecret> secret) {
+    this.secret = secret;
+  }
+
+  static S3Server open() {
+    return new S3Server(Optional.empty());
+  }
+
+  static S3Server guarded() {
+    return new S3Server(Optional.of(GuardedRoutes.CLUSTER));
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    HttpSettings settings = LoopbackSettings.anyPort();
+    service =
+        HttpService.start(
+            settings,
+            ListeningPort.open(settings),
+            new NodeTls(TlsFiles.NONE),
+            () -> NodeIdentity.ofMaster(Optional.empty()),
+            new AccessControl(secret, () -> tokens, clock),
+            routes -> {
+              routes.get("/health", exchange -> exchange.status(200));
+              S3Routes.addTo(routes, keys, Bulkheads.forHeap(1 << 30), clock);
+            });
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    service.close();
+  }
+
+  /** Creates the only token, which may read and write keys with these prefixes, or all. */
+  Credentials createToken(String... prefixes) {
+    AccessToken token =
+        AccessToken.of(
+            AccessToken.hashOf("token"),
+            "test",
+            List.of(AccessToken.Right.READ, AccessToken.Right.WRITE),
+            List.of(prefixes),
+            clock.instant(),
+            Optional.empty());
+    tokens = List.of(token);
+    return new Credentials(token.id(), token.sha256());
+  }
+
+  RawClient client() {
+    return new RawClient(service.port());
+  }
+
+  ClusterKeys keys() {
+    return keys;
+  }
+
+  /** The value of a key as text. */
+  Optional<String> text(String key) {
+    return keys.get(Key.of(key), ReadOptions.NONE)
+        .map(value -> new String(value.read(Integer.MAX_VALUE), UTF_8));
+  }
+
+  /** The stored fields of an existing key. */
+  Map<String, String> fields(String key) {
+    return keys.head(Key.of(key)).orElseThrow().fields().values();
+  }
+}
