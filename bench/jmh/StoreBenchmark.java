@@ -9,7 +9,7 @@ import io.kittenfs.log.LocalLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.store.PutRequest;
 import io.kittenfs.store.Store;
-import io.kittenfs.store.StoreOptions;
+import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.model.Precondition;

@@ -24,85 +24,153 @@ class PackageArrowsTest {
   void arrowsPointDownwards() {
     new PackageArrows()
         .from("error")
-        .from("launch")
         .from("model", "error")
-        .from("wire", "model", "error")
-        .from("files", "tasks", "error")
+        .from("wire", "model")
         .from("tasks", "error")
+        .from("files", "tasks", "error")
+        .from("tls", "files", "tasks", "error")
         .from("leveldb", "files", "tasks", "error")
         .from("log", "leveldb", "tasks", "error")
-        .from("metrics")
         .from("store.record", "leveldb", "model", "error")
-        .from("store.blob", "store.record", "leveldb", "files", "model", "error")
-        .from("store.command", "store.record", "log", "model", "error")
+        .from("store.database", "store.record", "log", "leveldb", "files", "model", "error")
+        .from("store.runtime", "log", "tasks", "model", "error")
         .from(
-            "store",
             "store.blob",
-            "store.command",
+            "store.runtime",
+            "store.database",
             "store.record",
             "log",
             "leveldb",
             "files",
-            "model",
             "tasks",
+            "model",
             "error")
-        .from("tls", "files", "tasks", "error")
-        .from("client", "tls", "wire", "model", "tasks", "error")
-        .from("keys", "http", "http.request", "wire", "model", "error")
+        .from("store.command", "store.record", "log", "model", "error")
         .from(
-            "cluster", "keys", "http", "http.request", "client", "wire", "model", "tasks", "error")
+            "store.maintenance",
+            "store.command",
+            "store.blob",
+            "store.runtime",
+            "store.database",
+            "store.record",
+            "log",
+            "leveldb",
+            "files",
+            "tasks",
+            "model",
+            "error")
+        .from(
+            "store.transfer",
+            "store.maintenance",
+            "store.command",
+            "store.blob",
+            "store.runtime",
+            "store.database",
+            "store.record",
+            "log",
+            "leveldb",
+            "files",
+            "tasks",
+            "model",
+            "error")
+        .from(
+            "store",
+            "store.transfer",
+            "store.maintenance",
+            "store.command",
+            "store.blob",
+            "store.runtime",
+            "store.database",
+            "store.record",
+            "log",
+            "leveldb",
+            "files",
+            "tasks",
+            "model",
+            "error")
         .from("http", "wire", "model", "error")
         .from("http.request", "http", "model", "error")
-        .from("http.access", "http", "http.request", "model", "error")
+        .from("http.access", "http.request", "http", "model", "error")
+        .from("metrics")
         .from(
             "http.server",
-            "http",
+            "metrics",
             "http.access",
             "http.request",
-            "metrics",
+            "http",
             "tls",
             "files",
+            "tasks",
             "wire",
             "model",
-            "tasks",
             "error")
+        .from("client", "tls", "tasks", "wire", "model", "error")
+        .from("keys", "http.request", "http", "wire", "model", "error")
+        .from("cluster", "keys", "client", "http.request", "tasks", "wire", "model", "error")
+        .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error")
+        .from("machine", "client", "http.server", "leveldb", "tls", "tasks")
+        .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
+        .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
         .from(
             "kv",
-            "client",
             "cluster",
             "keys",
-            "http",
+            "client",
+            "http.server",
             "http.access",
             "http.request",
-            "http.server",
+            "http",
+            "tasks",
             "wire",
             "model",
-            "tasks",
             "error")
-        .from("cli", "http.server", "tls", "leveldb", "log", "files", "model", "error")
-        .from("machine", "client", "http.server", "leveldb", "tls", "tasks")
-        .from("raft", "log", "leveldb", "files", "model", "tasks", "error")
-        .from("raft.ratis", "raft", "log", "tls", "files", "model", "tasks", "error")
         .from(
             "s3",
             "keys",
-            "http",
+            "http.server",
             "http.access",
             "http.request",
-            "http.server",
+            "http",
             "wire",
             "model",
             "error")
+        .from("launch")
+        .from(
+            "worker.registration", "cluster", "client", "files", "tasks", "wire", "model", "error")
         .from(
             "worker.values",
             "kv",
             "keys",
-            "tasks",
-            "http",
             "http.request",
+            "http",
             "store",
+            "store.transfer",
             "store.blob",
             "store.record",
+            "tasks",
+            "wire",
+            "model",
+            "error")
+        .from(
+            "worker.groups",
+            "worker.values",
+            "worker.registration",
+            "raft.ratis",
+            "raft",
+            "client",
+            "metrics",
+            "store",
+            "store.transfer",
+            "store.command",
+            "store.blob",
+            "store.runtime",
+            "store.database",
+            "store.record",
+            "log",
+            "leveldb",
+            "tls",
+            "files",
+            "tasks",
             "wire",
             "model",
             "error")
@@ -110,135 +178,106 @@ class PackageArrowsTest {
             "worker.moves",
             "worker.values",
             "kv",
-            "client",
             "cluster",
-            "keys",
-            "http",
+            "client",
             "http.server",
+            "http",
             "store",
+            "store.transfer",
+            "store.database",
             "store.record",
+            "tasks",
             "wire",
             "model",
-            "tasks",
-            "error")
-        .from(
-            "worker.registration",
-            "client",
-            "cluster",
-            "keys",
-            "files",
-            "wire",
-            "model",
-            "tasks",
-            "error")
-        .from(
-            "worker.groups",
-            "worker.registration",
-            "worker.values",
-            "raft",
-            "raft.ratis",
-            "kv",
-            "client",
-            "metrics",
-            "store",
-            "store.blob",
-            "store.command",
-            "store.record",
-            "log",
-            "leveldb",
-            "tls",
-            "files",
-            "wire",
-            "model",
-            "tasks",
             "error")
         .from(
             "worker",
-            "worker.groups",
             "worker.moves",
-            "worker.registration",
+            "worker.groups",
             "worker.values",
+            "worker.registration",
+            "launch",
             "s3",
-            "cli",
-            "machine",
             "kv",
-            "client",
+            "machine",
+            "cli",
             "cluster",
             "keys",
-            "http",
+            "client",
+            "http.server",
             "http.access",
             "http.request",
-            "http.server",
-            "launch",
-            "leveldb",
-            "log",
-            "metrics",
+            "http",
             "store",
+            "store.transfer",
             "store.blob",
+            "store.database",
             "store.record",
+            "log",
+            "leveldb",
             "tls",
             "files",
+            "tasks",
             "wire",
             "model",
-            "tasks",
             "error")
         .from("master.plan", "model")
         .from("master.registry", "master.plan", "log", "leveldb", "files", "wire", "model", "error")
-        .from("master.membership", "master.registry", "client", "wire", "model", "tasks", "error")
+        .from("master.membership", "master.registry", "client", "tasks", "wire", "model", "error")
         .from(
             "master.rebalance",
             "master.membership",
             "master.registry",
             "master.plan",
             "client",
+            "tasks",
             "wire",
             "model",
-            "tasks",
             "error")
         .from(
             "master",
-            "master.membership",
             "master.rebalance",
-            "master.plan",
+            "master.membership",
             "master.registry",
+            "master.plan",
+            "launch",
             "s3",
-            "cli",
-            "machine",
             "kv",
-            "client",
+            "machine",
+            "cli",
             "cluster",
             "keys",
-            "http",
+            "client",
+            "http.server",
+            "metrics",
             "http.access",
             "http.request",
-            "http.server",
-            "launch",
-            "leveldb",
+            "http",
             "log",
-            "metrics",
+            "leveldb",
             "tls",
             "files",
+            "tasks",
             "wire",
             "model",
-            "tasks",
             "error")
         .from(
             "app",
-            "cluster",
-            "kv",
-            "machine",
             "master",
             "master.membership",
             "worker",
             "worker.groups",
-            "cli",
-            "http",
-            "http.request",
-            "http.server",
-            "wire",
             "launch",
+            "kv",
+            "machine",
+            "cli",
+            "cluster",
+            "http.server",
+            "http.request",
+            "http",
             "tls",
             "files",
+            "wire",
             "model",
             "error")
         .check(CLASSES);

@@ -91,7 +91,7 @@ final class BlobFanOut {
   /**
    * Waits for a majority and briefly for the rest, then cancels all running uploads.
    *
-   * @throws KittenException as {@link io.kittenfs.store.BlobPeers#replicate}
+   * @throws KittenException as {@link io.kittenfs.store.blob.BlobPeers#replicate}
    */
   void await() {
     try {

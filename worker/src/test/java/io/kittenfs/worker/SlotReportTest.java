@@ -8,7 +8,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotRange;
-import io.kittenfs.store.OutgoingMoves;
+import io.kittenfs.store.transfer.OutgoingMoves;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

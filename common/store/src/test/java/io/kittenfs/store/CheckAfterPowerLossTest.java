@@ -20,6 +20,7 @@ import io.kittenfs.log.LocalLog;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.EngineDatabase;
 import io.kittenfs.leveldb.ForwardingDatabase;
 import io.kittenfs.leveldb.TestEngine;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -8,6 +8,7 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

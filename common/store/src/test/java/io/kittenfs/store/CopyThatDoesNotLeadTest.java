@@ -9,6 +9,8 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.SlotArrival;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

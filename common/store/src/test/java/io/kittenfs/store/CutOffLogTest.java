@@ -7,6 +7,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.BootId;
 import io.kittenfs.files.RunningFile;
 import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -10,6 +10,7 @@ import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -8,6 +8,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.Job;
 import java.io.IOException;
 import java.nio.file.Path;

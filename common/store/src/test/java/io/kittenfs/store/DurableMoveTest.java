@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.SlotArrival;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.transfer.Slots;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

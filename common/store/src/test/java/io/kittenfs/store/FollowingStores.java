@@ -2,6 +2,9 @@ package io.kittenfs.store;
 
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.transfer.SnapshotInstall;
+import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -17,6 +17,7 @@ import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.transfer.StoreImport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -12,6 +12,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -10,6 +10,8 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.transfer.StoreExport;
+import io.kittenfs.store.transfer.StoreImport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import io.kittenfs.log.LocalLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.io.OutputStream;

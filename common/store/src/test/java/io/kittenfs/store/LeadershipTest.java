@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

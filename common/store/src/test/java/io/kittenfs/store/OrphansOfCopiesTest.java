@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.hash.Hashing;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

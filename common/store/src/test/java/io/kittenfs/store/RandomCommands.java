@@ -38,6 +38,7 @@ import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -10,6 +10,7 @@ import io.kittenfs.leveldb.ForwardingDatabase;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -12,6 +12,8 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -10,6 +10,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

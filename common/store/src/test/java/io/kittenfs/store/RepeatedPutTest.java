@@ -17,6 +17,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

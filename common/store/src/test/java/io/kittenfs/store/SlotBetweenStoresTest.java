@@ -20,6 +20,8 @@ import io.kittenfs.model.SlotDigest;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.transfer.SlotImport;
+import io.kittenfs.store.transfer.StoreExport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

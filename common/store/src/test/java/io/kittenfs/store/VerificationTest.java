@@ -13,6 +13,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.runtime.StoreOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

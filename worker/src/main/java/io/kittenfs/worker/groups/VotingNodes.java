@@ -6,7 +6,7 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.raft.ratis.RatisSettings;
-import io.kittenfs.store.BlobPeers;
+import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.kittenfs.worker.groups;
 
 import com.google.common.base.Throwables;
 import io.kittenfs.leveldb.DamagedDatabaseException;
-import io.kittenfs.store.QuarantinedException;
+import io.kittenfs.store.database.QuarantinedException;
 
 /**
  * Why a copy is closed. Immutable.

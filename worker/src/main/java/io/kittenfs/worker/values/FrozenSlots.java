@@ -2,7 +2,7 @@ package io.kittenfs.worker.values;
 
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.ThreadBudget;
-import io.kittenfs.store.Slots;
+import io.kittenfs.store.transfer.Slots;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;

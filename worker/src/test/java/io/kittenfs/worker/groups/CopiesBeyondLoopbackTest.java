@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.log.Fsync;
 import io.kittenfs.model.PeerId;
-import io.kittenfs.store.BlobPeers;
+import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;

@@ -1,11 +1,11 @@
 package io.kittenfs.worker.moves;
 
 import io.kittenfs.model.SlotArrival;
-import io.kittenfs.store.SlotImport;
-import io.kittenfs.store.SlotStatus;
 import io.kittenfs.store.Store;
-import io.kittenfs.store.StoreExport;
 import io.kittenfs.store.TestStores;
+import io.kittenfs.store.database.SlotStatus;
+import io.kittenfs.store.transfer.SlotImport;
+import io.kittenfs.store.transfer.StoreExport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,5 +1,5 @@
 /**
- * Large values, each in its own file: staging, reading, names. Uses {@code store.record}, {@code
- * leveldb} for views, {@code files} and {@code error}.
+ * Large values, each in its own file: staging, reading, removing, and fetching them from other
+ * copies.
  */
 package io.kittenfs.store.blob;

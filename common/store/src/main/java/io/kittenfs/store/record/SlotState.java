@@ -4,7 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.WireName;
-import io.kittenfs.store.SlotStatus;
+import io.kittenfs.store.database.SlotStatus;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 

@@ -1,0 +1,322 @@
+package io.kittenfs.store.blob;
+
+import com.google.common.collect.Comparators;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.store.database.Damage;
+import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.runtime.Upkeep;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes sure that this copy of a store has the file of every large value. Files do not travel in
+ * the log, so a record may arrive before its file. Missing files are fetched from other copies for
+ * as long as a record names them. Thread-safe.
+ */
+public final class BlobKeeper implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BlobKeeper.class);
+
+  /** Takes some megabytes of memory. */
+  private static final int MISSING_MAX = 10_000;
+
+  /** So many failures end a round: most likely no other copy can be reached. */
+  private static final int FAILURES_MAX = 8;
+
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(16);
+
+  /** How long a reader waits for a file before its request is refused. */
+  private static final Duration WAIT = Duration.ofSeconds(10);
+
+  private final BlobFiles files;
+  private final BlobPeers peers;
+  private final StagedValues receiver;
+  private final BlobReaper reaper;
+  private final Damage damage;
+  private final InstantSource clock;
+  private final Scheduler scheduler;
+  private final MissingBlobs missing = new MissingBlobs(MISSING_MAX);
+
+  private final Job task;
+
+  /** The waiting readers, in the order of their arrival. */
+  private final Queue<Reader> awaiting = new ConcurrentLinkedQueue<>();
+
+  /** Limits the waiting readers, since they hold threads that other nodes may need. */
+  private final Semaphore readers = new Semaphore(ThreadBudget.MISSING_FILES);
+
+  private final Job readersTask;
+
+  // Used only by the task.
+  private final BlobScan scan;
+  private Duration pause = Duration.ZERO;
+  private Instant pausedAt = Instant.MIN;
+
+  private volatile boolean scanned;
+  private volatile boolean scanAgain;
+
+  /**
+   * A reader that waits for a file.
+   *
+   * @param fetched completes with whether the file arrived
+   */
+  private record Reader(BlobContent blob, CompletableFuture<Boolean> fetched) {}
+
+  public BlobKeeper(
+      BlobPeers peers,
+      StagedValues receiver,
+      BlobReaper reaper,
+      BlobScan scan,
+      Damage damage,
+      InstantSource clock,
+      Upkeep upkeep) {
+    this.files = scan.files();
+    this.peers = peers;
+    this.receiver = receiver;
+    this.reaper = reaper;
+    this.scan = scan;
+    this.damage = damage;
+    this.clock = clock;
+    this.scheduler = upkeep.scheduler();
+    this.task = upkeep.job("blob-keeper", this::run);
+    this.readersTask = upkeep.job("blob-reader", this::fetchAwaited);
+  }
+
+  /** Starts the background tasks, unless this is the only copy. */
+  public void start() {
+    if (peers.hasOthers()) {
+      task.start();
+      readersTask.start();
+    }
+  }
+
+  /**
+   * Fetches the file of a large value soon, if it is missing. Called when the command that brought
+   * the value is committed; does not block.
+   */
+  public void committed(BlobContent blob) {
+    if (!peers.hasOthers() || files.has(blob.id(), blob.size()) || !reaper.isLive(blob.id())) {
+      return;
+    }
+    if (missing.add(blob)) {
+      task.wake();
+    } else {
+      scanAgain = true;
+    }
+  }
+
+  /** Searches for missing files again after the records were replaced. Does not block. */
+  public void lookAgain() {
+    scanAgain = true;
+    task.wake();
+  }
+
+  /**
+   * The number of files that are known to be missing: at least 1 until the whole store has been
+   * searched after opening, and at most 10,001.
+   */
+  public long missing() {
+    // In the opposite order of the writes: a search is marked as begun before its request is
+    // cleared, and adds what it finds before it is marked as ended.
+    return peers.hasOthers() ? (!scanAgain && scanned ? 0 : 1) + missing.count() : 0;
+  }
+
+  /**
+   * Opens a file for reading, and fetches it first if it is missing. The caller closes it.
+   *
+   * @throws KittenException UNAVAILABLE when it cannot be fetched in time
+   */
+  public FileChannel open(BlobContent blob) throws IOException {
+    try {
+      return files.read(blob.id());
+    } catch (IOException e) {
+      if (!peers.hasOthers() || files.has(blob.id()) || !reaper.isNamed(blob.id())) {
+        throw e;
+      }
+    }
+    if (!await(blob)) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "This worker is still fetching this value's file from another copy. Try"
+              + " again in a moment.");
+    }
+    return files.read(blob.id());
+  }
+
+  /**
+   * Sets a damaged file aside, so that it is not read again, and fetches it from another copy. The
+   * file of the only copy stays, because a part of it may be intact.
+   */
+  public void damaged(StoredRecord record) {
+    BlobContent blob = BlobContent.of(record).orElseThrow();
+    if (!reaper.isNamed(blob.id())) {
+      return;
+    }
+    if (!peers.hasOthers()) {
+      damage.value(record);
+      return;
+    }
+    LOGGER.error(
+        "Blob {} is damaged; it is set aside and fetched again from another copy", blob.id().hex());
+    try {
+      files.setAside(blob.id());
+      committed(blob);
+    } catch (IOException e) {
+      LOGGER.error("Blob {} could not be set aside", blob.id().hex(), e);
+    }
+  }
+
+  /**
+   * Reports the value as damaged if this is the only copy and its file is really missing. Opening
+   * an existing file can fail, too.
+   */
+  public void missing(StoredRecord record) {
+    BlobContent blob = BlobContent.of(record).orElseThrow();
+    if (!peers.hasOthers() && !files.has(blob.id(), blob.size())) {
+      damaged(record);
+    }
+  }
+
+  private boolean await(BlobContent blob) {
+    if (!readers.tryAcquire()) {
+      return false;
+    }
+    Reader reader = new Reader(blob, new CompletableFuture<>());
+    awaiting.add(reader);
+    try {
+      readersTask.wake();
+      return !readersTask.isClosed()
+          && scheduler.awaitUninterruptibly(reader.fetched(), WAIT)
+          && reader.fetched().getNow(false);
+    } finally {
+      // Otherwise other readers would wait for the fetch of a file that this one has given up on.
+      awaiting.remove(reader);
+      readers.release();
+    }
+  }
+
+  private boolean fetchAwaited() {
+    for (Reader first = awaiting.peek();
+        first != null && !readersTask.isClosed();
+        first = awaiting.peek()) {
+      BlobContent blob = first.blob();
+      boolean here = false;
+      try {
+        here = fetch(blob, () -> readersTask.isClosed() || isInTheWay(blob));
+        if (!here) {
+          // The other task fetches it without a time limit.
+          committed(blob);
+        }
+      } finally {
+        answer(blob, here);
+      }
+    }
+    return true;
+  }
+
+  /** Whether all waiting readers wait for other files. */
+  private boolean isInTheWay(BlobContent blob) {
+    return !awaiting.isEmpty() && awaiting.stream().noneMatch(reader -> reader.blob().equals(blob));
+  }
+
+  private void answer(BlobContent blob, boolean here) {
+    awaiting.stream()
+        .filter(reader -> reader.blob().equals(blob))
+        .forEach(reader -> reader.fetched().complete(here));
+    awaiting.removeIf(reader -> reader.fetched().isDone());
+  }
+
+  private boolean run() {
+    fetchMissing();
+    if (scanned && scanAgain) {
+      scanned = false;
+      scanAgain = false;
+      scan.restart();
+    }
+    if (!scanned && missing.room() > 0) {
+      List<BlobContent> found = scan.next(missing.room(), task::isClosed);
+      found.forEach(this::committed);
+      scanned = scan.hasEnded();
+    }
+    return missing() == 0;
+  }
+
+  private void fetchMissing() {
+    Instant now = clock.instant();
+    if (!now.isBefore(pausedAt) && now.isBefore(pausedAt.plus(pause))) {
+      return;
+    }
+    int fetched = 0;
+    int failed = 0;
+    for (BlobContent blob : missing.all()) {
+      if (task.isClosed() || failed == FAILURES_MAX) {
+        break;
+      }
+      if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
+        missing.remove(blob.id());
+        fetched++;
+      } else {
+        missing.postpone(blob);
+        failed++;
+      }
+    }
+    pause = failed > 0 && fetched == 0 ? longer(pause) : Duration.ZERO;
+    pausedAt = now;
+  }
+
+  private static Duration longer(Duration pause) {
+    return Comparators.max(PAUSE_MIN, Comparators.min(pause.multipliedBy(2), PAUSE_MAX));
+  }
+
+  /**
+   * Fetches a file unless it is here; returns whether it is here afterwards.
+   *
+   * @param isUseless whether this fetch has become useless, so that it can stop early: a large file
+   *     takes minutes
+   */
+  private boolean fetch(BlobContent blob, BooleanSupplier isUseless) {
+    try {
+      if (!files.has(blob.id(), blob.size())
+          && !peers.fetch(
+              blob.id(),
+              bytes -> receiver.receive(blob, () -> new CancellableStream(bytes, isUseless)))) {
+        return false;
+      }
+    } catch (KittenException e) {
+      LOGGER.warn(
+          "Blob {} is missing and cannot be fetched yet: {}", blob.id().hex(), e.toString());
+      return false;
+    }
+    missing.remove(blob.id());
+    if (!reaper.isNamed(blob.id())) {
+      // Its last row was removed during the fetch, so nothing else would remove the file.
+      reaper.remove(List.of(blob.id()));
+    }
+    return true;
+  }
+
+  /** Waits for the current steps, and refuses the readers that still wait. */
+  @Override
+  public void close() {
+    if (peers.hasOthers()) {
+      task.close();
+      readersTask.close();
+      awaiting.forEach(reader -> reader.fetched().complete(false));
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.log.LogPosition;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.transfer.SnapshotInstall;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Access to the other copies of a store. Large values need it, because their files do not travel in
+ * the log, and so does a copy that lacks more than the log still has. Thread-safe.
+ */
+public interface BlobPeers {
+  /** For a store with a single copy: no other copy needs its files or has any. */
+  BlobPeers NONE = new NoBlobPeers();
+
+  /** Whether the store can have other copies; never changes. */
+  boolean hasOthers();
+
+  /** Whether so many disks are known to be full that no majority has room. Does not block. */
+  boolean areFull();
+
+  /**
+   * Sends a file to the other copies, and waits until a majority of all copies, including this one,
+   * has it durably. Copies that are still receiving it then get a moment more.
+   *
+   * @param file complete and durable here
+   * @throws KittenException UNAVAILABLE when no majority has the file in time, DISK_FULL when too
+   *     many disks are full for a majority; some copies may have it then: {@link #discard} it
+   */
+  void replicate(BlobContent blob, Source file);
+
+  /** Asks the other copies to remove a file that no record names. Does not wait for them. */
+  void discard(BlobId id);
+
+  /**
+   * Asks the other copies for a file, one at a time, until the receiver accepts it. If a transfer
+   * is damaged or breaks off, the next copy is asked. Copies that did not respond recently are
+   * asked last.
+   *
+   * @return whether the receiver accepted the file; false when no copy that responds has it
+   *     complete
+   * @throws KittenException when the receiver throws one, other than BAD_GATEWAY
+   */
+  boolean fetch(BlobId id, Receiver receiver);
+
+  /**
+   * Asks the other copies whether the log has dropped a file, so that no copy needs it.
+   *
+   * @param named a log entry at which a record named the file
+   * @return whether a copy that has this entry confirms that; false when none responds
+   */
+  boolean isDropped(BlobId id, LogPosition named);
+
+  /**
+   * Fetches all rows of the leader's copy, as of one moment, in the format that {@link
+   * SnapshotInstall#receiveRows} reads.
+   *
+   * @throws KittenException when the receiver throws one
+   * @throws IOException when no other copy leads, or the leader does not respond or breaks off
+   */
+  void fetchRows(Receiver receiver) throws IOException;
+
+  /**
+   * Asks the leader how many commands its store has, after it has confirmed that it still leads. A
+   * copy with as many commands has everything that any copy had acknowledged when this was called.
+   * Does not block.
+   *
+   * @return completes with that number, or exceptionally with a KittenException when no other copy
+   *     is known to lead, or the leader does not respond in time or cannot confirm that it leads
+   */
+  CompletableFuture<Long> commandsAtLeader();
+
+  /** Asks the leader for {@link Store#forgetDeleted}. Does not wait, and ignores failures. */
+  void forgetDeleted(long upToMillis);
+
+  /** A file that can be read once for each copy that needs it. */
+  @FunctionalInterface
+  interface Source {
+    /**
+     * Opens the file at its beginning. The caller closes it.
+     *
+     * @throws IOException when the file cannot be read
+     */
+    InputStream open() throws IOException;
+  }
+
+  /** Receives a file, or rows, from another copy. */
+  @FunctionalInterface
+  interface Receiver {
+    /**
+     * Stores the data durably.
+     *
+     * @param bytes may be closed by this method
+     * @throws KittenException BAD_GATEWAY when the data is damaged, another code when this node
+     *     cannot store it
+     * @throws IOException when the transfer breaks off
+     */
+    void receive(InputStream bytes) throws IOException;
+  }
+}

@@ -1,0 +1,92 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.store.database.RowWalk;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Searches a store, step by step, for large values whose files are missing. May miss values that
+ * are committed meanwhile. Not thread-safe.
+ */
+public final class BlobScan {
+  private final Database database;
+  private final BlobFiles files;
+  private RowWalk walk;
+
+  public BlobScan(Database database, BlobFiles files) {
+    this.database = database;
+    this.files = files;
+    restart();
+  }
+
+  /** The files that it looks for. */
+  BlobFiles files() {
+    return files;
+  }
+
+  /** Starts again from the beginning. */
+  void restart() {
+    walk = new RowWalk(database, RowKeys.liveBlobs());
+  }
+
+  /** Whether the whole store has been searched. */
+  boolean hasEnded() {
+    return walk.hasEnded();
+  }
+
+  /**
+   * Continues until it has found this many values or has searched the whole store. Reads the
+   * records only if a file is missing: they alone hold its size and digest.
+   *
+   * @param stop whether to stop early; the result is then empty, and the next call begins at the
+   *     same place
+   */
+  List<BlobContent> next(int limit, BooleanSupplier stop) {
+    // A copy, so that nothing is skipped after a failure.
+    RowWalk further = walk.copy();
+    Set<BlobId> missing = new HashSet<>();
+    while (!further.hasEnded() && missing.size() < limit && !stop.getAsBoolean()) {
+      further.step(
+          cursor -> {
+            addIfMissing(cursor.key(), missing);
+            return missing.size() < limit;
+          });
+    }
+    List<BlobContent> found = missing.isEmpty() ? List.of() : contents(missing, stop);
+    if (stop.getAsBoolean()) {
+      return List.of();
+    }
+    walk = further;
+    return found;
+  }
+
+  private void addIfMissing(byte[] row, Set<BlobId> missing) {
+    BlobId id = Formats.decode(RowKeys.withoutFamily(row), BlobId::of);
+    if (!files.has(id)) {
+      missing.add(id);
+    }
+  }
+
+  private List<BlobContent> contents(Set<BlobId> ids, BooleanSupplier stop) {
+    List<BlobContent> contents = new ArrayList<>();
+    byte[] records = RowKeys.records();
+    try (Cursor cursor = database.cursor()) {
+      cursor.seek(records);
+      while (contents.size() < ids.size() && !stop.getAsBoolean() && cursor.nextWithin(records)) {
+        BlobContent.of(Formats.decode(cursor.value(), StoredRecord::decode))
+            .filter(blob -> ids.contains(blob.id()))
+            .ifPresent(contents::add);
+      }
+    }
+    return contents;
+  }
+}

@@ -1,0 +1,55 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.store.record.BlobId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The large values whose files are missing here, up to a limit, in the order in which they will be
+ * fetched. Thread-safe.
+ */
+final class MissingBlobs {
+  private final int limit;
+  private final Map<BlobId, BlobContent> missing = new LinkedHashMap<>();
+
+  /**
+   * @param limit the maximum number of values
+   */
+  MissingBlobs(int limit) {
+    this.limit = limit;
+  }
+
+  /** Adds a value at the end, unless it is listed already; returns false when there is no room. */
+  synchronized boolean add(BlobContent blob) {
+    if (room() == 0 && !missing.containsKey(blob.id())) {
+      return false;
+    }
+    missing.putIfAbsent(blob.id(), blob);
+    return true;
+  }
+
+  synchronized void remove(BlobId id) {
+    missing.remove(id);
+  }
+
+  /** Moves a value to the end. It stays counted: the master removes a member at a count of 0. */
+  synchronized void postpone(BlobContent blob) {
+    if (missing.remove(blob.id()) != null) {
+      missing.put(blob.id(), blob);
+    }
+  }
+
+  /** How many more values can be added. */
+  synchronized int room() {
+    return limit - missing.size();
+  }
+
+  synchronized int count() {
+    return missing.size();
+  }
+
+  synchronized List<BlobContent> all() {
+    return List.copyOf(missing.values());
+  }
+}

@@ -1,0 +1,191 @@
+package io.kittenfs.store.database;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.store.record.StoredRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The damage that was found in a store: damaged values, and the first problem with any other row. A
+ * file keeps the fact over restarts, until a verification has found the details again. Thread-safe.
+ */
+public final class Damage {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Damage.class);
+
+  /**
+   * Enough to show that the disk must be replaced. Each value is checked again at every heartbeat.
+   */
+  private static final int VALUES_MAX = 100;
+
+  private static final String MENDED = "It will be replaced from another copy";
+
+  /** Stands for the version of a record that cannot be read. */
+  private static final long UNKNOWN = -1;
+
+  private final boolean hasOthers;
+
+  private final StoreDatabases databases;
+  private volatile String found;
+
+  /** Whether damage was known before the store was opened, and has not been verified since. */
+  private volatile boolean isUnverified;
+
+  /** Whether the file exists; guarded by this. */
+  private boolean isMarked;
+
+  /** The versions of the damaged records, by the hashes of their keys. */
+  private final Map<KeyHash, Long> values = new ConcurrentHashMap<>();
+
+  /**
+   * Reads whether damage was known when the store was last open.
+   *
+   * @param hasOthers whether there are other copies to repair it from
+   */
+  public Damage(boolean hasOthers, StoreDatabases databases) throws IOException {
+    this.hasOthers = hasOthers;
+    this.databases = databases;
+    this.isMarked = Files.exists(databases.damageMark());
+    this.isUnverified = isMarked;
+  }
+
+  /** Whether a verification must find out what is left of earlier damage. */
+  public boolean isUnverified() {
+    return isUnverified;
+  }
+
+  /** Whether a table of the database may be unreadable, and not only the file of a value. */
+  public boolean mayAffectTables() {
+    return isUnverified || found != null || values.containsValue(UNKNOWN);
+  }
+
+  /** Notes the end of a complete verification, which has recorded all damage. */
+  public void verified() {
+    isUnverified = false;
+    updateMark();
+  }
+
+  private synchronized void updateMark() {
+    boolean isDamaged = isUnverified || found != null || !values.isEmpty();
+    if (isDamaged == isMarked) {
+      return;
+    }
+    isMarked = isDamaged;
+    try {
+      if (isDamaged) {
+        SyncedFile.write(databases.damageMark(), "");
+      } else {
+        Files.deleteIfExists(databases.damageMark());
+      }
+    } catch (IOException e) {
+      LOGGER.warn("Whether this store is damaged could not be saved: {}", e.toString());
+    }
+  }
+
+  /** A description of the damage; empty if none was found. */
+  public Optional<String> found() {
+    return Optional.ofNullable(found)
+        .or(() -> Optional.of(values.size()).filter(count -> count > 0).map(Damage::ofValues));
+  }
+
+  private static String ofValues(int count) {
+    return "damaged values: " + count;
+  }
+
+  /** Records a problem with rows, unless there is one already. */
+  public synchronized void found(String what) {
+    if (found == null) {
+      found = what;
+      updateMark();
+      LOGGER.error("The data on the disk is damaged: {}", what);
+    }
+  }
+
+  /** Records that the value of a record is damaged. */
+  public void value(StoredRecord record) {
+    Key key = record.metadata().key();
+    if (isNew(key, record.metadata().version())) {
+      LOGGER.error(
+          "The value of the key {} is damaged on the disk. {}",
+          visible(record),
+          hasOthers ? MENDED : "Store it again, or delete the key");
+    }
+  }
+
+  /** The key of a record, encoded for log lines. */
+  public static String visible(StoredRecord record) {
+    return PercentEncoding.encodePath(record.metadata().key().text());
+  }
+
+  /** Records that the record of a key cannot be read. */
+  public void unreadable(Key key) {
+    if (isNew(key, UNKNOWN)) {
+      LOGGER.error(
+          "The record of the key {} cannot be read: the disk is damaged. {}",
+          PercentEncoding.encodePath(key.text()),
+          hasOthers ? MENDED : "Writing or deleting the key fails, too");
+    }
+  }
+
+  private boolean isNew(Key key, long version) {
+    boolean isNew =
+        values.size() < VALUES_MAX
+            && !Long.valueOf(version).equals(values.put(key.hash(), version));
+    updateMark();
+    return isNew;
+  }
+
+  /**
+   * The number of values that are still damaged; at least 1 if there is a problem with any other
+   * row.
+   *
+   * @param records finds the current record of a key
+   */
+  public long values(Function<KeyHash, Optional<StoredRecord>> records) {
+    values.entrySet().removeIf(value -> !isThere(value.getKey(), value.getValue(), records));
+    updateMark();
+    return Math.max(values.size(), found != null || isUnverified ? 1 : 0);
+  }
+
+  private static boolean isThere(
+      KeyHash hash, long version, Function<KeyHash, Optional<StoredRecord>> records) {
+    try {
+      return records.apply(hash).filter(it -> it.metadata().version() == version).isPresent();
+    } catch (KittenException itCannotBeRead) {
+      return true;
+    }
+  }
+
+  /** Forgets all damage after the database was replaced. */
+  public synchronized void forget() {
+    found = null;
+    values.clear();
+    verified();
+  }
+
+  /** Runs an action that reads rows. If rows cannot be read, that is recorded as damage. */
+  public <T> T watch(Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (Refusal answer) {
+      throw answer;
+    } catch (KittenException e) {
+      if (e.code() == ErrorCode.INTERNAL) {
+        found(e.getCause() == null ? e.getMessage() : e.getMessage() + " " + e.getCause());
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.kittenfs.store.database;
+
+import io.kittenfs.store.transfer.StoreRenewal;
+import java.io.IOException;
+
+/**
+ * Thrown when a store differs from its other copies. It cannot be used until {@link StoreRenewal}
+ * has replaced it.
+ */
+public final class QuarantinedException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  /**
+   * @param why the reason, in words
+   */
+  QuarantinedException(String why) {
+    super(why);
+  }
+}

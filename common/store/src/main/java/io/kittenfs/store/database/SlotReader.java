@@ -1,0 +1,179 @@
+package io.kittenfs.store.database;
+
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.SlotStates;
+import io.kittenfs.store.record.StoreView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
+
+/**
+ * Reports the state and the counters of a store's slots, from the rows that its database keeps in
+ * memory. Thread-safe.
+ */
+public final class SlotReader {
+  private final Database database;
+  private final int slots;
+  private final StoreView view;
+  private volatile Summary summary =
+      new Summary(
+          Optional.empty(), new SlotOverview(List.of(), List.of()), List.of(), Counters.ZERO);
+
+  /**
+   * The states and the counters of all slots, as of one moment.
+   *
+   * @param rows the source of the others; nothing has changed while the database returns the same
+   *     object
+   */
+  private record Summary(
+      Optional<NavigableMap<byte[], byte[]>> rows,
+      SlotOverview overview,
+      List<Reading> readings,
+      Counters held) {
+    @SuppressWarnings("ReferenceEquality")
+    boolean isOf(NavigableMap<byte[], byte[]> others) {
+      return rows.isPresent() && rows.get() == others;
+    }
+  }
+
+  /** What was read of one slot. */
+  private record Reading(SlotState state, Counters counters, SlotStatus status) {}
+
+  public SlotReader(Database database, StoreView view, int slots) {
+    this.database = database;
+    this.view = view;
+    this.slots = slots;
+  }
+
+  /** The database that it reads. */
+  public Database database() {
+    return database;
+  }
+
+  /** The number of slots of the store. */
+  public int slots() {
+    return slots;
+  }
+
+  public SlotStatus status(int slot) {
+    return atOneMoment(
+        slot, (state, counters) -> status(slot, state, counters, view.keysAside(slot)));
+  }
+
+  /**
+   * Applies a function to the state of a slot and the counters of its generation, both as of one
+   * moment.
+   */
+  public <T> T atOneMoment(int slot, BiFunction<SlotState, Counters, T> use) {
+    while (true) {
+      SlotState state = view.slot(slot);
+      Counters counters = view.generation(slot, state.generation()).counters();
+      if (view.slot(slot).equals(state)) {
+        return use.apply(state, counters);
+      }
+    }
+  }
+
+  /** The states of all slots; returns the same object until something changes. */
+  public SlotOverview overview() {
+    return summary().overview();
+  }
+
+  /** The counters of all slots that can be read here, added up. */
+  public Counters held() {
+    return summary().held();
+  }
+
+  private Summary summary() {
+    NavigableMap<byte[], byte[]> rows = database.residentRows();
+    Summary last = summary;
+    if (!last.isOf(rows)) {
+      last = summary(rows, last);
+      summary = last;
+    }
+    return last;
+  }
+
+  /** Decodes only the slots that changed, because each step of a move asks for a new summary. */
+  private Summary summary(NavigableMap<byte[], byte[]> rows, Summary earlier) {
+    StoreView now = new StoreView(rows::get);
+    IntPredicate changed =
+        earlier.rows().map(before -> changedSlots(before, rows)).orElse(slot -> true);
+    List<Reading> readings = new ArrayList<>(slots);
+    List<SlotStatus> all = new ArrayList<>(slots);
+    Counters held = Counters.ZERO;
+    for (int slot = 0; slot < slots; slot++) {
+      Reading reading = changed.test(slot) ? read(now, slot) : earlier.readings().get(slot);
+      readings.add(reading);
+      if (reading.state().role() != SlotRole.NONE || reading.state().epoch() > 0) {
+        all.add(reading.status());
+      }
+      if (reading.state().role().isOwner() && reading.counters().keys() > 0) {
+        held = held.plus(reading.counters());
+      }
+    }
+    SlotStates states = SlotStates.of(Lists.transform(readings, Reading::state));
+    return new Summary(Optional.of(rows), new SlotOverview(all, states.owned()), readings, held);
+  }
+
+  /** The slots with a row that differs. The database returns the same array until a row changes. */
+  private IntPredicate changedSlots(
+      NavigableMap<byte[], byte[]> before, NavigableMap<byte[], byte[]> now) {
+    // The format decides the state of a slot without a row.
+    if (before.get(RowKeys.format()) != now.get(RowKeys.format())) {
+      return slot -> true;
+    }
+    BitSet changed = new BitSet(slots);
+    Iterator<Map.Entry<byte[], byte[]>> olds = before.entrySet().iterator();
+    Iterator<Map.Entry<byte[], byte[]>> news = now.entrySet().iterator();
+    Map.Entry<byte[], byte[]> old = Iterators.getNext(olds, null);
+    Map.Entry<byte[], byte[]> fresh = Iterators.getNext(news, null);
+    while (old != null || fresh != null) {
+      int order =
+          old == null
+              ? 1
+              : fresh == null ? -1 : Arrays.compareUnsigned(old.getKey(), fresh.getKey());
+      byte[] key = (order < 0 ? old : fresh).getKey();
+      if ((order != 0 || old.getValue() != fresh.getValue()) && RowKeys.isOfSlot(key)) {
+        changed.set(RowKeys.slotOf(key));
+      }
+      old = order <= 0 ? Iterators.getNext(olds, null) : old;
+      fresh = order >= 0 ? Iterators.getNext(news, null) : fresh;
+    }
+    return changed::get;
+  }
+
+  private static Reading read(StoreView now, int slot) {
+    SlotState state = now.slot(slot);
+    Counters counters = now.generation(slot, state.generation()).counters();
+    return new Reading(state, counters, status(slot, state, counters, now.keysAside(slot)));
+  }
+
+  private static SlotStatus status(int slot, SlotState state, Counters held, long aside) {
+    boolean holds = state.role() != SlotRole.NONE;
+    boolean moves = holds && state.role() != SlotRole.OWNED;
+    Counters counters = holds ? held : Counters.ZERO;
+    return new SlotStatus(
+        slot,
+        state.role(),
+        state.epoch(),
+        moves ? state.move() : 0,
+        state.peer(),
+        counters.keys(),
+        counters.bytes(),
+        holds ? aside : 0);
+  }
+}

@@ -1,0 +1,244 @@
+package io.kittenfs.store.database;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.files.Directories;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.store.record.RowKeys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The databases in a store's directory. The live one is {@code db} or, once a snapshot was
+ * installed, the one that the file {@code LIVE} names: {@code db-1}, {@code db-2}, …. Any other is
+ * left over from a snapshot that was not installed. Used by one thread at a time.
+ */
+public final class StoreDatabases {
+  private static final Logger LOGGER = LoggerFactory.getLogger(StoreDatabases.class);
+  private static final String FIRST = "db";
+
+  /** Names a live database that turned out to be damaged, with the reason. */
+  private static final String QUARANTINE = "QUARANTINE";
+
+  private static final String LIVE = "LIVE";
+  private static final Pattern TABLE = Pattern.compile("[0-9]+\\.(sst|ldb)");
+  private static final Pattern LATER = Pattern.compile("db-([0-9]{1,9})");
+
+  private final Path store;
+  private final Engine engine;
+
+  /** A database that is not live yet. */
+  public record Next(Path directory, Database database) {}
+
+  /** The databases of the store in this directory. */
+  public StoreDatabases(Path store, Engine engine) {
+    this.store = store;
+    this.engine = engine;
+  }
+
+  /**
+   * Opens the live database, which is created for a new store, and removes the others.
+   *
+   * @throws QuarantinedException when the live database must be replaced first
+   * @throws IOException also when the live database is missing
+   */
+  public Database openLive() throws IOException {
+    Optional<String> quarantined = whyQuarantined();
+    if (quarantined.isPresent()) {
+      throw new QuarantinedException(quarantined.get());
+    }
+    Path live = store.resolve(liveName());
+    if (live.endsWith(FIRST) && all().isEmpty()) {
+      Directories.create(live);
+    } else if (!Files.isDirectory(live)) {
+      throw new NoSuchFileException(
+          live.toString(),
+          null,
+          live.endsWith(FIRST)
+              ? "other databases exist, but the file "
+                  + LIVE
+                  + ", which names the live one, is missing"
+              : "the file " + LIVE + " names this database, but it is missing");
+    }
+    // A process that was killed while switching may not have made the name in LIVE durable.
+    Directories.sync(store);
+    Database database = open(live);
+    try {
+      removeOthers();
+    } catch (IOException | RuntimeException e) {
+      database.close();
+      throw e;
+    }
+    return database;
+  }
+
+  /** The table files of the live database. Some may soon be removed. */
+  public List<Path> liveTables() throws IOException {
+    try (Stream<Path> files = Files.list(store.resolve(liveName()))) {
+      return files.filter(file -> TABLE.matcher(file.getFileName().toString()).matches()).toList();
+    }
+  }
+
+  /**
+   * The file that exists while the live database, or a value that it names, is known to be damaged.
+   */
+  Path damageMark() throws IOException {
+    return store.resolve(liveName()).resolve("DAMAGED");
+  }
+
+  private Database open(Path directory) throws IOException {
+    return Database.open(directory, engine, RowKeys.residentFamilies());
+  }
+
+  private String liveName() throws IOException {
+    try {
+      String name = Files.readString(store.resolve(LIVE), StandardCharsets.ISO_8859_1);
+      if (!LATER.matcher(name).matches()) {
+        throw new IOException(store.resolve(LIVE) + " does not name a database of this store");
+      }
+      return name;
+    } catch (NoSuchFileException nothingWasInstalled) {
+      return FIRST;
+    }
+  }
+
+  /**
+   * Marks the live database as damaged: it cannot be opened until another copy has replaced it.
+   * Durable when this returns.
+   *
+   * @param why the reason, in words
+   */
+  public void quarantineLive(String why) throws IOException {
+    SyncedFile.replace(
+        store.resolve(QUARANTINE), (liveName() + "\n" + why).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The reason why the live database must not be opened; empty if it may be opened. */
+  Optional<String> whyQuarantined() throws IOException {
+    Optional<byte[]> content = SyncedFile.read(store.resolve(QUARANTINE));
+    if (content.isEmpty()) {
+      return Optional.empty();
+    }
+    // The mark applies only to the database that it names.
+    String text = new String(content.get(), StandardCharsets.UTF_8);
+    String start = liveName() + "\n";
+    return text.startsWith(start) ? Optional.of(text.substring(start.length())) : Optional.empty();
+  }
+
+  /** Creates an empty database. */
+  public Next openNext() throws IOException {
+    int last = 0;
+    for (Path directory : all()) {
+      Matcher later = LATER.matcher(directory.getFileName().toString());
+      last = later.matches() ? Math.max(last, Integer.parseInt(later.group(1))) : last;
+    }
+    Path directory = store.resolve(FIRST + "-" + (last + 1));
+    Directories.create(directory);
+    try {
+      return new Next(directory, open(directory));
+    } catch (IOException | RuntimeException e) {
+      remove(directory);
+      throw e;
+    }
+  }
+
+  /**
+   * Makes the next database the live one, permanently.
+   *
+   * @param live the open database that has been live until now
+   * @throws IOException as {@link Database#replace}
+   */
+  public void goOnWith(Next next, Database live) throws IOException {
+    next.database().sync();
+    Directories.sync(next.directory());
+    // Written before the switch, so that nothing has changed if the disk is full.
+    Path written = store.resolve(LIVE + ".new");
+    SyncedFile.write(written, next.directory().getFileName().toString());
+    live.replace(next.database(), () -> Directories.moveInto(written, store.resolve(LIVE)));
+    try {
+      removeOthers();
+    } catch (IOException e) {
+      LOGGER.warn(
+          "Unused databases could not be removed; the next opening of this store removes them", e);
+    }
+  }
+
+  /** As {@link #goOnWith(Next, Database)}, while the store is not open. */
+  public void goOnWith(Next next) throws IOException {
+    next.database().close();
+    Directories.sync(next.directory());
+    byte[] name = next.directory().getFileName().toString().getBytes(StandardCharsets.ISO_8859_1);
+    SyncedFile.replace(store.resolve(LIVE), name);
+    removeOthers();
+    Files.deleteIfExists(store.resolve(QUARANTINE));
+  }
+
+  /**
+   * Discards a database that is not live. If the disk failed while switching to it, it is unknown
+   * which database is live: then both stay.
+   */
+  public void discard(Next next) {
+    try {
+      next.database().close();
+    } catch (IOException e) {
+      LOGGER.warn("The discarded database {} did not close cleanly", next.directory(), e);
+    }
+    try {
+      if (!next.directory().endsWith(liveName())) {
+        remove(next.directory());
+      }
+    } catch (IOException e) {
+      LOGGER.warn(
+          "The next opening of this store removes {}, unless it is live", next.directory(), e);
+    }
+  }
+
+  /** Removes the databases of snapshots that were not installed. */
+  public void removeOthers() throws IOException {
+    String live = liveName();
+    for (Path directory : all()) {
+      if (!directory.endsWith(live)) {
+        remove(directory);
+      }
+    }
+  }
+
+  /**
+   * Logs a failure instead of throwing: an unused database does no harm, and the next opening tries
+   * again.
+   */
+  private static void remove(Path directory) {
+    try {
+      MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+    } catch (IOException e) {
+      LOGGER.warn("The unused database {} cannot be removed", directory, e);
+    }
+  }
+
+  private List<Path> all() throws IOException {
+    List<Path> all = new ArrayList<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(store, StoreDatabases::isOne)) {
+      entries.forEach(all::add);
+    }
+    return all;
+  }
+
+  private static boolean isOne(Path entry) {
+    String name = entry.getFileName().toString();
+    return name.equals(FIRST) || LATER.matcher(name).matches();
+  }
+}

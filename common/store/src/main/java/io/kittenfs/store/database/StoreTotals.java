@@ -1,0 +1,63 @@
+package io.kittenfs.store.database;
+
+import io.kittenfs.model.SpaceUse;
+import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.GenerationState;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.RowKeys;
+import java.util.Map;
+import java.util.NavigableMap;
+
+/**
+ * The counters of all generations of a store, added up.
+ *
+ * @param values the records that are visible, or on their way to or from another store
+ * @param kept the deleted and replaced values that are kept for undo
+ * @param dropped the records that are being swept away
+ * @param all these, and the results of writes
+ */
+public record StoreTotals(Counters values, Counters kept, Counters dropped, Counters all) {
+  /** A record takes at least this much in a table, beside its value. */
+  public static final int MIN_RECORD_OVERHEAD = 128;
+
+  public static StoreTotals of(NavigableMap<byte[], byte[]> residentRows) {
+    Counters values = Counters.ZERO;
+    Counters kept = Counters.ZERO;
+    Counters dropped = Counters.ZERO;
+    Counters all = Counters.ZERO;
+    byte[] family = RowKeys.generations();
+    for (Map.Entry<byte[], byte[]> row : residentRows.tailMap(family).entrySet()) {
+      if (row.getKey()[0] != family[0]) {
+        break;
+      }
+      GenerationState state = Formats.decode(row.getValue(), GenerationState::decode);
+      Layer layer = Layer.of(RowKeys.generationOf(row.getKey()));
+      all = all.plus(state.counters());
+      if (state.status() == GenerationState.Status.DROPPED) {
+        dropped = dropped.plus(state.counters());
+      } else if (layer == Layer.VALUES) {
+        values = values.plus(state.counters());
+      } else if (layer == Layer.KEPT) {
+        kept = kept.plus(state.counters());
+      }
+    }
+    return new StoreTotals(values, kept, dropped, all);
+  }
+
+  /** The least size that the records can have in the database. */
+  public long minRecordBytes() {
+    return all.bytes() - all.blobBytes() + all.keys() * MIN_RECORD_OVERHEAD;
+  }
+
+  /**
+   * Divides the space of the store.
+   *
+   * @param deadBytes at most this much of the database is about to be freed
+   */
+  public SpaceUse spaceUse(long databaseBytes, long deadBytes) {
+    long rest = Math.max(0, databaseBytes + all.blobBytes() - values.bytes() - kept.bytes());
+    long reclaiming = Math.min(rest, deadBytes + dropped.bytes());
+    return new SpaceUse(values.bytes(), kept.bytes(), 0, reclaiming, rest - reclaiming);
+  }
+}

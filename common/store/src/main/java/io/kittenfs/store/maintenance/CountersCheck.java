@@ -1,0 +1,158 @@
+package io.kittenfs.store.maintenance;
+
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.GenerationState;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.NameEntry;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the counters of a store with its content: for each generation its keys, bytes and digest
+ * with its records and names, and the number of blobs with the records that name them. Reads every
+ * record once, as of one moment, and changes nothing. Not thread-safe.
+ */
+public final class CountersCheck {
+  private static final Logger LOGGER = LoggerFactory.getLogger(CountersCheck.class);
+
+  private final Database database;
+  private final BooleanSupplier closed;
+  private final Map<Generation, Tally> tallies = new TreeMap<>();
+  private long blobs;
+
+  /**
+   * Creates a check, to be run once.
+   *
+   * @param closed whether the store is closing; the check then stops and reports nothing
+   */
+  public CountersCheck(Database database, BooleanSupplier closed) {
+    this.database = database;
+    this.closed = closed;
+  }
+
+  private record Generation(int slot, int number) implements Comparable<Generation> {
+    @Override
+    public int compareTo(Generation other) {
+      return slot == other.slot
+          ? Integer.compare(number, other.number)
+          : Integer.compare(slot, other.slot);
+    }
+  }
+
+  private static final class Tally {
+    private Counters counted = Counters.ZERO;
+    private Counters records = Counters.ZERO;
+    private long names;
+    private long blobs;
+
+    boolean agrees() {
+      return counted.equals(records) && names == records.keys();
+    }
+  }
+
+  private interface Row {
+    void read(byte[] key, byte[] value);
+  }
+
+  /** Runs the check and logs the result in one line. */
+  void runAndLog() {
+    LOGGER.info("The power failed while this store was open; its counters are being checked");
+    List<String> disagreements = run();
+    if (closed.getAsBoolean()) {
+      return;
+    }
+    if (disagreements.isEmpty()) {
+      LOGGER.info(
+          "The counters of {} keys match their records after the loss of power",
+          tallies.values().stream().mapToLong(tally -> tally.records.keys()).sum());
+    } else {
+      LOGGER.error(
+          "After the loss of power, the counters do not match the records: {}",
+          String.join("; ", disagreements));
+    }
+  }
+
+  /** Runs the check and describes each mismatch; empty if there is none. */
+  public List<String> run() {
+    try (Cursor cursor = database.cursor()) {
+      readRows(
+          cursor,
+          RowKeys.generations(),
+          (key, value) -> tally(key).counted = GenerationState.decode(value).counters());
+      readRows(cursor, RowKeys.liveBlobs(), (key, value) -> blobs++);
+      readRows(cursor, RowKeys.names(), (key, value) -> addNames(NameEntry.decode(value)));
+      readRows(cursor, RowKeys.keptNames(), (key, value) -> addNames(NameEntry.decode(value)));
+      readRows(
+          cursor,
+          RowKeys.records(),
+          (key, value) -> {
+            addRecord(tally(key), StoredRecord.decode(value));
+            if (Layer.of(RowKeys.generationOf(key)) == Layer.ANSWERS) {
+              // These have no index of names.
+              tally(key).names++;
+            }
+          });
+    }
+    return closed.getAsBoolean() ? List.of() : disagreements();
+  }
+
+  private void readRows(Cursor cursor, byte[] family, Row row) {
+    cursor.seek(family);
+    while (!closed.getAsBoolean() && cursor.nextWithin(family)) {
+      row.read(cursor.key(), cursor.value());
+    }
+  }
+
+  private void addNames(NameEntry entry) {
+    for (int generation : entry.generations()) {
+      tally(new Generation(entry.slot(), generation)).names++;
+    }
+  }
+
+  private static void addRecord(Tally tally, StoredRecord record) {
+    tally.records = tally.records.plus(record);
+    tally.blobs += record.blob().isPresent() ? 1 : 0;
+  }
+
+  private Tally tally(byte[] key) {
+    return tally(new Generation(RowKeys.slotOf(key), RowKeys.generationOf(key)));
+  }
+
+  private Tally tally(Generation generation) {
+    return tallies.computeIfAbsent(generation, unseen -> new Tally());
+  }
+
+  private List<String> disagreements() {
+    List<String> disagreements = new ArrayList<>();
+    tallies.forEach(
+        (generation, tally) -> {
+          if (!tally.agrees()) {
+            disagreements.add(
+                String.format(
+                    "slot %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) and %d names found%s",
+                    generation.slot(),
+                    generation.number(),
+                    tally.counted.keys(),
+                    tally.counted.bytes(),
+                    tally.records.keys(),
+                    tally.records.bytes(),
+                    tally.names,
+                    tally.counted.equals(tally.records) ? "" : ", with a different digest"));
+          }
+        });
+    long named = tallies.values().stream().mapToLong(tally -> tally.blobs).sum();
+    if (named != blobs) {
+      disagreements.add(named + " records name a blob, " + blobs + " blobs are known");
+    }
+    return disagreements;
+  }
+}

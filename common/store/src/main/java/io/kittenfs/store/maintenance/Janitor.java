@@ -1,0 +1,335 @@
+package io.kittenfs.store.maintenance;
+
+import com.google.common.primitives.Longs;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.Command;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.log.Leadership;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.command.FormatCommand;
+import io.kittenfs.store.command.ImportCommand;
+import io.kittenfs.store.command.MoveOutCommand;
+import io.kittenfs.store.command.OnceCommand;
+import io.kittenfs.store.command.SweepCommand;
+import io.kittenfs.store.database.ExportPins;
+import io.kittenfs.store.database.RowWalk;
+import io.kittenfs.store.database.SlotReader;
+import io.kittenfs.store.database.SlotStatus;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.record.GenerationState;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.runtime.Upkeep;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Mutex;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The background work of a store whose log leads. It completes what earlier leaders left
+ * unfinished, and removes expired keys, deleted values that were kept long enough, records of
+ * dropped generations and blobs of dropped records. The work that is left is recorded in the store
+ * itself, so it continues after a restart or on another copy. Thread-safe.
+ */
+public final class Janitor implements Leadership, AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Janitor.class);
+  private static final long NEVER = -1;
+
+  /** How often the layers are searched for old records. */
+  private static final long FORGET_MILLIS = 60_000;
+
+  private final Database database;
+  private final StoreOptions options;
+  private final CommandLog log;
+  private final ExportPins pins;
+  private final LiveMoves moves;
+  private final SlotReader slots;
+  private final StoreClock clock;
+
+  /** Values that were deleted up to this time must go early, in milliseconds. */
+  private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
+
+  /** When the layers were last searched for old records, in milliseconds; used only by the task. */
+  private long forgotAt = NEVER;
+
+  /** The command index at which there was last nothing to do; used only by the task. */
+  private long quietAt = NEVER;
+
+  /** The unreadable generations that were already logged; used only by the task. */
+  private final Set<Generation> unreadable = new HashSet<>();
+
+  private volatile int pendingSweeps;
+  private volatile long pinnedBlobs;
+
+  private final Mutex changing;
+
+  /** Null while this node does not lead; changed under {@link #changing}. */
+  private volatile Job task;
+
+  /** Under {@link #changing}. */
+  private boolean closed;
+
+  private record Generation(int slot, int generation) {}
+
+  public Janitor(
+      SlotReader slots,
+      StoreOptions options,
+      CommandLog log,
+      ExportPins pins,
+      LiveMoves moves,
+      StoreClock clock) {
+    this.database = slots.database();
+    this.options = options;
+    this.log = log;
+    this.pins = pins;
+    this.moves = moves;
+    this.slots = slots;
+    this.clock = clock;
+    this.changing = new Mutex(clock.scheduler());
+  }
+
+  @Override
+  public void leading() {
+    changing.run(this::start);
+  }
+
+  private void start() {
+    if (closed) {
+      return;
+    }
+    submit(new FormatCommand(options.slots(), options.owned()));
+    abortImports();
+    endDeadMoves();
+    Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
+    task = started;
+    started.start();
+  }
+
+  /**
+   * Imports of a move stay, because the source of the move decides about them. Every other import
+   * ended together with the process that ran it.
+   */
+  private void abortImports() {
+    StoreView view = new StoreView(database::get);
+    for (Generation imported : generations(GenerationState.Status.IMPORTING)) {
+      SlotState state = view.slot(imported.slot());
+      if (state.role() != SlotRole.IMPORTING || state.generation() != imported.generation()) {
+        submit(new ImportCommand.Abort(imported.slot(), imported.generation()));
+      }
+    }
+  }
+
+  private List<Generation> generations(GenerationState.Status status) {
+    byte[] family = RowKeys.generations();
+    return database.residentRows().tailMap(family).entrySet().stream()
+        .filter(row -> row.getKey()[0] == family[0])
+        .filter(row -> GenerationState.decode(row.getValue()).status() == status)
+        .map(
+            row -> new Generation(RowKeys.slotOf(row.getKey()), RowKeys.generationOf(row.getKey())))
+        .toList();
+  }
+
+  /** Waits for the current command. It ends soon, however the leadership was lost. */
+  @Override
+  public void following() {
+    changing.run(this::stop);
+  }
+
+  private void stop() {
+    if (task != null) {
+      task.close();
+      task = null;
+      moves.clear();
+    }
+  }
+
+  /**
+   * Stops after the current step, and does not start again when the log leads later. Idempotent.
+   */
+  @Override
+  public void close() {
+    changing.run(
+        () -> {
+          closed = true;
+          stop();
+        });
+  }
+
+  /** Looks for work now instead of at the next regular time. */
+  public void wake() {
+    Job running = task;
+    if (running != null) {
+      running.wake();
+    }
+  }
+
+  /** As {@link Store#forgetDeleted}. */
+  public void forgetDeletedUpTo(long millis) {
+    unwantedUpTo.accumulateAndGet(millis, Math::max);
+    wake();
+  }
+
+  /** Whether kept values are being given up. */
+  boolean isForgetting() {
+    return unwantedUpTo.get() != NEVER && !isClosed() && options.keepDeleted().get().isPresent();
+  }
+
+  public int pendingSweeps() {
+    return pendingSweeps;
+  }
+
+  /** The number of blobs that are kept only for open exports. */
+  public long pinnedBlobs() {
+    return pinnedBlobs;
+  }
+
+  private boolean isClosed() {
+    Job running = task;
+    return running == null || running.isClosed();
+  }
+
+  /** Always returns false, because commands do not report that they left work behind. */
+  private boolean run() {
+    options.keepDeleted().get().ifPresent(this::forgetDeleted);
+    long now = log.commandIndex();
+    if (now != quietAt) {
+      removeWhatNobodySees(now);
+    }
+    return false;
+  }
+
+  /** Removes deleted values after their time, or when there is no more room, and old results. */
+  private void forgetDeleted(Duration keep) {
+    SlotSweep sweep = sweep();
+    long now = clock.source().millis();
+    if (Math.abs(now - forgotAt) >= FORGET_MILLIS) {
+      sweep.forget(Layer.KEPT, now - keep.toMillis());
+      sweep.forget(Layer.ANSWERS, now - OnceCommand.REMEMBERED.toMillis());
+      forgotAt = now;
+    }
+    long upTo = unwantedUpTo.get();
+    if (upTo != NEVER) {
+      try {
+        sweep.forget(Layer.KEPT, upTo);
+      } finally {
+        unwantedUpTo.compareAndSet(upTo, NEVER);
+      }
+    }
+  }
+
+  private SlotSweep sweep() {
+    return new SlotSweep(database, log, clock, this::isClosed);
+  }
+
+  private void removeWhatNobodySees(long now) {
+    endDeadMoves();
+    sweep().run();
+    sweepGenerations();
+    deleteBlobs();
+    quietAt = hasNothingToDo() ? now : NEVER;
+  }
+
+  /** Whether there will be nothing to do before the next command. */
+  private boolean hasNothingToDo() {
+    try (Cursor cursor = database.cursor()) {
+      for (byte[] family : List.of(RowKeys.expiries(), RowKeys.changes(), RowKeys.deadBlobs())) {
+        cursor.seek(family);
+        if (cursor.nextWithin(family)) {
+          return false;
+        }
+      }
+    }
+    return slots.overview().all().stream().noneMatch(status -> status.role().isLeaving());
+  }
+
+  /** Abandons the moves that no thread leads: their slots would refuse writes forever. */
+  private void endDeadMoves() {
+    for (SlotStatus status : slots.overview().all()) {
+      if (status.role().isLeaving() && !moves.isLive(status.slot())) {
+        try {
+          submit(new MoveOutCommand.Abandon(status.slot(), status.move()));
+        } catch (Refusal itEndedMeanwhile) {
+          if (itEndedMeanwhile.code() != ErrorCode.CONFLICT) {
+            throw itEndedMeanwhile;
+          }
+        }
+      }
+    }
+  }
+
+  private void sweepGenerations() {
+    List<Generation> dropped = generations(GenerationState.Status.DROPPED);
+    pendingSweeps = dropped.size();
+    for (Generation generation : dropped) {
+      sweepWhatCanBeRead(generation);
+    }
+    pendingSweeps = 0;
+  }
+
+  /**
+   * Sweeps a generation. If a row cannot be read, that row and those behind it stay, and the other
+   * generations are still swept.
+   */
+  private void sweepWhatCanBeRead(Generation generation) {
+    try {
+      sweep(generation);
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.INTERNAL) {
+        throw e;
+      }
+      if (unreadable.add(generation)) {
+        LOGGER.error("Some deleted keys cannot be read, so their space is not freed", e);
+      }
+    }
+  }
+
+  private void sweep(Generation dropped) {
+    RowWalk walk = new RowWalk(database, RowKeys.records(dropped.slot(), dropped.generation()));
+    while (!walk.hasEnded() && !isClosed()) {
+      List<KeyHash> batch = new ArrayList<>();
+      walk.step(cursor -> batch.add(RowKeys.hashOf(cursor.key())));
+      submit(new SweepCommand.Records(dropped.slot(), dropped.generation(), batch));
+    }
+    if (!isClosed()) {
+      submit(new SweepCommand.Generation(dropped.slot(), dropped.generation()));
+    }
+  }
+
+  private void deleteBlobs() {
+    long pinned = 0;
+    for (RowWalk walk = new RowWalk(database, RowKeys.deadBlobs());
+        !walk.hasEnded() && !isClosed(); ) {
+      List<BlobId> dead = new ArrayList<>();
+      List<BlobId> needed = new ArrayList<>();
+      walk.step(
+          cursor ->
+              (pins.allows(Longs.fromByteArray(cursor.value())) ? dead : needed)
+                  .add(BlobId.of(RowKeys.withoutFamily(cursor.key()))));
+      if (!dead.isEmpty()) {
+        submit(new SweepCommand.Blobs(dead));
+      }
+      pinned += needed.size();
+    }
+    pinnedBlobs = pinned;
+  }
+
+  private <R> R submit(Command<R> command) {
+    return log.submitAndWait(command);
+  }
+}

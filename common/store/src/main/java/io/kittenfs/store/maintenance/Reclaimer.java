@@ -1,0 +1,326 @@
+package io.kittenfs.store.maintenance;
+
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Doubles;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.CompactionPass;
+import io.kittenfs.leveldb.Compactor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.leveldb.DeadBytes;
+import io.kittenfs.leveldb.KeyRange;
+import io.kittenfs.store.database.Damage;
+import io.kittenfs.store.database.StoreTotals;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.runtime.Upkeep;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when the dead rows of a store's database are removed, and how fast. LevelDB by itself
+ * removes them only in the course of later writes. Each copy does this for itself. Thread-safe.
+ */
+public final class Reclaimer implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Reclaimer.class);
+  private static final byte RECORDS = RowKeys.records()[0];
+
+  /** Fewer dead bytes in a family are never worth a pass. */
+  private static final long MIN_DEAD_BYTES = 1 << 20;
+
+  // A pass may rewrite all of a family. It is due when this share is dead: the first on a disk with
+  // plenty of room, the second on a full one.
+  private static final double MAX_DEAD_SHARE = 1.0 / 6;
+  private static final double MIN_DEAD_SHARE = 0.01;
+
+  /** Dead rows are urgent when the room for writes is less than this many times their size. */
+  private static final int URGENT_ROOM_FACTOR = 4;
+
+  /** While space is short, no more than this is left for LevelDB to rewrite at once. */
+  private static final long MAX_UNMERGED_BYTES = 16 << 20;
+
+  private static final int BUSY_READS_PER_SECOND = 100;
+
+  /** How long a pass that is not urgent waits for the load to end. */
+  private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
+  /** Under load, the pause after a step is this many times as long as the step. */
+  private static final int PAUSE_FACTOR = 9;
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final int MAX_CURSOR_POLLS = 100;
+
+  private final Database database;
+  private final DeadBytes dead;
+  private final Compactor compactor;
+  private final SpaceGuard space;
+  private final Damage damage;
+  private final Scheduler scheduler;
+  private final Duration interval;
+  private final Job task;
+
+  /** The size of the tables of each family, as of the last run. */
+  private final Map<Byte, Long> tableBytes = new ConcurrentHashMap<>();
+
+  /** Whether a write has been waiting for room since the last passes were planned. */
+  private volatile boolean isAwaited;
+
+  /** Whether it lacks room, or has been waiting for a cursor for a while. */
+  private volatile boolean isStalled;
+
+  private volatile boolean hasFailed;
+
+  /** Only the task changes it. */
+  private final Queue<CompactionPass> passes = new ConcurrentLinkedQueue<>();
+
+  // Only the task uses these.
+  private long waitingSince;
+  private long pauseEndsAt;
+  private long measuredAt;
+  private long readsThen;
+  private int cursorPolls;
+  private boolean wasBusy;
+  private boolean hasWarned;
+
+  public Reclaimer(Database database, SpaceGuard space, Damage damage, Upkeep upkeep) {
+    this.database = database;
+    this.dead = database.deadBytes();
+    this.compactor = new Compactor(database);
+    this.space = space;
+    this.damage = damage;
+    this.scheduler = upkeep.scheduler();
+    this.interval = upkeep.pause();
+    this.task = new TaskQueue(scheduler, "reclaimer").job(interval, this::run);
+    this.waitingSince = scheduler.nanoTime();
+    this.pauseEndsAt = waitingSince;
+    this.measuredAt = waitingSince;
+  }
+
+  /** Of the rows from before the opening, all may be dead that the counters do not explain. */
+  public void start() {
+    try {
+      for (byte family : RowKeys.diskFamilies()) {
+        dead.add(family, compactor.tableBytes(KeyRange.ofFamily(family)));
+      }
+      dead.add(RECORDS, -StoreTotals.of(database.residentRows()).minRecordBytes());
+      measureTables();
+    } catch (KittenException e) {
+      fail(e);
+    }
+    task.start(interval);
+  }
+
+  /** The bytes that are about to be freed. */
+  public long dueBytes() {
+    return bytesDueWith(passes.isEmpty() ? room() : 0);
+  }
+
+  /** The bytes that would be freed if the disk were full. */
+  long reclaimableBytes() {
+    return bytesDueWith(0);
+  }
+
+  /** As {@link Compactor#backlogBytes}; 0 after a failure, since no compaction will come. */
+  long backlogBytes() {
+    return hasFailed || damage.found().isPresent() ? 0 : compactor.backlogBytes();
+  }
+
+  /** Frees all dead rows at once, for a write that waits. Returns false if it cannot. */
+  boolean hurry() {
+    if (reclaimableBytes() == 0) {
+      return false;
+    }
+    if (!isAwaited) {
+      isAwaited = true;
+      task.wake();
+    }
+    return !isStalled;
+  }
+
+  /**
+   * Waits until a full disk has room to keep a deleted value, and returns whether it has. Waits
+   * only if dead rows give it cheaply: deleting is the way out, and must not crawl.
+   */
+  public boolean makesRoomToKeep() {
+
+    if (dead.of(RECORDS) < MAX_DEAD_SHARE * sizeOf(RECORDS)) {
+      return false;
+    }
+    try {
+      space.makeRoom(0, scheduler);
+      return true;
+    } catch (KittenException e) {
+      return false;
+    }
+  }
+
+  private long room() {
+    return isAwaited ? 0 : space.room();
+  }
+
+  private long bytesDueWith(long room) {
+    return familiesDueWith(room).mapToLong(dead::of).sum();
+  }
+
+  private Stream<Byte> familiesDueWith(long room) {
+    return Bytes.asList(RowKeys.diskFamilies()).stream()
+        .filter(family -> !isSuspended() && dead.of(family) >= MIN_DEAD_BYTES)
+        .filter(family -> dead.of(family) >= dueShare(family, room) * sizeOf(family));
+  }
+
+  private double dueShare(byte family, long room) {
+    double urgentShare = (double) room / URGENT_ROOM_FACTOR / sizeOf(family);
+    return Doubles.constrainToRange(urgentShare, MIN_DEAD_SHARE, MAX_DEAD_SHARE);
+  }
+
+  private long sizeOf(byte family) {
+    return Math.max(1, tableBytes.getOrDefault(family, 0L));
+  }
+
+  /** A compaction that meets a damaged table makes LevelDB refuse all writes. */
+  private boolean isSuspended() {
+    return hasFailed || damage.mayAffectTables();
+  }
+
+  private Duration run() {
+    try {
+      return isSuspended() ? interval : damage.watch(this::step);
+    } catch (UncheckedIOException e) {
+      fail(e);
+    } catch (KittenException e) {
+      LOGGER.debug("The database is damaged, or was just replaced", e);
+    }
+    passes.clear();
+    return interval;
+  }
+
+  private void fail(RuntimeException cause) {
+    hasFailed = true;
+    LOGGER.error(
+        "The space of deleted values is not freed until this store is opened again", cause);
+  }
+
+  private Duration step() {
+    long began = scheduler.nanoTime();
+    measureTables();
+    boolean yields = isBusy(began) && dueBytes() < room() / URGENT_ROOM_FACTOR;
+    if (passes.isEmpty()) {
+      plan(began, yields);
+    }
+    boolean advances = !passes.isEmpty() && !(yields && began - pauseEndsAt < 0);
+    boolean flushes = space.isShort() && compactor.unmergedBytes() > MAX_UNMERGED_BYTES;
+    if (!advances && !flushes) {
+      return interval;
+    }
+    if (compactor.isBlocked()) {
+      isStalled = ++cursorPolls > MAX_CURSOR_POLLS;
+      return isStalled ? interval : POLL_INTERVAL;
+    }
+    cursorPolls = 0;
+    if (space.isShort() && compactor.isBehind()) {
+      return POLL_INTERVAL;
+    }
+    isStalled = !hasRoom();
+    if (isStalled) {
+      return interval;
+    }
+    try {
+      if (advances) {
+        advance(began);
+        return Duration.ZERO;
+      }
+      compactor.flush();
+      return interval;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void advance(long began) throws IOException {
+    if (passes.element().step()) {
+      passes.remove();
+    }
+    long now = scheduler.nanoTime();
+    waitingSince = now;
+    pauseEndsAt = now + PAUSE_FACTOR * (now - began);
+  }
+
+  private void measureTables() {
+    for (byte family : RowKeys.diskFamilies()) {
+      if (dead.of(family) >= MIN_DEAD_BYTES) {
+        tableBytes.put(family, compactor.tableBytes(KeyRange.ofFamily(family)));
+      }
+    }
+  }
+
+  private void plan(long now, boolean yields) {
+    discountWhatIsGone();
+    long room = room();
+    isAwaited = false;
+    List<Byte> due = familiesDueWith(room).toList();
+    if (due.isEmpty()) {
+      waitingSince = now;
+      isStalled = false;
+      hasWarned = false;
+    } else if (!yields || now - waitingSince >= MAX_DELAY.toNanos()) {
+      // Half the share, so that what a pass leaves does not make the next one due.
+      due.forEach(family -> passes.add(compactor.pass(family, dueShare(family, room) / 2)));
+    }
+  }
+
+  /** LevelDB has removed the dead records that its files are too small for. */
+  private void discountWhatIsGone() {
+    long counted = dead.of(RECORDS);
+    if (counted >= MIN_DEAD_BYTES) {
+      // In this order, writes meanwhile cannot make the result too small.
+      long live = StoreTotals.of(database.residentRows()).minRecordBytes();
+      long files = database.diskBytes();
+      if (files > 0) {
+        dead.add(RECORDS, Math.min(0, files - live - counted));
+      }
+    }
+  }
+
+  private boolean isBusy(long now) {
+    if (now - measuredAt >= interval.toNanos()) {
+      long reads = database.reads();
+      wasBusy = (reads - readsThen) * 1e9 / (now - measuredAt) >= BUSY_READS_PER_SECOND;
+      measuredAt = now;
+      readsThen = reads;
+    }
+    return wasBusy;
+  }
+
+  /** The native engine ends the process if the disk runs out during a compaction. */
+  private boolean hasRoom() {
+    long free = space.free();
+    long needed = compactor.roomNeeded(Math.max(0, database.diskBytes() - dead.of(RECORDS)));
+    boolean lacksRoom = free < needed;
+    if (lacksRoom && !hasWarned && !passes.isEmpty()) {
+      hasWarned = true;
+      LOGGER.warn(
+          "Freeing the space of deleted values needs {} MiB for a moment, but only {} MiB are"
+              + " free. If this lasts, delete more keys or other files.",
+          (needed >> 20) + 1,
+          free >> 20);
+    }
+    return !lacksRoom;
+  }
+
+  /** Waits for the current step. Idempotent. */
+  @Override
+  public void close() {
+    task.close();
+  }
+}

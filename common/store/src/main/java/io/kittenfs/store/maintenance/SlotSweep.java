@@ -1,0 +1,233 @@
+package io.kittenfs.store.maintenance;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.Command;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.store.command.ExpireCommand;
+import io.kittenfs.store.command.ForgetCommand;
+import io.kittenfs.store.command.SweepCommand;
+import io.kittenfs.store.database.RowWalk;
+import io.kittenfs.store.database.StoreTotals;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.StoreClock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The janitor's work on slots: removes expired keys, deleted values that were kept long enough, and
+ * the logged changes of moves that have ended. In each family, the keys of one generation or one
+ * move lie together, in the order in which they become due. So a part with nothing due takes only
+ * one step. Not thread-safe.
+ */
+final class SlotSweep {
+  private static final int KEY_BYTES_MAX = 64;
+
+  /** The most records that are read to find a cutoff. */
+  private static final int MAX_CUTOFF_RECORDS = 20_000;
+
+  private final Database database;
+  private final StoreView view;
+  private final CommandLog log;
+  private final StoreClock clock;
+  private final BooleanSupplier closed;
+
+  SlotSweep(Database database, CommandLog log, StoreClock clock, BooleanSupplier closed) {
+    this.database = database;
+    this.view = new StoreView(database::get);
+    this.log = log;
+    this.clock = clock;
+    this.closed = closed;
+  }
+
+  /** Removes expired keys and logged changes. */
+  void run() {
+    long now = clock.millisForExpiry();
+    long reached = view.time(now).millis();
+    sweep(
+        RowKeys.expiries(),
+        SlotSweep::generation,
+        key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
+        batch ->
+            submit(
+                batch, some -> new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now)));
+    sweep(
+        RowKeys.changes(),
+        key -> RowKeys.changes(RowKeys.slotOf(key), RowKeys.moveOf(key)),
+        this::isOver,
+        batch ->
+            log.submitAndWait(
+                new SweepCommand.Changes(
+                    RowKeys.slotOf(batch.get(0)), RowKeys.moveOf(batch.get(0)), batch)));
+  }
+
+  /** Removes the records of a layer that were written up to a time, in milliseconds since 1970. */
+  void forget(Layer layer, long upToMillis) {
+    sweep(
+        RowKeys.timesOfOthers(),
+        SlotSweep::generation,
+        key -> RowKeys.timeOf(key) <= upToMillis && isWritable(key, layer),
+        batch ->
+            submit(
+                batch,
+                some ->
+                    new ForgetCommand(
+                        RowKeys.slotOf(some.get(0)), layer, hashes(some), upToMillis)));
+  }
+
+  /**
+   * The time up to which kept values must go to free this many bytes, in milliseconds since 1970;
+   * an earlier one if they are very many. Empty if none is kept.
+   */
+  OptionalLong cutoffFor(long bytes) {
+    Queue<byte[]> oldestOfEachSlot = new PriorityQueue<>(Comparator.comparingLong(RowKeys::timeOf));
+    sweep(
+        RowKeys.timesOfOthers(),
+        SlotSweep::generation,
+        key -> {
+          if (isWritable(key, Layer.KEPT)) {
+            oldestOfEachSlot.add(key);
+          }
+          return false;
+        },
+        none -> {});
+    OptionalLong cutoff = OptionalLong.empty();
+    try (Cursor cursor = database.cursor()) {
+      long freed = 0;
+      for (int i = 0; i < MAX_CUTOFF_RECORDS && freed < bytes && !oldestOfEachSlot.isEmpty(); i++) {
+        byte[] key = oldestOfEachSlot.remove();
+        cutoff = OptionalLong.of(RowKeys.timeOf(key));
+        freed += StoreTotals.MIN_RECORD_OVERHEAD + valueBytes(key);
+        cursor.seek(Arrays.copyOf(key, key.length + 1));
+        if (cursor.nextWithin(generation(key))) {
+          oldestOfEachSlot.add(cursor.key());
+        }
+      }
+    }
+    return cutoff;
+  }
+
+  private long valueBytes(byte[] timeKey) {
+    try {
+      return view.record(
+              RowKeys.slotOf(timeKey), RowKeys.generationOf(timeKey), RowKeys.hashOf(timeKey))
+          .map(record -> record.metadata().size())
+          .orElse(0L);
+    } catch (KittenException e) {
+      // A record that cannot be read cannot be removed either.
+      return 0;
+    }
+  }
+
+  private static byte[] generation(byte[] timeKey) {
+    return RowKeys.times(RowKeys.slotOf(timeKey), RowKeys.generationOf(timeKey));
+  }
+
+  private static List<KeyHash> hashes(List<byte[]> timeKeys) {
+    return timeKeys.stream().map(RowKeys::hashOf).toList();
+  }
+
+  /**
+   * Nothing is removed from a slot that is leaving, or from a generation that is no layer of the
+   * visible one.
+   */
+  private boolean isWritable(byte[] timeKey, Layer layer) {
+    SlotState state = view.slot(RowKeys.slotOf(timeKey));
+    return (state.role() == SlotRole.OWNED || state.role() == SlotRole.MOVING)
+        && layer.in(state.generation()) == RowKeys.generationOf(timeKey);
+  }
+
+  private void submit(List<byte[]> batch, Function<List<byte[]>, Command<?>> command) {
+    try {
+      log.submitAndWait(command.apply(batch));
+    } catch (NotOwnerException leftMeanwhile) {
+      // Its new owner does the same.
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.INTERNAL) {
+        throw e;
+      }
+      // One of the records cannot be read and stays, but the others must still go.
+      if (batch.size() > 1) {
+        batch.forEach(one -> submit(List.of(one), command));
+      }
+    }
+  }
+
+  private boolean isOver(byte[] changeKey) {
+    SlotState state = view.slot(RowKeys.slotOf(changeKey));
+    long move = RowKeys.moveOf(changeKey);
+    return !state.isIn(SlotRole.MOVING, move) && !state.isIn(SlotRole.FROZEN, move);
+  }
+
+  /**
+   * Removes everything in a family that is due, in batches that each belong to one part.
+   *
+   * @param partOf the prefix of the part in which a key lies
+   * @param isDue if it is false for a key, it is also false for the rest of its part
+   */
+  private void sweep(
+      byte[] family,
+      UnaryOperator<byte[]> partOf,
+      Predicate<byte[]> isDue,
+      Consumer<List<byte[]>> remove) {
+    byte[] from = family;
+    while (from != null && !closed.getAsBoolean()) {
+      List<byte[]> batch = new ArrayList<>();
+      from = fill(batch, family, from, partOf, isDue);
+      if (!batch.isEmpty()) {
+        remove.accept(batch);
+      }
+    }
+  }
+
+  /** Fills a batch; returns the key at which the next one starts, or null after the last one. */
+  private byte[] fill(
+      List<byte[]> batch,
+      byte[] family,
+      byte[] from,
+      UnaryOperator<byte[]> partOf,
+      Predicate<byte[]> isDue) {
+    // Not a RowWalk, because it skips parts.
+    try (Cursor cursor = database.cursor()) {
+      cursor.seek(from);
+      while (cursor.nextWithin(family)) {
+        byte[] key = cursor.key();
+        byte[] part = partOf.apply(key);
+        if (batch.size() == RowWalk.STEP
+            || (!batch.isEmpty() && !Arrays.equals(part, partOf.apply(batch.get(0))))) {
+          return key;
+        }
+        if (isDue.test(key)) {
+          batch.add(key);
+        } else {
+          cursor.seek(after(part));
+        }
+      }
+      return null;
+    }
+  }
+
+  private static byte[] after(byte[] part) {
+    byte[] after = Arrays.copyOf(part, part.length + KEY_BYTES_MAX);
+    Arrays.fill(after, part.length, after.length, (byte) 0xff);
+    return after;
+  }
+}

@@ -1,0 +1,148 @@
+package io.kittenfs.store.maintenance;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.BlobReaper;
+import io.kittenfs.store.database.StoreTotals;
+import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.store.runtime.Upkeep;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.TaskQueue;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/**
+ * The space that a store can give back when its disk needs it: first that of dead rows, then that
+ * of the values kept for undo. Only the leader can remove those, so any other copy asks it to.
+ * Thread-safe.
+ */
+public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  private final Database database;
+  private final CommandLog log;
+  private final Janitor janitor;
+  private final BlobReaper reaper;
+  private final Reclaimer reclaimer;
+  private final BlobPeers peers;
+  private final StoreClock clock;
+  private final SpaceGuard space;
+  private final Job task;
+  private volatile long backlog;
+
+  public StoreReserve(
+      Database database,
+      CommandLog log,
+      Janitor janitor,
+      BlobReaper reaper,
+      Reclaimer reclaimer,
+      BlobPeers peers,
+      StoreClock clock,
+      SpaceGuard space,
+      Upkeep upkeep) {
+    this.database = database;
+    this.log = log;
+    this.janitor = janitor;
+    this.reaper = reaper;
+    this.reclaimer = reclaimer;
+    this.peers = peers;
+    this.clock = clock;
+    this.space = space;
+    this.task =
+        new TaskQueue(upkeep.scheduler(), "kept-values")
+            .job(upkeep.pause(), () -> run() ? POLL_INTERVAL : upkeep.pause());
+  }
+
+  /** Returns whether to run again soon. */
+  private boolean run() {
+    backlog = orElse(0L, reclaimer::backlogBytes);
+    return space.relieve() || backlog > 0;
+  }
+
+  @Override
+  public long backlogBytes() {
+    return backlog;
+  }
+
+  public void start() {
+    space.add(this);
+    task.start();
+  }
+
+  @Override
+  public long keptBytes() {
+    Counters kept = orElse(Counters.ZERO, () -> StoreTotals.of(database.residentRows()).kept());
+    return kept.bytes() + kept.keys() * StoreTotals.MIN_RECORD_OVERHEAD;
+  }
+
+  @Override
+  public long deadBytes() {
+    return reclaimer.reclaimableBytes();
+  }
+
+  @Override
+  public long temporaryBytes() {
+    return orElse(0L, database::temporaryBytes);
+  }
+
+  @Override
+  public boolean reclaimNow() {
+    return reclaimer.hurry();
+  }
+
+  @Override
+  public boolean isRemoving() {
+    if (janitor.isForgetting()) {
+      return true;
+    }
+    if (janitor.pinnedBlobs() == 0 && orElse(false, this::hasDeadBlobs)) {
+      janitor.wake();
+      return true;
+    }
+    return reaper.pending() > 0;
+  }
+
+  private boolean hasDeadBlobs() {
+    try (Cursor cursor = database.cursor()) {
+      cursor.seek(RowKeys.deadBlobs());
+      return cursor.nextWithin(RowKeys.deadBlobs());
+    }
+  }
+
+  @Override
+  public OptionalLong cutoffFor(long bytes) {
+    SlotSweep sweep = new SlotSweep(database, log, clock, task::isClosed);
+    return orElse(OptionalLong.empty(), () -> sweep.cutoffFor(bytes));
+  }
+
+  @Override
+  public void giveUp(long upToMillis) {
+    if (log.role().leads()) {
+      janitor.forgetDeletedUpTo(upToMillis);
+    } else {
+      peers.forgetDeleted(upToMillis);
+    }
+  }
+
+  /** Writes to other stores call here, and must not fail because this one is closed or damaged. */
+  private static <T> T orElse(T nothing, Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (KittenException e) {
+      return nothing;
+    }
+  }
+
+  @Override
+  public void close() {
+    space.remove(this);
+    task.close();
+  }
+}

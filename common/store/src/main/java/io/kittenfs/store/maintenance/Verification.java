@@ -1,0 +1,373 @@
+package io.kittenfs.store.maintenance;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import com.google.common.util.concurrent.RateLimiter;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.model.Key;
+import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.blob.BlobFiles;
+import io.kittenfs.store.blob.BlobKeeper;
+import io.kittenfs.store.database.Damage;
+import io.kittenfs.store.database.RowWalk;
+import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.GenerationState;
+import io.kittenfs.store.record.InlineValue;
+import io.kittenfs.store.record.NameEntry;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.runtime.Upkeep;
+import io.kittenfs.tasks.Job;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies all data of a store on its disk, slowly and repeatedly: the checksums of the database
+ * for each row, the counters of each generation against its records, and the SHA-256 of each value.
+ * After a loss of power it begins with a {@link CountersCheck} at full speed. Reports damaged rows
+ * to {@link Damage}, and damaged files to the {@link BlobKeeper}. Thread-safe.
+ */
+public final class Verification implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Verification.class);
+  private static final Duration FIRST = Duration.ofHours(1);
+  private static final Duration PACE = Duration.ofHours(24);
+
+  /** Larger generations are not compared with their counters: see {@link RowWalk}. */
+  private static final long AT_ONE_MOMENT_MAX = 1L << 30;
+
+  /** Known damage is verified after a start even if verification is off; bytes per second. */
+  private static final long RECHECK_RATE = 8 << 20;
+
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** Lists the files with the rows of a database. */
+  @FunctionalInterface
+  public interface Tables {
+    /** The current files. */
+    List<Path> list() throws IOException;
+  }
+
+  private final Database database;
+  private final Tables tables;
+  private final BlobFiles files;
+  private final BlobKeeper blobs;
+  private final Damage damage;
+  private final InstantSource clock;
+  private final boolean isOn;
+  private final RateLimiter limiter;
+  private final Job task;
+  private volatile Instant due;
+
+  /** Once the task has started, used only by it. */
+  private boolean isAfterPowerLoss;
+
+  /**
+   * @param options the maximum read rate, and the time after which a failed run is repeated
+   */
+  public Verification(
+      Database database,
+      Tables tables,
+      BlobFiles files,
+      BlobKeeper blobs,
+      Damage damage,
+      StoreClock clock,
+      StoreOptions options) {
+    this.database = database;
+    this.tables = tables;
+    this.files = files;
+    this.blobs = blobs;
+    this.damage = damage;
+    this.clock = clock.source();
+    long bytesPerSecond = options.verifyRate();
+    this.isOn = bytesPerSecond > 0;
+    this.limiter = RateLimiter.create((double) (isOn ? bytesPerSecond : RECHECK_RATE));
+    this.due = clock.source().instant().plus(FIRST);
+    this.isAfterPowerLoss = database.isAfterPowerLoss();
+    this.task = new Upkeep(clock.scheduler(), options.pause()).job("verification", this::run);
+  }
+
+  public void start() {
+    if (isOn || isAfterPowerLoss || damage.isUnverified()) {
+      task.start();
+    }
+  }
+
+  /** Starts a complete verification soon. Does not block. */
+  public void begin() {
+    due = Instant.MIN;
+    task.wake();
+  }
+
+  private boolean run() {
+    if (isAfterPowerLoss) {
+      isAfterPowerLoss = false;
+      checkCounters();
+    }
+    Instant now = clock.instant();
+    if (damage.isUnverified() || (isOn && !now.isBefore(due))) {
+      due = now.plus(PACE);
+      verify();
+      if (!task.isClosed()) {
+        damage.verified();
+      }
+    }
+    return true;
+  }
+
+  private void checkCounters() {
+    try {
+      new CountersCheck(database, task::isClosed).runAndLog();
+    } catch (RuntimeException e) {
+      LOGGER.error("The counters could not be checked after the loss of power", e);
+    }
+  }
+
+  private void verify() {
+    if (!canReadTables()) {
+      return;
+    }
+    if (reads(this::inOrder)) {
+      if (!task.isClosed()) {
+        LOGGER.debug("Verified all data on the disk");
+      }
+    } else {
+      // Rows behind one that cannot be read may still be readable.
+      boolean unused = reads(this::byName);
+    }
+  }
+
+  /**
+   * Reads the files of the database directly first. The native engine maps them into memory, where
+   * an unreadable sector would crash the process.
+   */
+  private boolean canReadTables() {
+    try {
+      for (Path table : tables.list()) {
+        try (FileChannel file = FileChannel.open(table)) {
+          read(file, bytes -> {});
+        } catch (NoSuchFileException mergedIntoOthers) {
+          // Its content is in a newer file.
+        }
+      }
+      return true;
+    } catch (IOException e) {
+      damage.found("a file of the database cannot be read: " + e);
+      return false;
+    }
+  }
+
+  /** Reads a file to its end, or until this is closed. */
+  private void read(FileChannel file, Consumer<ByteBuffer> piece) throws IOException {
+    ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    while (!task.isClosed() && file.read(buffer) >= 0) {
+      double unused = limiter.acquire(Math.max(1, buffer.position()));
+      piece.accept(buffer.flip());
+      buffer.clear();
+    }
+  }
+
+  /** Returns whether all rows could be read; records any problem as damage. */
+  private boolean reads(Runnable reading) {
+    try {
+      return damage.watch(
+          () -> {
+            reading.run();
+            return true;
+          });
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.UNAVAILABLE && e.code() != ErrorCode.INTERNAL) {
+        throw e;
+      }
+      // UNAVAILABLE: the store was closed or replaced with another copy meanwhile.
+      return e.code() == ErrorCode.UNAVAILABLE;
+    }
+  }
+
+  private void inOrder() {
+    generations();
+    otherRows();
+    List<StoredRecord> large = new ArrayList<>();
+    inPieces(
+        RowKeys.records(),
+        cursor -> value(Formats.decode(cursor.value(), StoredRecord::decode), large::add),
+        () -> {
+          large.stream().takeWhile(record -> !task.isClosed()).forEach(this::largeValue);
+          large.clear();
+        });
+  }
+
+  /** Reads each record by its key, to find out which keys have unreadable records. */
+  private void byName() {
+    Map<Key, NameEntry> some = new LinkedHashMap<>();
+    inPieces(
+        RowKeys.names(),
+        cursor ->
+            some.put(
+                Key.ofUtf8(RowKeys.withoutFamily(cursor.key())),
+                Formats.decode(cursor.value(), NameEntry::decode)),
+        () -> {
+          some.forEach(this::records);
+          some.clear();
+        });
+  }
+
+  private void records(Key key, NameEntry name) {
+    for (int generation : name.generations()) {
+      if (task.isClosed()) {
+        return;
+      }
+      try {
+        byte[] row = database.get(RowKeys.record(name.slot(), generation, key.hash()));
+        if (row != null) {
+          double unused = limiter.acquire(row.length);
+          value(Formats.decode(row, StoredRecord::decode), this::largeValue);
+        }
+      } catch (KittenException e) {
+        if (e.code() != ErrorCode.INTERNAL) {
+          throw e;
+        }
+        damage.unreadable(key);
+      }
+    }
+  }
+
+  private void generations() {
+    for (byte[] row : database.residentRows().keySet()) {
+      if (task.isClosed()) {
+        return;
+      }
+      if (row[0] == RowKeys.generations()[0]) {
+        generation(RowKeys.slotOf(row), RowKeys.generationOf(row));
+      }
+    }
+  }
+
+  /** Compares the counters of a generation with its records, both as of one moment. */
+  private void generation(int slot, int generation) {
+    try (Cursor cursor = database.cursor()) {
+      byte[] row = cursor.get(RowKeys.generation(slot, generation));
+      Counters counted = Formats.decode(row, GenerationState::decode).counters();
+      if (counted.bytes() - counted.blobBytes() > AT_ONE_MOMENT_MAX) {
+        return;
+      }
+      Counters held = Counters.ZERO;
+      byte[] records = RowKeys.records(slot, generation);
+      cursor.seek(records);
+      while (cursor.nextWithin(records)) {
+        if (task.isClosed()) {
+          return;
+        }
+        read(cursor);
+        held = held.plus(Formats.decode(cursor.value(), StoredRecord::decode));
+      }
+      if (!counted.equals(held)) {
+        damage.found(
+            String.format(
+                "slot %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) found%s",
+                slot,
+                generation,
+                counted.keys(),
+                counted.bytes(),
+                held.keys(),
+                held.bytes(),
+                counted.digest().equals(held.digest()) ? "" : ", with a different digest"));
+      }
+    }
+  }
+
+  private void read(Cursor cursor) {
+    double unused = limiter.acquire(Math.max(1, cursor.key().length + cursor.value().length));
+  }
+
+  /** Reads all other rows. Their content cannot be checked against anything. */
+  private void otherRows() {
+    for (byte[] family :
+        List.of(
+            RowKeys.names(),
+            RowKeys.keptNames(),
+            RowKeys.expiries(),
+            RowKeys.timesOfOthers(),
+            RowKeys.changes(),
+            RowKeys.liveBlobs(),
+            RowKeys.deadBlobs())) {
+      inPieces(family, cursor -> {}, () -> {});
+    }
+  }
+
+  private void value(StoredRecord record, Consumer<StoredRecord> large) {
+    if (!(record.value() instanceof InlineValue inline)) {
+      large.accept(record);
+    } else if (!inline.isWhole()) {
+      damage.value(record);
+    }
+  }
+
+  /**
+   * Reads all rows of a family, not as of one moment.
+   *
+   * @param row checks the row under a cursor
+   * @param pause runs after every few rows, without an open cursor
+   */
+  private void inPieces(byte[] family, Consumer<Cursor> row, Runnable pause) {
+    for (RowWalk walk = new RowWalk(database, family); !walk.hasEnded() && !task.isClosed(); ) {
+      walk.step(
+          cursor -> {
+            read(cursor);
+            row.accept(cursor);
+            return !task.isClosed();
+          });
+      pause.run();
+    }
+  }
+
+  private void largeValue(StoredRecord record) {
+    BlobContent blob = BlobContent.of(record).orElseThrow();
+    FileChannel opened;
+    try {
+      opened = files.read(blob.id());
+    } catch (NoSuchFileException e) {
+      blobs.missing(record);
+      return;
+    } catch (IOException e) {
+      // For example because of too many open files, which does not mean that this one is damaged.
+      LOGGER.error("Blob {} cannot be opened; the next check will try again", blob.id().hex(), e);
+      return;
+    }
+    try (FileChannel file = opened) {
+      Hasher digest = Hashing.sha256().newHasher();
+      read(file, digest::putBytes);
+      if (!task.isClosed() && !Arrays.equals(digest.hash().asBytes(), blob.digest().asBytes())) {
+        blobs.damaged(record);
+      }
+    } catch (IOException e) {
+      LOGGER.error("Blob {} cannot be read", blob.id().hex(), e);
+      blobs.damaged(record);
+    }
+  }
+
+  /** Waits for the current step. Idempotent. */
+  @Override
+  public void close() {
+    task.close();
+  }
+}

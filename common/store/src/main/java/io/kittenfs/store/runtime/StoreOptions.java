@@ -1,0 +1,77 @@
+package io.kittenfs.store.runtime;
+
+import io.kittenfs.model.SlotTable;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The options of a store.
+ *
+ * @param slots the number of slots among which the keys are divided; never changes
+ * @param owned whether a new store owns its slots; otherwise each must be assigned to it
+ * @param inlineMax the maximum size, in bytes, of values that are stored in their record; larger
+ *     ones are stored in a blob
+ * @param verifyRate the maximum read rate of the verification of the disk, in bytes per second; 0
+ *     for no verification
+ * @param pause the time after which the store looks for background work again
+ * @param keepDeleted how long deleted and replaced values are kept, asked for each; zero if they
+ *     are not; empty while it is unknown: then new ones are not kept, and the others stay
+ * @param areAllUpgraded whether all copies of the store know the newest commands
+ */
+public record StoreOptions(
+    int slots,
+    boolean owned,
+    int inlineMax,
+    long verifyRate,
+    Duration pause,
+    Supplier<Optional<Duration>> keepDeleted,
+    BooleanSupplier areAllUpgraded) {
+  /** See the measurements in docs/design/storage.md. */
+  public static final int DEFAULT_INLINE_MAX = 64 << 10;
+
+  /** Options with a pause of one second, and without verification of the disk. */
+  public StoreOptions(int slots, boolean owned, int inlineMax) {
+    this(
+        slots,
+        owned,
+        inlineMax,
+        0,
+        Duration.ofSeconds(1),
+        () -> Optional.of(Duration.ZERO),
+        () -> true);
+  }
+
+  /** These options with verification of the disk. */
+  public StoreOptions verifying(long bytesPerSecond) {
+    return new StoreOptions(
+        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, areAllUpgraded);
+  }
+
+  /** These options with another pause. */
+  public StoreOptions withPause(Duration other) {
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, other, keepDeleted, areAllUpgraded);
+  }
+
+  /** These options with deleted and replaced values that are kept. */
+  public StoreOptions keepingDeleted(Supplier<Optional<Duration>> time) {
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time, areAllUpgraded);
+  }
+
+  /** These options for a store whose other copies may run an earlier release. */
+  public StoreOptions upgradedWhen(BooleanSupplier condition) {
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, keepDeleted, condition);
+  }
+
+  /** The options of a worker's store of node-local keys. */
+  public static StoreOptions ownStore() {
+    return new StoreOptions(1, true, DEFAULT_INLINE_MAX);
+  }
+
+  /** The options of a store of cluster keys. */
+  public static StoreOptions clusterStore() {
+    return new StoreOptions(SlotTable.SLOTS, false, DEFAULT_INLINE_MAX);
+  }
+}

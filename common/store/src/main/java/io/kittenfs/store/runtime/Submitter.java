@@ -1,0 +1,107 @@
+package io.kittenfs.store.runtime;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.log.Command;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.tasks.Scheduler;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Submits the commands of a store's parts to its log, with the time of its clock, and wakes the
+ * janitor if they leave work behind. Thread-safe.
+ */
+public final class Submitter {
+  private final CommandLog log;
+  private final StoreClock clock;
+  private final Runnable wakeJanitor;
+
+  /** Creates a submitter for this log. */
+  public Submitter(CommandLog log, StoreClock clock, Runnable wakeJanitor) {
+    this.log = log;
+    this.clock = clock;
+    this.wakeJanitor = wakeJanitor;
+  }
+
+  /** The scheduler through which callers wait for commands. */
+  public Scheduler scheduler() {
+    return clock.scheduler();
+  }
+
+  /** As {@link CommandLog#submitAndWait}. */
+  public <R> R submit(Command<R> command) {
+    return log.submitAndWait(command);
+  }
+
+  /** As {@link CommandLog#submit}. */
+  public <R> CompletableFuture<R> begin(Command<R> command) {
+    return log.submit(command);
+  }
+
+  /**
+   * Submits one command for each element, without waiting in between, so that they share their
+   * syncs.
+   *
+   * @return the results, in the same order, without those of commands that were refused with
+   *     CONFLICT
+   * @throws KittenException the first other failure, as {@link CommandLog#submit} completes
+   */
+  public <T, R> Map<T, R> submitAll(Collection<T> each, Function<T, Command<R>> command) {
+    Map<T, CompletableFuture<R>> submitted = new LinkedHashMap<>();
+    each.forEach(one -> submitted.put(one, log.submit(command.apply(one))));
+    Map<T, R> answers = new LinkedHashMap<>();
+    submitted.forEach(
+        (one, answer) -> {
+          try {
+            answers.put(one, CommandLog.await(scheduler(), answer));
+          } catch (Refusal refused) {
+            if (refused.code() != ErrorCode.CONFLICT) {
+              throw refused;
+            }
+          }
+        });
+    return answers;
+  }
+
+  /** As {@link CommandLog#awaitReadable}. */
+  public void awaitReadable() {
+    log.awaitReadable();
+  }
+
+  /**
+   * Throws, without waiting, if a command would be refused because another node leads, or because
+   * it must not use this node's clock.
+   *
+   * @throws io.kittenfs.error.NotLeaderException when another node leads
+   * @throws KittenException UNAVAILABLE when no command may use this node's clock
+   */
+  public void requireWritable() {
+    long unused = nowMillis();
+  }
+
+  /** As {@link CommandLog#makeDurable}. */
+  public void makeDurable() {
+    log.makeDurable();
+  }
+
+  /**
+   * The time for a command, in milliseconds since 1970.
+   *
+   * @throws KittenException as {@link #requireWritable}
+   */
+  public long nowMillis() {
+    // First, because the leader may have a better clock.
+    log.requireLeader();
+    return clock.millisForCommand();
+  }
+
+  /** Starts the cleanup after commands that left data behind. */
+  public void wakeJanitor() {
+    wakeJanitor.run();
+  }
+}

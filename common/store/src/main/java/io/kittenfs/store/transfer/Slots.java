@@ -1,0 +1,228 @@
+package io.kittenfs.store.transfer;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.error.SlotFrozenException;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.store.command.AssignCommand;
+import io.kittenfs.store.command.DissolveCommand;
+import io.kittenfs.store.command.RevokeCommand;
+import io.kittenfs.store.database.SlotOverview;
+import io.kittenfs.store.database.SlotReader;
+import io.kittenfs.store.database.SlotStatus;
+import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.Submitter;
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The slots that a store owns, and their content. A slot moves between two stores by the steps of
+ * {@link #outgoing} at its source and of {@link #incoming} at its destination:
+ *
+ * <pre>
+ * source                                   destination
+ * arrival = beginMove(slot, destination)   beginImport(arrival, source)
+ * export(arrival).writeTo             →    openImport(arrival).readFrom
+ * export(arrival).writeChangesTo      →    openImport(arrival).readFrom   again and again
+ * freeze(arrival)
+ * export(arrival).writeChangesTo      →    openImport(arrival).readFrom   until there are none
+ * digest(slot)                        =    sealImport(arrival)
+ * last = release(arrivals)                 own(arrivals, last)
+ * confirm(arrivals)
+ * </pre>
+ *
+ * <p>Empty slots skip the copying: {@code freezeEmpty} and {@code importEmpty} take the place of
+ * all steps before the release. They take each step together.
+ *
+ * <p>Each step is durable when it returns. It may be repeated: it then changes nothing and returns
+ * the same result. A step that does not fit the state of the slot changes nothing: it is refused
+ * with CONFLICT, or leaves the slot out if it takes many. A caller that begins a move must end it
+ * by {@link OutgoingMoves#abandon} or {@link OutgoingMoves#release}. A slot that is MOVING or
+ * FROZEN without such a caller, such as after a restart, becomes OWNED again automatically, and its
+ * move starts again. The states IMPORTING and RELEASED stay. Thread-safe.
+ */
+public final class Slots {
+  private final Database database;
+  private final SlotReader reader;
+  private final StoreView view;
+  private final Submitter submitter;
+  private final OutgoingMoves outgoing;
+  private final IncomingMoves incoming;
+  private final Scheduler scheduler;
+
+  public Slots(
+      Database database,
+      SlotReader reader,
+      StoreView view,
+      Submitter submitter,
+      OutgoingMoves outgoing,
+      IncomingMoves incoming) {
+    this.scheduler = submitter.scheduler();
+    this.database = database;
+    this.reader = reader;
+    this.view = view;
+    this.submitter = submitter;
+    this.outgoing = outgoing;
+    this.incoming = incoming;
+  }
+
+  /** The steps of moves out of this store. */
+  public OutgoingMoves outgoing() {
+    return outgoing;
+  }
+
+  /** The steps of moves into this store. */
+  public IncomingMoves incoming() {
+    return incoming;
+  }
+
+  /** The state of this slot in the store. */
+  public SlotStatus status(int slot) {
+    submitter.awaitReadable();
+    return reader.status(slot);
+  }
+
+  /** Whether the slot can be read here, as far as this copy knows; it may be behind. */
+  public boolean isHere(int slot) {
+    return view.slot(slot).role().isOwner();
+  }
+
+  /**
+   * Repeats a write that a frozen slot refused, once the slot accepts writes again or has left this
+   * store.
+   *
+   * @throws SlotFrozenException the refusal, after a timeout or an interrupt
+   */
+  public <R> R afterThaw(SlotFrozenException refusal, Supplier<R> write, Duration atMost) {
+    long end = scheduler.nanoTime() + atMost.toNanos();
+    while (awaitThaw(refusal.slot(), Duration.ofNanos(end - scheduler.nanoTime()))) {
+      try {
+        return write.get();
+      } catch (SlotFrozenException againFrozen) {
+        // By the next move.
+      }
+    }
+    throw refusal;
+  }
+
+  private boolean awaitThaw(int slot, Duration atMost) {
+    try {
+      return database
+          .residentChanges()
+          .await(scheduler, () -> view.slot(slot).role() != SlotRole.FROZEN, atMost);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /**
+   * The states of all slots that the store has ever known, as of one moment, in order. This copy
+   * may be behind.
+   */
+  public List<SlotStatus> all() {
+    return overview().all();
+  }
+
+  /**
+   * The slots that can be read here, as of one moment; neighbours with the same epoch form one
+   * range.
+   */
+  public List<SlotRange> owned() {
+    return overview().owned();
+  }
+
+  /** {@link #all} and {@link #owned}; returns the same object until something changes. */
+  public SlotOverview overview() {
+    return reader.overview();
+  }
+
+  /**
+   * Makes this store the owner of the slot, which must have no other owner. If the slot was owned
+   * here, it keeps its records; otherwise it starts empty, and a released or importing generation
+   * is dropped.
+   *
+   * @param epoch higher than every known epoch of the slot
+   * @throws KittenException CONFLICT when the slot is leaving this store, or known with this epoch
+   *     or a newer one
+   */
+  public void assign(int slot, long epoch) {
+    submitter.submit(new AssignCommand(slot, epoch));
+    submitter.wakeJanitor();
+  }
+
+  /**
+   * Assigns every slot of these ranges that can be assigned, and leaves the others as they are. All
+   * are synced together, so many take hardly longer than one.
+   */
+  public void assignAll(List<SlotRange> ranges) {
+    submitter.submitAll(
+        ranges.stream().flatMap(SlotRange::each).toList(),
+        range -> new AssignCommand(range.from(), range.epoch()));
+    submitter.wakeJanitor();
+  }
+
+  /** Revokes slots, then assigns slots: one order of the master may do both to a slot. */
+  public void change(List<SlotRange> revoked, List<SlotRange> assigned) {
+    if (!revoked.isEmpty()) {
+      revokeAll(revoked);
+    }
+    if (!assigned.isEmpty()) {
+      assignAll(assigned);
+    }
+  }
+
+  /**
+   * Refuses all slots from now on, permanently. First abandons those that are arriving: their
+   * sources keep them, or take them back when they learn that the move was abandoned or the group
+   * is gone.
+   *
+   * @throws KittenException CONFLICT while the store has a slot, or has released one that its next
+   *     owner is not known to have
+   */
+  public void dissolve() {
+    for (SlotStatus status : all()) {
+      if (status.role() == SlotRole.IMPORTING) {
+        incoming.abandonImport(status.arrival());
+      }
+    }
+    submitter.submit(new DissolveCommand(reader.slots()));
+  }
+
+  /** Whether the store refuses all slots. */
+  public boolean isDissolved() {
+    return view.isDissolved();
+  }
+
+  /**
+   * Gives up slots that another group owns in the epochs of these ranges, with all their records.
+   * Only affects slots that are owned here in an older epoch; a regular move never leaves such a
+   * slot.
+   */
+  public void revokeAll(List<SlotRange> ranges) {
+    submitter.submit(new RevokeCommand(List.copyOf(ranges)));
+    submitter.wakeJanitor();
+  }
+
+  /**
+   * The digest of the slot's records here.
+   *
+   * @throws NotOwnerException when the slot is neither owned nor released here
+   */
+  public SlotDigest digest(int slot) {
+    submitter.awaitReadable();
+    return reader.atOneMoment(
+        slot,
+        (state, counters) -> {
+          if (!state.role().isOwner() && state.role() != SlotRole.RELEASED) {
+            throw state.notOwner(slot);
+          }
+          return counters.digest();
+        });
+  }
+}
