@@ -10,7 +10,7 @@ import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.worker.HostAddress;
-import io.kittenfs.worker.groups.Rehearsal;
+import io.kittenfs.worker.groups.storage.Rehearsal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;

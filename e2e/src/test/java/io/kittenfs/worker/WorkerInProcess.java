@@ -8,7 +8,7 @@ import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
-import io.kittenfs.worker.groups.ConsensusLibrary;
+import io.kittenfs.worker.groups.storage.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.Closeable;

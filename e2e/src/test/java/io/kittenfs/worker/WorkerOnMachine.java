@@ -2,7 +2,7 @@ package io.kittenfs.worker;
 
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.machine.Machine;
-import io.kittenfs.worker.groups.ConsensusLibrary;
+import io.kittenfs.worker.groups.storage.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.time.InstantSource;

@@ -6,9 +6,9 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.CopyKeeper;
 import io.kittenfs.worker.groups.CopyReports;
-import io.kittenfs.worker.groups.Scrubs;
+import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
+import io.kittenfs.worker.groups.scrub.Scrubs;
 import java.io.IOException;
 
 /**

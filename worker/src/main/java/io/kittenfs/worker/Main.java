@@ -6,7 +6,7 @@ import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.UserHome;
 import io.kittenfs.cluster.LocalWorkers;
-import io.kittenfs.worker.groups.Rehearsal;
+import io.kittenfs.worker.groups.storage.Rehearsal;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.nio.file.Path;

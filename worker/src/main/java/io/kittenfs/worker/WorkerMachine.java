@@ -4,7 +4,7 @@ import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.kv.KeysHere;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
-import io.kittenfs.worker.groups.ConsensusLibrary;
+import io.kittenfs.worker.groups.storage.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.nio.file.Path;
 import java.util.function.ToLongFunction;

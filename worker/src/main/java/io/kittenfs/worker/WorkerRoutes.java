@@ -19,7 +19,7 @@ import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WorkerEntries;
 import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.OpenableStore;
+import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.RegistrationStatus;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.BodyRules;

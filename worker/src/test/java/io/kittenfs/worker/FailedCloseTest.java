@@ -15,7 +15,7 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
-import io.kittenfs.worker.groups.ConsensusLibrary;
+import io.kittenfs.worker.groups.storage.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,6 +7,8 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.Store;
+import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
+import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.util.Collection;
 import java.util.Map;
@@ -36,7 +38,7 @@ public final class Copies {
     this.owners = owners;
   }
 
-  Map<Integer, Copy> byGroup() {
+  public Map<Integer, Copy> byGroup() {
     return byGroup;
   }
 

@@ -13,6 +13,8 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.GroupStatus;
 import io.kittenfs.wire.SlotReport;
+import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.values.BodyRules;
 import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * local; that of a replicated group is shared with the other members. Safe for use by many threads.
  */
 public final class Copy implements StoreAccess {
-  static final String LOG_STOPPED = "The group's Raft log stopped; see the worker's log.";
+  public static final String LOG_STOPPED = "The group's Raft log stopped; see the worker's log.";
   private static final Logger LOGGER = LoggerFactory.getLogger(Copy.class);
 
   private final OpenableStore store;
@@ -72,7 +74,7 @@ public final class Copy implements StoreAccess {
    * @param lackOfSpace returns a message when the disk has too little space for it; empty while
    *     there is enough
    */
-  Copy(
+  public Copy(
       Group group,
       Openable.Opener<Store> opener,
       BodyRules bodies,
@@ -92,29 +94,29 @@ public final class Copy implements StoreAccess {
   }
 
   /** Whether it is a copy of this group, and not of an earlier one with the same id. */
-  boolean isOf(Group known) {
+  public boolean isOf(Group known) {
     return Objects.equals(group.uuid(), known.uuid());
   }
 
   /** Updates the members and the leader of the group. */
-  void know(Group changed) {
+  public void know(Group changed) {
     group = changed;
   }
 
   /** Closes it for good, without waiting for requests that use it. Used by one thread. */
-  void leave() {
+  public void leave() {
     if (!isLeaving) {
       isLeaving = true;
       closeSoon(null);
     }
   }
 
-  boolean isLeaving() {
+  public boolean isLeaving() {
     return isLeaving;
   }
 
   /** Revokes {@link #leave}, unless the copy was given up already. */
-  void stay() {
+  public void stay() {
     isLeaving = false;
   }
 
@@ -164,7 +166,7 @@ public final class Copy implements StoreAccess {
   }
 
   /** Opens it, unless it is open, given up or being renewed. A failure is kept for its reports. */
-  void open() throws IOException {
+  public void open() throws IOException {
     if (isLeaving || !renewal.isDone()) {
       return;
     }
@@ -183,7 +185,7 @@ public final class Copy implements StoreAccess {
   /**
    * The same, but only logs a failure. This is tried again and again, so each cause is logged once.
    */
-  void tryToOpen() {
+  public void tryToOpen() {
     String known = why.causes();
     try {
       open();
@@ -199,14 +201,14 @@ public final class Copy implements StoreAccess {
    * The known damage of its database, human-readable; empty when there is none, and once it is in
    * quarantine.
    */
-  Optional<String> damage() {
+  public Optional<String> damage() {
     return store.isOpen()
         ? store.ask(Store::damage).flatMap(found -> found)
         : Optional.ofNullable(why.damage());
   }
 
   /** Sets in how many slots copies differed at the last comparison. */
-  void setDivergentSlots(int count) {
+  public void setDivergentSlots(int count) {
     divergentSlots = count;
   }
 
@@ -222,7 +224,7 @@ public final class Copy implements StoreAccess {
 
   /** Runs an action with its store; returns false while it is closed. */
   @CanIgnoreReturnValue
-  boolean run(Consumer<Store> action) {
+  public boolean run(Consumer<Store> action) {
     return store
         .ask(
             opened -> {
@@ -236,7 +238,7 @@ public final class Copy implements StoreAccess {
    * Begins to replace its database, so that it can be opened. Closing cancels that. Used by one
    * thread.
    */
-  void renewSoon(LocalCopies files) {
+  public void renewSoon(LocalCopies files) {
     renewal = inBackground("renew", () -> renew(files));
   }
 
@@ -295,7 +297,7 @@ public final class Copy implements StoreAccess {
    * @param sendingTo the groups to which its slots are moving or may soon move, read before this
    *     call
    */
-  GroupReport report(ClusterView view, Configuration agreed, Set<Integer> sendingTo) {
+  public GroupReport report(ClusterView view, Configuration agreed, Set<Integer> sendingTo) {
     return store
         .ask(opened -> report(opened, view, agreed, sendingTo))
         .orElseGet(
@@ -305,7 +307,7 @@ public final class Copy implements StoreAccess {
   }
 
   /** The shorter report about a solo group; empty while it is closed. */
-  Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> sendingTo) {
+  public Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> sendingTo) {
     return store.ask(opened -> reporter.report(group, opened.slots(), view, sendingTo));
   }
 
@@ -339,7 +341,7 @@ public final class Copy implements StoreAccess {
    * @param known the group as the master has it
    * @param revokes whether the reply revokes slots of the group
    */
-  void answered(Group known, boolean revokes) {
+  public void answered(Group known, boolean revokes) {
     if (isOf(known)) {
       claims.answered(known, revokes);
     }
@@ -351,7 +353,7 @@ public final class Copy implements StoreAccess {
    * @param reason what its reports say until it is open again; null if closing was requested
    */
   @CanIgnoreReturnValue
-  CompletableFuture<Void> closeSoon(String reason) {
+  public CompletableFuture<Void> closeSoon(String reason) {
     closings.incrementAndGet();
     return inBackground(
         "close",
@@ -365,7 +367,7 @@ public final class Copy implements StoreAccess {
   }
 
   /** Closes it on request, after the requests that use it. */
-  void close() throws IOException {
+  public void close() throws IOException {
     closings.incrementAndGet();
     finishClosing(null);
   }

@@ -15,6 +15,7 @@ import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.CopyDigest;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.GroupStatus;
+import io.kittenfs.worker.groups.lifecycle.SpaceForCopies;
 import java.util.Optional;
 
 /** Describes this worker's copy of a group to other nodes. */

@@ -1,5 +1,8 @@
 package io.kittenfs.worker.groups;
 
+import io.kittenfs.worker.groups.lifecycle.CopyOrders;
+import io.kittenfs.worker.groups.lifecycle.CopyUpkeep;
+
 /**
  * The states of a {@link Copy}, each with what follows it. {@link CopyUpkeep} takes the steps for
  * replicated groups. The copy of a solo group is only opened, with each reply of the master: no
@@ -26,7 +29,7 @@ public enum CopyState {
   LEFT;
 
   /** Whether closing has an effect. It also forgets why the last opening failed. */
-  boolean canBeClosed() {
+  public boolean canBeClosed() {
     return switch (this) {
       case OPEN, STOPPED, FAILED, QUARANTINED, RENEWING -> true;
       case CLOSED, CLOSING, LEAVING, LEFT -> false;

@@ -1,0 +1,398 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Configuration;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.raft.Consensus;
+import io.kittenfs.raft.ConsensusNode;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.GroupOrder;
+import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.SlotReport;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.CopyState;
+import io.kittenfs.worker.groups.storage.CopyDirectories;
+import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.worker.groups.storage.StoreOpener;
+import io.kittenfs.worker.groups.storage.VoteKeeper;
+import io.kittenfs.worker.groups.storage.VotingNodes;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import io.kittenfs.worker.values.BodyRules;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens and closes this worker's {@link Copies}, reports them to the master, and applies its
+ * replies. The worker votes only after a master has accepted this start, because the master knows a
+ * later one if the data directory is from a backup. One queue keeps the copies of replicated
+ * groups, so that heartbeats go on meanwhile. Safe for use by many threads.
+ */
+public final class CopyKeeper implements Closeable {
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
+  /** How long a stopping worker waits until others lead its groups. */
+  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(2);
+
+  /** Between two checks of the space on the disk and of copies that failed. */
+  private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(CopyKeeper.class);
+
+  private final Copies copies;
+  private final WorkerIdentity identity;
+  private final SpaceForCopies space;
+  private final VotingNodes nodes;
+  private final StoreOpener stores;
+  private final BodyRules bodies;
+  private final TaskQueue queue;
+  private final Successors successors;
+
+  /** Held while the copy of the solo group opens or closes, so that it follows {@link #wanted}. */
+  private final Mutex soloChange;
+
+  /** How this worker takes part; null before it does. */
+  private volatile Member.Vote vote;
+
+  private volatile boolean wanted = true;
+
+  private volatile ConsensusNode node;
+  private volatile LocalCopies files;
+
+  // Only the queue uses these.
+  private CopyOrders orders;
+  private CopyUpkeep upkeep;
+  private VoteKeeper.Found found;
+
+  /** The last logged reason why this worker takes no part. */
+  private String problem;
+
+  /**
+   * Opens nothing yet.
+   *
+   * @param space without enough space, copies are closed
+   * @param nodes starts this worker's Raft node
+   * @param bodies how the body of a PUT is read
+   */
+  public CopyKeeper(Copies copies, SpaceForCopies space, VotingNodes nodes, BodyRules bodies) {
+    this.copies = copies;
+    this.identity = nodes.identity();
+    this.space = space;
+    this.nodes = nodes;
+    this.stores = nodes.stores();
+    this.bodies = bodies;
+    this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
+    this.successors = new Successors(copies, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
+    this.soloChange = new Mutex(stores.scheduler());
+  }
+
+  /** How this worker takes part in replicated groups; empty while it does not. */
+  public Optional<Member.Vote> vote() {
+    return Optional.ofNullable(vote);
+  }
+
+  /**
+   * Size of an open copy's log on the disk, in bytes; 0 for any other. Reads the disk, so it is
+   * meant for status requests, not for each heartbeat.
+   */
+  public long logBytes(int group) {
+    return openLog(group).map(Consensus::logBytes).orElse(0L);
+  }
+
+  private Optional<Consensus> openLog(int group) {
+    return copies.find(group).filter(Copy::isOpen).flatMap(copy -> files.log(group));
+  }
+
+  /** The committed members of a group whose copy here is open; empty while they are unknown. */
+  public Optional<Configuration> agreed(int group) {
+    return openLog(group).flatMap(log -> log.state().agreed());
+  }
+
+  /**
+   * The reports about the copies of replicated groups for the master.
+   *
+   * @param sendingTo returns the groups to which slots of a group are moving or may soon move
+   */
+  public List<GroupReport> reports(IntFunction<Set<Integer>> sendingTo) {
+    ClusterView view = identity.view();
+    return copies.replicated().stream().map(copy -> report(copy, view, sendingTo)).toList();
+  }
+
+  private GroupReport report(Copy copy, ClusterView view, IntFunction<Set<Integer>> sendingTo) {
+    int group = copy.group().id();
+    // Both are read before the store: files that were missing when the members agreed may have
+    // arrived since, but not the reverse, and the store has the moves that finished in between.
+    Configuration agreed = agreed(group).orElse(null);
+    Set<Integer> receivers = sendingTo.apply(group);
+    return copy.report(view, agreed, receivers);
+  }
+
+  /** The same about the solo group; empty while its copy is closed. */
+  public Optional<SlotReport> soloReport(IntFunction<Set<Integer>> sendingTo) {
+    return copies
+        .solo()
+        .flatMap(solo -> solo.reportSlots(identity.view(), sendingTo.apply(solo.group().id())));
+  }
+
+  /** Opens the copy of the solo group, and changes its slots as the master orders. */
+  public void changeSolo(HeartbeatReply reply) {
+    Copy solo = solo().orElseThrow();
+    // Not while it is closing, which takes as long as its slowest request.
+    if (solo.state() == CopyState.CLOSED || solo.state() == CopyState.FAILED) {
+      soloChange.run(
+          () -> {
+            if (wanted) {
+              solo.tryToOpen();
+            }
+          });
+    }
+    if (solo.run(store -> store.slots().change(reply.revoked(), reply.assignments()))
+        && !reply.revoked().isEmpty()) {
+      LOGGER.warn(
+          "Slots {} ([from, to, epoch]) belong to other workers, so their keys were removed from"
+              + " this one",
+          reply.revoked());
+    }
+  }
+
+  /** The copy of the solo group, which is added once the worker has an index. */
+  private Optional<Copy> solo() {
+    return identity
+        .index()
+        .map(
+            index ->
+                copies
+                    .byGroup()
+                    .computeIfAbsent(
+                        index,
+                        id ->
+                            new Copy(
+                                Group.solo(id),
+                                () -> stores.solo(id),
+                                bodies,
+                                Optional::empty,
+                                stores.scheduler())));
+  }
+
+  /** Applies what a reply of the master says about replicated groups. */
+  public void replied(HeartbeatReply reply) {
+    successors.setDown(reply.down().keySet());
+    boolean takesPart = identity.view().copies() > 1 || identity.vote().isPresent();
+    if (takesPart && vote == null) {
+      queue.execute(this::start);
+    }
+    Set<Integer> losing =
+        reply.groups().stream()
+            .filter(order -> !order.revoked().isEmpty())
+            .map(order -> order.group().id())
+            .collect(Collectors.toSet());
+    for (Group group : identity.view().groups()) {
+      copies.find(group.id()).ifPresent(copy -> copy.answered(group, losing.contains(group.id())));
+    }
+    if (reply.view() != null) {
+      // All groups, also unchanged ones: a copy may have been closed when its group changed.
+      queue.execute(() -> identity.view().groups().forEach(this::know));
+    }
+    if (!reply.groups().isEmpty() || copies.all().stream().anyMatch(Copy::isLeaving)) {
+      queue.execute(() -> follow(reply.groups()));
+    }
+  }
+
+  private void follow(List<GroupOrder> ordered) {
+    if (orders != null) {
+      orders.follow(ordered);
+    }
+  }
+
+  /** Updates the members of a group, if a copy of it is here. */
+  private void know(Group group) {
+    Optional<Copy> copy = copies.find(group.id()).filter(it -> group.isReplicated());
+    if (copy.isEmpty()) {
+      return;
+    }
+    if (!copy.get().isOf(group)) {
+      copy.get().leave();
+      return;
+    }
+    if (group.isDissolved()) {
+      return;
+    }
+    copy.get().know(group);
+    try {
+      files.know(group);
+    } catch (IOException e) {
+      LOGGER.warn("The members of group {} could not be saved: {}", group.id(), e.toString());
+    }
+  }
+
+  private void start() {
+    if (vote != null) {
+      return;
+    }
+    try {
+      VoteKeeper keeper = new VoteKeeper(stores.data(), identity, stores.random());
+      if (node == null) {
+        found = keeper.look();
+        node = nodes.start(found.peer(), keeper.logs(found.peer()), found.port());
+      }
+      Member.Vote begun = keeper.begin(found, node.port());
+      if (upkeep == null) {
+        prepare(begun);
+      }
+      upkeep.look();
+      for (VoteKeeper.OnDisk copy : found.copies()) {
+        Group group = copy.file().group();
+        // An earlier attempt may have opened it.
+        if (copies.find(group.id()).isEmpty()) {
+          copies.byGroup().put(group.id(), open(group));
+        }
+      }
+      for (VoteKeeper.OnDisk copy : found.retired()) {
+        LOGGER.warn(
+            "The copy of group {} waits until the group adds this worker as a new member",
+            copy.file().group().id());
+      }
+      vote = begun;
+      queue.every(UPKEEP_INTERVAL, upkeep::look);
+      Runnable removeFormer = () -> upkeep.removeFormer(CopyUpkeep.FORMER_KEPT);
+      queue.execute(removeFormer);
+      queue.every(Duration.ofHours(1), removeFormer);
+      nodes.tellMaster().run();
+    } catch (IOException e) {
+      // Each reply of the master makes it try again.
+      if (!e.toString().equals(problem)) {
+        problem = e.toString();
+        LOGGER.error(
+            "This worker cannot take part in replicated groups yet, and tries again: {}", problem);
+      }
+    }
+  }
+
+  private void prepare(Member.Vote begun) {
+    files =
+        new LocalCopies(
+            new CopyDirectories(stores.data(), stores::place, stores.clock()), node, nodes, begun);
+    Runnable tellMaster = nodes.tellMaster();
+    LongSupplier nanoTime = stores.scheduler()::nanoTime;
+    orders =
+        new CopyOrders(identity, files, copies.byGroup(), this::open, space, nanoTime, tellMaster);
+    upkeep =
+        new CopyUpkeep(
+            copies.replicated(), files, space, nanoTime, () -> wanted, this::handOver, tellMaster);
+  }
+
+  private Copy open(Group group) {
+    Copy copy =
+        new Copy(
+            group, () -> files.open(group.id()), bodies, this::lackOfSpace, stores.scheduler());
+    if (orders.isReplaced(group)) {
+      copy.leave();
+    }
+    upkeep.open(copy);
+    return copy;
+  }
+
+  private Optional<String> lackOfSpace() {
+    return wanted ? space.problem() : Optional.empty();
+  }
+
+  /**
+   * Puts a copy into quarantine, because the leader found that it differs from a majority or is
+   * damaged. The copy closes soon, and opens again with the database of the leader; its log and
+   * this worker's votes are kept.
+   *
+   * @param checkpoint the checkpoint at which the copies were compared
+   * @throws KittenException CONFLICT when this copy has neither that checkpoint nor known damage,
+   *     as after a restart, or when it leads; NOT_FOUND when there is no copy
+   */
+  public void quarantine(int group, long checkpoint) {
+    Copy copy = copies.ofReplicated(group, ErrorCode.NOT_FOUND);
+    String why = CopyUpkeep.whyQuarantined(copy, checkpoint);
+    queue.execute(() -> upkeep.quarantine(copy, checkpoint, why));
+  }
+
+  /** Hands a group that this worker leads to another member, if that one is not far behind. */
+  public void handOver(int group, int worker) {
+    files.log(group).ifPresent(log -> log.transferLeadership(worker));
+  }
+
+  /** Opens the copies: that of the solo group now, the others soon. */
+  public void open() throws IOException {
+    want(true);
+    queue.execute(() -> copies.replicated().forEach(copy -> upkeep.open(copy)));
+  }
+
+  private void want(boolean isWanted) throws IOException {
+    soloChange.run(
+        () -> {
+          wanted = isWanted;
+          Optional<Copy> solo = solo();
+          if (solo.isPresent() && isWanted) {
+            solo.get().open();
+          } else if (solo.isPresent()) {
+            solo.get().close();
+          }
+        });
+  }
+
+  /** Takes part before a master has accepted this start, because an operator allowed it. */
+  public void startWithoutMaster() {
+    if (identity.vote().isPresent()) {
+      queue.execute(this::start);
+    }
+  }
+
+  /**
+   * Hands the groups that this worker leads to other members, so that they need not wait until it
+   * is silent.
+   */
+  public void handOver() {
+    successors.handOver(this::handOver);
+  }
+
+  /**
+   * Hands leadership over, waits for requests that use the copies, and closes them. They can be
+   * opened again.
+   */
+  public void closeCopies() throws IOException {
+    try {
+      want(false);
+    } finally {
+      closeReplicated();
+    }
+  }
+
+  private void closeReplicated() {
+    handOver();
+    // In parallel, because each log takes up to a second to close.
+    copies.replicated().stream()
+        .map(copy -> copy.closeSoon(null))
+        .toList()
+        .forEach(stores.scheduler()::join);
+  }
+
+  /** Closes the copies and the Raft node. Idempotent. */
+  @Override
+  public void close() throws IOException {
+    wanted = false;
+    queue.close(CLOSE_TIMEOUT);
+    ConsensusNode started = node;
+    try (started) {
+      closeCopies();
+    }
+  }
+}

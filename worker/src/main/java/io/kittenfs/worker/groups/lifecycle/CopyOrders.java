@@ -1,0 +1,239 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Group;
+import io.kittenfs.raft.Consensus;
+import io.kittenfs.tasks.TaskFailures;
+import io.kittenfs.wire.GroupOrder;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.CopyState;
+import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the master's orders for this worker's copies: begins them, gives them up, continues a
+ * recovered group with one of them, and changes the slots, members and leaders of the groups that
+ * this worker leads. The master repeats its orders until they are done. Used by one thread.
+ */
+public final class CopyOrders {
+  private static final Logger LOGGER = LoggerFactory.getLogger(CopyOrders.class);
+
+  /**
+   * A group accepts no writes during a hand-over, so failed ones are repeated less and less often.
+   */
+  static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+  private final WorkerIdentity identity;
+  private final LocalCopies files;
+
+  private final Map<Integer, Copy> copies;
+  private final Function<Group, Copy> opener;
+  private final SpaceForCopies space;
+  private final GrowingPauses handOvers;
+  private final Runnable tellMaster;
+
+  /**
+   * @param identity has the groups as the master reported them
+   * @param copies the copies that are here, by group id; changed by this class
+   * @param opener opens a new copy, if it can be opened now
+   * @param space new copies are begun only while there is enough
+   * @param tellMaster called to send a heartbeat soon
+   */
+  CopyOrders(
+      WorkerIdentity identity,
+      LocalCopies files,
+      Map<Integer, Copy> copies,
+      Function<Group, Copy> opener,
+      SpaceForCopies space,
+      LongSupplier nanoTime,
+      Runnable tellMaster) {
+    this.identity = identity;
+    this.files = files;
+
+    this.copies = copies;
+    this.opener = opener;
+    this.space = space;
+    this.handOvers = new GrowingPauses(LONGEST_PAUSE, nanoTime);
+    this.tellMaster = tellMaster;
+  }
+
+  /**
+   * Carries out these orders. The master repeats the order to give a copy up; a copy without one is
+   * needed after all.
+   */
+  void follow(List<GroupOrder> orders) {
+    Set<Integer> leaving =
+        orders.stream()
+            .filter(GroupOrder::leave)
+            .map(order -> order.group().id())
+            .collect(Collectors.toSet());
+    copies.values().stream()
+        .filter(copy -> !leaving.contains(copy.group().id()) && !isReplaced(copy.group()))
+        .forEach(Copy::stay);
+    // An order that fails does not stop the others.
+    orders.forEach(order -> TaskFailures.logging(() -> follow(order)));
+    copies.values().stream()
+        .filter(copy -> isReplaced(copy.group()))
+        .forEach(copy -> TaskFailures.logging(() -> end(copy)));
+  }
+
+  /** Whether this group was recovered under another uuid; never a solo group. */
+  boolean isReplaced(Group group) {
+    return identity
+        .view()
+        .group(group.id())
+        .filter(known -> group.isReplicated() && !known.uuid().equals(group.uuid()))
+        .isPresent();
+  }
+
+  private void end(Copy copy) {
+    Group former = copy.group();
+    Group present = identity.view().group(former.id()).orElseThrow();
+    if (copy.state() != CopyState.LEFT || !isOfNoUse(present)) {
+      return;
+    }
+    try {
+      files.giveUp(former);
+      copies.remove(former.id());
+      LOGGER.warn("Group {} was recovered without this worker's copy", former.id());
+      tellMaster.run();
+    } catch (IOException e) {
+      LOGGER.warn("The copy of group {} could not be given up", former.id(), e);
+    }
+  }
+
+  /**
+   * Whether a recovered group does not need this worker's former copy. The copy with which the
+   * group continues gets an order; the others are kept until the group has all its copies again, or
+   * until this worker joins it.
+   */
+  private boolean isOfNoUse(Group present) {
+    boolean hasCopies =
+        present.isDissolved()
+            || (present.peers().size() >= present.copies() && present.change() == null);
+    return !files.isMember(present) && (hasCopies || files.isToJoin(present));
+  }
+
+  private void recover(Copy copy, Group group) {
+    copy.leave();
+    if (copy.state() != CopyState.LEFT) {
+      return;
+    }
+    try {
+      files.recover(copy.group(), group);
+      copies.put(group.id(), opener.apply(group));
+      LOGGER.warn("Group {} was recovered and continues with this worker's copy", group.id());
+      tellMaster.run();
+    } catch (IOException e) {
+      LOGGER.error("Group {} could not be recovered", group.id(), e);
+    }
+  }
+
+  private void follow(GroupOrder order) {
+    Group group = order.group();
+    Optional<Copy> known = Optional.ofNullable(copies.get(group.id()));
+    if (known.filter(copy -> !copy.isOf(group)).isPresent()) {
+      boolean isLater = group.recoveries() > known.get().group().recoveries();
+      if (order.create() && isLater && files.isWanted(group)) {
+        recover(known.get(), group);
+      }
+      return;
+    }
+    if (order.leave()) {
+      known.ifPresent(copy -> leave(copy, order));
+      return;
+    }
+    if (known.isEmpty() && space.isEnough()) {
+      begin(order);
+    }
+    known.filter(Copy::leads).ifPresent(leader -> lead(leader, order));
+  }
+
+  /**
+   * Carries out the order for a group that this worker leads.
+   *
+   * @throws KittenException when the group does not accept commands now, or still has slots when it
+   *     should be dissolved
+   */
+  private void lead(Copy leader, GroupOrder order) {
+    Group group = order.group();
+    Consensus log = files.log(group.id()).orElseThrow();
+    leader.run(store -> store.slots().change(order.revoked(), order.assignments()));
+    if (order.dissolve() && leader.run(store -> store.slots().dissolve())) {
+      LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
+      tellMaster.run();
+    }
+    if (order.lead() != null && handOvers.mayTry(group.id())) {
+      LOGGER.info("Asking worker {} to lead group {}", order.lead(), group.id());
+      log.transferLeadership(order.lead());
+    }
+    if (order.term() > 0) {
+      LOGGER.info("Group {} holds an election, so that its members can change", group.id());
+      log.raiseTerm(order.term());
+    } else if (group.change() != null
+        && log.state().agreed().filter(now -> now.isOf(group.peers())).isPresent()) {
+      log.changeMembers(group.peers(), group.wanted());
+    }
+  }
+
+  private void begin(GroupOrder order) {
+    Group group = order.group();
+    if (files.isToJoin(group)) {
+      LOGGER.info("This worker joins group {}", group.id());
+    } else if (!order.create() || group.recoveries() > 0) {
+      // A recovered group continues with an existing copy, and never with an empty one.
+      return;
+    } else if (!files.isWanted(group)) {
+      LOGGER.warn("Group {} names another peer ID of this worker than its present one", group.id());
+      return;
+    }
+    try {
+      files.begin(group);
+      // Also when it does not open: that is tried again, as for any other copy.
+      copies.put(group.id(), opener.apply(group));
+      tellMaster.run();
+    } catch (IOException e) {
+      LOGGER.error("The copy of group {} could not be created", group.id(), e);
+    }
+  }
+
+  /**
+   * Closes a copy first; a later order gives it up, when no request uses it any more. Its log is
+   * checked each time, because it may change until it is closed.
+   */
+  private void leave(Copy copy, GroupOrder order) {
+    Group group = order.group();
+    Group known =
+        identity
+            .view()
+            .group(group.id())
+            .filter(told -> told.configuration() >= group.configuration())
+            .orElse(group);
+    try {
+      if (files.isWanted(known) || !files.mayBeGivenUp(group, order.term())) {
+        copy.stay();
+        return;
+      }
+      copy.leave();
+      if (copy.state() == CopyState.LEFT) {
+        files.giveUp(group);
+        copies.remove(group.id());
+        LOGGER.info("This worker has left group {}", group.id());
+        tellMaster.run();
+      }
+    } catch (IOException e) {
+      LOGGER.warn("The copy of group {} could not be given up", group.id(), e);
+    }
+  }
+}

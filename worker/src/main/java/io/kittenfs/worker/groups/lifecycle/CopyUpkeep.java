@@ -1,0 +1,182 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.wire.CopyDigest;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.CopyReports;
+import io.kittenfs.worker.groups.CopyState;
+import io.kittenfs.worker.groups.storage.LocalCopies;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this worker's copies open while that is wanted and the disk has space for them. Used by one
+ * thread.
+ */
+public final class CopyUpkeep {
+  /** How long former copies are kept while there is space for them. */
+  static final Duration FORMER_KEPT = Duration.ofDays(1);
+
+  /** The longest pause before a failed copy is opened again. */
+  static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(CopyUpkeep.class);
+
+  private final Collection<Copy> copies;
+  private final LocalCopies files;
+  private final SpaceForCopies space;
+  private final GrowingPauses reopenings;
+  private final BooleanSupplier wanted;
+  private final Runnable handOver;
+  private final Runnable tellMaster;
+
+  /**
+   * @param copies the copies that are here, which may change
+   * @param wanted whether copies should be open
+   * @param handOver called before copies close, to hand over the groups that this worker leads
+   * @param tellMaster called to send a heartbeat soon
+   */
+  CopyUpkeep(
+      Collection<Copy> copies,
+      LocalCopies files,
+      SpaceForCopies space,
+      LongSupplier nanoTime,
+      BooleanSupplier wanted,
+      Runnable handOver,
+      Runnable tellMaster) {
+    this.copies = copies;
+    this.files = files;
+    this.space = space;
+    this.reopenings = new GrowingPauses(LONGEST_PAUSE, nanoTime);
+    this.wanted = wanted;
+    this.handOver = handOver;
+    this.tellMaster = tellMaster;
+  }
+
+  /** Opens a copy, or begins to replace its database, unless it should be closed. */
+  void open(Copy copy) {
+    if (!wanted.getAsBoolean() || !space.isEnough()) {
+      return;
+    }
+    copy.tryToOpen();
+    if (copy.state() == CopyState.QUARANTINED) {
+      copy.renewSoon(files);
+    }
+    if (!wanted.getAsBoolean()) {
+      // The copies may have been closed meanwhile, before this one was open.
+      copy.closeSoon(null);
+    }
+  }
+
+  /** Opens or closes copies as the free space demands, and opens failed ones again. */
+  void look() {
+    if (space.look(() -> removeFormer(Duration.ZERO))) {
+      space
+          .problem()
+          .ifPresentOrElse(
+              LOGGER::warn,
+              () ->
+                  LOGGER.info(
+                      "{} MiB are free on this worker's disk: its copies of replicated groups open"
+                          + " again",
+                      space.freeMebibytes()));
+      tellMaster.run();
+    }
+    if (space.isEnough()) {
+      copies.forEach(this::keepOpen);
+    } else if (closable().findAny().isPresent()) {
+      handOver.run();
+      // Each on its own thread: a copy with a slow reader must not keep the others open.
+      closable().forEach(copy -> copy.closeSoon(null));
+    }
+  }
+
+  private Stream<Copy> closable() {
+    return copies.stream().filter(copy -> copy.state().canBeClosed());
+  }
+
+  /** Opens a copy; a failed one after a pause, because the problem may have been repaired. */
+  private void keepOpen(Copy copy) {
+    if (copy.state() == CopyState.CLOSED) {
+      open(copy);
+    }
+    int group = copy.group().id();
+    switch (copy.state()) {
+      case FAILED, QUARANTINED -> {
+        if (isDue(group)) {
+          open(copy);
+        }
+      }
+      case STOPPED -> {
+        if (isDue(group)) {
+          // The next check opens it; this thread does not wait for requests that use it.
+          copy.closeSoon(Copy.LOG_STOPPED);
+        }
+      }
+      case CLOSED, OPEN, CLOSING, RENEWING, LEAVING, LEFT -> reopenings.isWell(group);
+    }
+  }
+
+  private boolean isDue(int group) {
+    return wanted.getAsBoolean() && reopenings.isOver(group);
+  }
+
+  /**
+   * Why a copy should be replaced by that of the group's leader.
+   *
+   * @param checkpoint the checkpoint at which the copies were compared
+   * @throws KittenException CONFLICT when this copy has neither that checkpoint nor known damage,
+   *     as after a restart, or when it leads
+   */
+  static String whyQuarantined(Copy copy, long checkpoint) {
+    if (copy.leads()) {
+      throw new KittenException(ErrorCode.CONFLICT, "This worker leads the group.");
+    }
+    CopyDigest present;
+    try {
+      present = CopyReports.digest(copy, checkpoint);
+    } catch (KittenException unknown) {
+      throw new KittenException(ErrorCode.CONFLICT, unknown.getMessage(), unknown);
+    }
+    String found =
+        present.damage() == null
+            ? "it differed from the copies of the other members"
+            : present.damage();
+    return "This copy is damaged and is being replaced by that of the group's leader: " + found;
+  }
+
+  /** Closes a copy, which opens again with the database of the leader. */
+  void quarantine(Copy copy, long checkpoint, String why) {
+    // Checked again, because the database may have been replaced meanwhile.
+    String unused = whyQuarantined(copy, checkpoint);
+    int group = copy.group().id();
+    try {
+      files.quarantine(group, why);
+    } catch (IOException e) {
+      LOGGER.error("The copy of group {} could not be put into quarantine", group, e);
+      return;
+    }
+    LOGGER.error("Group {}: {}", group, why);
+    copy.closeSoon(why);
+    tellMaster.run();
+  }
+
+  /** Deletes former copies that were kept for this long; returns whether there were any. */
+  @CanIgnoreReturnValue
+  boolean removeFormer(Duration kept) {
+    try {
+      return files.removeFormer(kept);
+    } catch (IOException e) {
+      LOGGER.warn("Former copies could not be deleted: {}", e.toString());
+      return false;
+    }
+  }
+}

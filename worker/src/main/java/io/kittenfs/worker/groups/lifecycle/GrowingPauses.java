@@ -1,0 +1,73 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import com.google.common.collect.Comparators;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides when something is tried again for a group. The first pause takes ten seconds, and each
+ * further one twice as long as the last. Used by one thread.
+ */
+final class GrowingPauses {
+  private static final Duration FIRST = Duration.ofSeconds(10);
+
+  private final Duration longest;
+  private final LongSupplier nanoTime;
+  private final Map<Integer, Pause> pauses = new HashMap<>();
+
+  private record Pause(long sinceNanos, Duration length) {
+    boolean hasPassed(int times, long now) {
+      return now - sinceNanos >= times * length.toNanos();
+    }
+  }
+
+  /**
+   * @param nanoTime as {@link System#nanoTime}
+   */
+  GrowingPauses(Duration longest, LongSupplier nanoTime) {
+    this.longest = longest;
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Begins a pause unless one is running. Called again and again while something has failed.
+   *
+   * @return whether to try again now; if so, an attempt is counted
+   */
+  boolean isOver(int group) {
+    long now = nanoTime.getAsLong();
+    Pause pause = pauses.get(group);
+    if (pause == null) {
+      pauses.put(group, new Pause(now, FIRST));
+      return false;
+    }
+    if (!pause.hasPassed(1, now)) {
+      return false;
+    }
+    Duration longer = pause.length().multipliedBy(2);
+    pauses.put(group, new Pause(now, Comparators.min(longer, longest)));
+    return true;
+  }
+
+  /** As {@link #isOver}, but true at first, and after twice the last pause without a call. */
+  boolean mayTry(int group) {
+    forget(group, 2);
+    boolean isFirst = !pauses.containsKey(group);
+    return isOver(group) || isFirst;
+  }
+
+  /**
+   * Called again and again while all is well. Pauses become short again only when the last one is
+   * over, so that what fails soon after each attempt is not tried all the time.
+   */
+  void isWell(int group) {
+    forget(group, 1);
+  }
+
+  private void forget(int group, int afterPauses) {
+    pauses.computeIfPresent(
+        group, (id, pause) -> pause.hasPassed(afterPauses, nanoTime.getAsLong()) ? null : pause);
+  }
+}

@@ -1,0 +1,80 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Whether the disk has space for copies of replicated groups: too little when less than half of
+ * {@code --min-free} is free, and enough again from three quarters on; the gap keeps copies from
+ * closing and opening all the time. Enough before the first check. One thread checks; many may ask.
+ */
+public final class SpaceForCopies {
+  private static final long MEBIBYTE = 1 << 20;
+
+  private final LongSupplier usableBytes;
+  private final LongSupplier deadBytes;
+  private final long minFree;
+  private volatile boolean isEnough = true;
+
+  /** Free bytes at the last check. */
+  private volatile long free;
+
+  /**
+   * @param usableBytes returns the free bytes on the disk, called at each check
+   * @param deadBytes returns the bytes that open stores are about to free
+   * @param minFree free bytes below which writes are refused; 0 for never
+   */
+  public SpaceForCopies(LongSupplier usableBytes, LongSupplier deadBytes, long minFree) {
+    this.usableBytes = usableBytes;
+    this.deadBytes = deadBytes;
+    this.minFree = minFree;
+  }
+
+  /**
+   * Checks the disk; returns whether {@link #isEnough} has changed.
+   *
+   * @param makeSpace deletes what is not needed, called only when writes would be refused
+   *     otherwise; returns whether there was anything
+   */
+  boolean look(BooleanSupplier makeSpace) {
+    boolean wasEnough = isEnough;
+    free = usableBytes.getAsLong();
+    if (free < minFree && makeSpace.getAsBoolean()) {
+      free = usableBytes.getAsLong();
+    }
+    // Closed copies free nothing, so they stay open a little longer while they have dead rows.
+    long closesBelow = Math.max(minFree / 4, minFree / 2 - deadBytes.getAsLong());
+    isEnough = free >= (wasEnough ? closesBelow : enoughAgain());
+    return isEnough != wasEnough;
+  }
+
+  private long enoughAgain() {
+    return minFree - minFree / 4;
+  }
+
+  /** How many MiB were free at the last check. */
+  long freeMebibytes() {
+    return free / MEBIBYTE;
+  }
+
+  /** Whether copies may take part, according to the last check. */
+  boolean isEnough() {
+    return isEnough;
+  }
+
+  /** A message that says why copies may not take part, and what to do; empty while they may. */
+  Optional<String> problem() {
+    return isEnough ? Optional.empty() : Optional.of(sentence());
+  }
+
+  private String sentence() {
+    return "Only "
+        + freeMebibytes()
+        + " MiB are free on this worker's disk, and --min-free is "
+        + minFree / MEBIBYTE
+        + " MiB, so its copies of replicated groups are closed. They open again when "
+        + (enoughAgain() + MEBIBYTE - 1) / MEBIBYTE
+        + " MiB are free: free some space, or restart the worker with a lower --min-free.";
+  }
+}

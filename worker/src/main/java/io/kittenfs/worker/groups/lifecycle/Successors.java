@@ -1,0 +1,62 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** Hands the groups that this worker leads to other members. Safe for use by many threads. */
+final class Successors {
+  private static final Duration STEP = Duration.ofMillis(10);
+
+  private final Copies copies;
+  private final WorkerIdentity identity;
+  private final Scheduler scheduler;
+  private final Duration patience;
+
+  /** The workers that are down, according to the master. */
+  private volatile Set<Integer> down = Set.of();
+
+  /**
+   * @param patience how long to wait until other members lead
+   */
+  Successors(Copies copies, WorkerIdentity identity, Scheduler scheduler, Duration patience) {
+    this.copies = copies;
+    this.identity = identity;
+    this.scheduler = scheduler;
+    this.patience = patience;
+  }
+
+  void setDown(Set<Integer> workers) {
+    down = workers;
+  }
+
+  /**
+   * Hands all groups over, and waits for those that have a successor.
+   *
+   * @param transfer begins to hand a group to a worker
+   */
+  void handOver(BiConsumer<Integer, Integer> transfer) {
+    List<Copy> led = new ArrayList<>();
+    for (Copy copy : copies.replicated()) {
+      Optional<Integer> successor =
+          copy.group().members().stream()
+              .filter(member -> !identity.hasIndex(member) && !down.contains(member))
+              .findFirst();
+      if (copy.leads() && successor.isPresent()) {
+        transfer.accept(copy.group().id(), successor.get());
+        led.add(copy);
+      }
+    }
+    long end = scheduler.nanoTime() + patience.toNanos();
+    while (led.stream().anyMatch(Copy::leads) && scheduler.nanoTime() - end < 0) {
+      scheduler.sleepUninterruptibly(STEP);
+    }
+  }
+}

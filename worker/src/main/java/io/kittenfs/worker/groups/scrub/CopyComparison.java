@@ -1,0 +1,95 @@
+package io.kittenfs.worker.groups.scrub;
+
+import io.kittenfs.wire.CopyDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The result of comparing the copies of a group at one checkpoint. Immutable.
+ *
+ * @param agreeing the workers whose copies are equal and not known to be damaged, if they are a
+ *     majority of the members; else none
+ * @param wrong the workers whose copies are damaged or differ from the majority, each with a
+ *     human-readable reason. Without a majority, all copies that differ from one another
+ * @param divergentSlots in how many slots copies differ; at least 1 if they differ at all
+ */
+record CopyComparison(
+    SortedSet<Integer> agreeing, SortedMap<Integer, String> wrong, int divergentSlots) {
+
+  /**
+   * Compares the copies.
+   *
+   * @param members number of members
+   * @param answers the digests by worker, of those that answered for this checkpoint
+   */
+  static CopyComparison of(int members, Map<Integer, CopyDigest> answers) {
+    SortedSet<Integer> largest = new TreeSet<>();
+    answers.forEach(
+        (worker, answer) -> {
+          SortedSet<Integer> same = same(answer, answers);
+          if (same.size() > largest.size()) {
+            largest.clear();
+            largest.addAll(same);
+          }
+        });
+    boolean isMajority = largest.size() > members / 2;
+    SortedSet<Integer> agreeing = isMajority ? largest : new TreeSet<>();
+    List<CopyDigest> compared = answers.values().stream().filter(CopyDigest::isThere).toList();
+    boolean differ = compared.stream().anyMatch(copy -> !copy.isSameAs(compared.get(0)));
+    SortedMap<Integer, String> wrong = new TreeMap<>();
+    answers.forEach(
+        (worker, answer) -> {
+          if (answer.damage() != null) {
+            wrong.put(worker, "it is damaged: " + answer.damage());
+          } else if (isMajority && !agreeing.contains(worker)) {
+            CopyDigest right = answers.get(agreeing.first());
+            wrong.put(worker, "it differs from the majority in " + difference(answer, right));
+          } else if (!isMajority && differ && answer.isThere()) {
+            wrong.put(
+                worker, "it differs from another copy, and no majority shows which one is right");
+          }
+        });
+    return new CopyComparison(agreeing, wrong, differ ? Math.max(1, slots(compared)) : 0);
+  }
+
+  /** The workers whose copies equal this one, including its own; none when it is damaged. */
+  private static SortedSet<Integer> same(CopyDigest one, Map<Integer, CopyDigest> answers) {
+    SortedSet<Integer> same = new TreeSet<>();
+    answers.forEach(
+        (worker, answer) -> {
+          if (isSound(one) && isSound(answer) && answer.isSameAs(one)) {
+            same.add(worker);
+          }
+        });
+    return same;
+  }
+
+  private static boolean isSound(CopyDigest answer) {
+    return answer.damage() == null && answer.isThere();
+  }
+
+  private static String difference(CopyDigest one, CopyDigest other) {
+    int slots = slots(List.of(one, other));
+    return slots == 0 ? "data that belongs to no slot" : slots + " of its slots";
+  }
+
+  private static int slots(List<CopyDigest> copies) {
+    return (int)
+        copies.stream()
+            .flatMap(copy -> copy.slots().keySet().stream())
+            .distinct()
+            .filter(slot -> distinct(copies, slot) > 1)
+            .count();
+  }
+
+  private static long distinct(List<CopyDigest> copies, int slot) {
+    Stream<String> digests = copies.stream().map(copy -> Objects.toString(copy.slots().get(slot)));
+    return digests.distinct().count();
+  }
+}

@@ -1,0 +1,228 @@
+package io.kittenfs.worker.groups.scrub;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.store.record.Checkpoint;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.CopyDigest;
+import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.CopyReports;
+import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.Closeable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds damaged copies. The leader of a group compares all copies once an hour, or on request, at
+ * the same position in the log. A copy that differs from a majority, or reports damage, is replaced
+ * by that of the leader; if it is the leader's own, leadership is handed over first. A member that
+ * finds damage asks the leader to compare, so that only one copy at a time is closed. One job does
+ * all that. Safe for use by many threads.
+ */
+public final class Scrubs implements Closeable {
+  private static final Duration PACE = Duration.ofHours(1);
+
+  /** The pause after a comparison for which not all members answered. */
+  private static final Duration PACE_WITHOUT_ALL = Duration.ofMinutes(1);
+
+  /** The pause while a copy is wrong and not known to be repaired. */
+  private static final Duration PACE_WHILE_WRONG = Duration.ofSeconds(15);
+
+  private static final Duration LOOKS = Duration.ofSeconds(1);
+  private static final Duration ANSWERS = Duration.ofSeconds(10);
+  private static final Duration ANSWERS_PACE = Duration.ofMillis(200);
+  private static final Logger LOGGER = LoggerFactory.getLogger(Scrubs.class);
+
+  private final Copies copies;
+  private final CopyKeeper keeper;
+  private final WorkerIdentity identity;
+  private final ScrubRequests members;
+  private final Scheduler scheduler;
+  private final TaskQueue queue;
+
+  /** The groups to compare soon, and whether the members also verify their disks. */
+  private final Map<Integer, Boolean> asked = new ConcurrentHashMap<>();
+
+  // Only the queue uses this.
+  private final Map<Integer, Last> lasts = new TreeMap<>();
+
+  /**
+   * The result of the last comparison.
+   *
+   * @param nanos its time
+   * @param wrong the problems by worker
+   * @param pace the pause until the next comparison
+   */
+  private record Last(long nanos, Map<Integer, String> wrong, Duration pace) {}
+
+  /** Starts to compare the copies. */
+  public Scrubs(
+      Copies copies,
+      CopyKeeper keeper,
+      WorkerIdentity identity,
+      NodeHttp http,
+      Scheduler scheduler) {
+    this.copies = copies;
+    this.keeper = keeper;
+    this.identity = identity;
+    this.members = new ScrubRequests(http);
+    this.scheduler = scheduler;
+    this.queue = new TaskQueue(scheduler, "scrubs");
+    queue.every(LOOKS, () -> copies.replicated().forEach(this::tryToLook));
+  }
+
+  /**
+   * Compares the copies of a group soon.
+   *
+   * @param verify whether each member also verifies everything on its disk
+   * @throws KittenException NOT_FOUND when this worker has no copy, CONFLICT when it does not lead
+   *     the group
+   */
+  public void begin(int group, boolean verify) {
+    Copy copy = copies.ofReplicated(group, ErrorCode.NOT_FOUND);
+    if (!copy.leads()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
+    }
+    asked.merge(group, verify, Boolean::logicalOr);
+    queue.execute(() -> tryToLook(copy));
+  }
+
+  private void tryToLook(Copy copy) {
+    try {
+      if (!queue.isStopped()) {
+        look(copy);
+      }
+    } catch (KittenException e) {
+      // Leadership was lost, or no majority answers: the next check tries again.
+      LOGGER.debug("Group {} is compared later", copy.group().id(), e);
+    } catch (RuntimeException | Error e) {
+      LOGGER.error("The copies of group {} could not be compared", copy.group().id(), e);
+    }
+  }
+
+  private void look(Copy copy) {
+    int group = copy.group().id();
+    if (copy.leads()) {
+      Last last =
+          lasts.computeIfAbsent(group, begun -> new Last(scheduler.nanoTime(), Map.of(), PACE));
+      if (asked.containsKey(group) || isDue(last, copy)) {
+        Boolean verify = asked.remove(group);
+        // Set first, so that a comparison that fails is not repeated at once.
+        lasts.put(group, new Last(scheduler.nanoTime(), last.wrong(), PACE_WITHOUT_ALL));
+        compare(copy, Boolean.TRUE.equals(verify), last.wrong());
+      }
+      return;
+    }
+    lasts.remove(group);
+    asked.remove(group);
+    copy.setDivergentSlots(0);
+    if (copy.damage().isPresent()) {
+      copies.leaderElsewhere(group).ifPresent(leader -> members.scrub(leader, group));
+    }
+  }
+
+  private boolean isDue(Last last, Copy copy) {
+    return (last.wrong().isEmpty() && copy.damage().isPresent())
+        || scheduler.nanoTime() - last.nanos() >= last.pace().toNanos();
+  }
+
+  private Optional<NodeAddress> address(int worker) {
+    return identity.view().member(worker).map(Member::address);
+  }
+
+  private void compare(Copy copy, boolean verify, Map<Integer, String> wrongBefore) {
+    int group = copy.group().id();
+    int self = identity.index().orElseThrow();
+    Optional<Checkpoint> made = copy.ask(store -> store.newCheckpoint(verify));
+    if (made.isEmpty()) {
+      return;
+    }
+    long checkpoint = made.get().number();
+    Map<Integer, CopyDigest> answers = answers(copy, checkpoint);
+    CopyComparison found = CopyComparison.of(copy.group().members().size(), answers);
+    boolean areAll = answers.keySet().containsAll(copy.group().members());
+    Duration pace = !found.wrong().isEmpty() ? PACE_WHILE_WRONG : areAll ? PACE : PACE_WITHOUT_ALL;
+    lasts.put(group, new Last(scheduler.nanoTime(), found.wrong(), pace));
+    copy.setDivergentSlots(found.divergentSlots());
+    tell(group, wrongBefore, found.wrong(), answers.keySet());
+    if (found.agreeing().isEmpty()) {
+      return;
+    }
+    String own = found.wrong().get(self);
+    if (own != null) {
+      // As a follower it then asks the next leader to compare.
+      copy.run(store -> store.noteDamage(own));
+      keeper.handOver(group, found.agreeing().first());
+    } else {
+      found.wrong().keySet().stream()
+          .findFirst()
+          .flatMap(this::address)
+          .ifPresent(member -> members.quarantine(member, group, checkpoint));
+    }
+  }
+
+  /** The digests of the members that reach the checkpoint in time. */
+  private Map<Integer, CopyDigest> answers(Copy copy, long checkpoint) {
+    Map<Integer, CopyDigest> answers = new TreeMap<>();
+    Set<Integer> missing = new TreeSet<>(copy.group().members());
+    long begun = scheduler.nanoTime();
+    while (!missing.isEmpty()
+        && !queue.isStopped()
+        && scheduler.nanoTime() - begun < ANSWERS.toNanos()) {
+      for (int worker : List.copyOf(missing)) {
+        try {
+          answer(copy, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
+          missing.remove(worker);
+        } catch (KittenException e) {
+          LOGGER.debug("Worker {} did not answer for checkpoint {} yet", worker, checkpoint, e);
+        }
+      }
+      if (!missing.isEmpty()) {
+        scheduler.sleepUninterruptibly(ANSWERS_PACE);
+      }
+    }
+    return answers;
+  }
+
+  /** Empty when the address of the worker is not known. */
+  private Optional<CopyDigest> answer(Copy copy, int worker, long checkpoint) {
+    return identity.hasIndex(worker)
+        ? Optional.of(CopyReports.digest(copy, checkpoint))
+        : address(worker).map(member -> members.digest(member, copy.group().id(), checkpoint));
+  }
+
+  /** Logs only what is new, so that a copy that is being replaced is not logged again and again. */
+  private static void tell(
+      int group, Map<Integer, String> before, Map<Integer, String> now, Set<Integer> compared) {
+    if (now.equals(before)) {
+      return;
+    }
+    now.forEach(
+        (worker, what) ->
+            LOGGER.error("Group {}: the copy of worker {} is wrong: {}", group, worker, what));
+    if (now.isEmpty()) {
+      LOGGER.info("Group {}: the copies of workers {} are equal", group, compared);
+    }
+  }
+
+  /** Waits for a running comparison. Idempotent. */
+  @Override
+  public void close() {
+    queue.close(ANSWERS.plus(ANSWERS));
+  }
+}

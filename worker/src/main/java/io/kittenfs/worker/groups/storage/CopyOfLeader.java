@@ -1,0 +1,147 @@
+package io.kittenfs.worker.groups.storage;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.raft.CopySource;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.CancellableStream;
+import io.kittenfs.store.transfer.SnapshotInstall;
+import io.kittenfs.store.transfer.StoreRenewal;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces the contents of a copy's store by those of the leader: first all rows, then the missing
+ * files of large values, except those that were dropped meanwhile. A transfer that fails changes
+ * nothing, but files that arrived are kept for the next one. Used for one transfer at a time.
+ */
+final class CopyOfLeader implements CopySource {
+  private static final Logger LOGGER = LoggerFactory.getLogger(CopyOfLeader.class);
+
+  private static final Duration TURN_PAUSE = Duration.ofMillis(100);
+
+  private final int group;
+  private final BlobPeers peers;
+  private final Semaphore turn;
+  private final Scheduler scheduler;
+
+  /** Null until it is open. */
+  private volatile Store store;
+
+  /**
+   * @param turn semaphore with one permit, shared by the copies on one disk: each transfer needs
+   *     space for a second copy
+   */
+  CopyOfLeader(int group, BlobPeers peers, Semaphore turn, Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.group = group;
+    this.peers = peers;
+    this.turn = turn;
+  }
+
+  /** Sets the open store whose contents are replaced. */
+  void begin(Store opened) {
+    store = opened;
+  }
+
+  @Override
+  public void copy(BooleanSupplier isCancelled, Switchover switchover) throws IOException {
+    Store opened = store;
+    if (opened == null) {
+      throw new IOException("this copy is still being opened");
+    }
+    copy(
+        opened::startInstall,
+        isCancelled,
+        install -> switchover.run(install.position(), install::finish));
+  }
+
+  /** Replaces the database of a store that is not open. */
+  void renew(StoreRenewal renewal, BooleanSupplier isCancelled) throws IOException {
+    copy(renewal::startInstall, isCancelled, SnapshotInstall::finish);
+  }
+
+  private interface Start {
+    SnapshotInstall install() throws IOException;
+  }
+
+  private interface End {
+    void of(SnapshotInstall whole) throws IOException;
+  }
+
+  private void copy(Start start, BooleanSupplier isCancelled, End end) throws IOException {
+    awaitTurn(isCancelled);
+    try (SnapshotInstall install = start.install()) {
+      peers.fetchRows(bytes -> install.receiveRows(new CancellableStream(bytes, isCancelled)));
+      LOGGER.info("Group {}: received all rows; the files of large values follow", group);
+      receiveFiles(install, isCancelled);
+      end.of(install);
+    } finally {
+      turn.release();
+    }
+  }
+
+  private void awaitTurn(BooleanSupplier isCancelled) {
+    while (!turn.tryAcquire()) {
+      if (isCancelled.getAsBoolean()) {
+        throw new CancellationException();
+      }
+      scheduler.sleepUninterruptibly(TURN_PAUSE);
+    }
+  }
+
+  /** Requests missing files again for as long as each round leaves fewer of them. */
+  private void receiveFiles(SnapshotInstall install, BooleanSupplier isCancelled)
+      throws IOException {
+    long before = Long.MAX_VALUE;
+    for (long missing = missing(install, isCancelled); missing > 0; ) {
+      if (missing >= before) {
+        throw new IOException(missing + " files of large values could not be fetched");
+      }
+      before = missing;
+      missing = missing(install, isCancelled);
+    }
+  }
+
+  /** Requests each missing file once; returns how many did not arrive. */
+  private long missing(SnapshotInstall install, BooleanSupplier isCancelled) {
+    AtomicLong missing = new AtomicLong();
+    install.forEachMissing(
+        blob -> {
+          if (isCancelled.getAsBoolean()) {
+            throw new CancellationException();
+          }
+          if (fetch(install, blob, isCancelled)) {
+            return;
+          }
+          if (peers.isDropped(blob.id(), install.position())) {
+            install.doWithout(blob);
+          } else {
+            missing.incrementAndGet();
+          }
+        });
+    return missing.get();
+  }
+
+  private boolean fetch(SnapshotInstall install, BlobContent blob, BooleanSupplier isCancelled) {
+    try {
+      return peers.fetch(
+          blob.id(), bytes -> install.receive(blob, new CancellableStream(bytes, isCancelled)));
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.CONFLICT) {
+        throw e;
+      }
+      // Another thread is receiving it.
+      return false;
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package io.kittenfs.worker.groups.storage;
+
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.log.StateMachine;
+import io.kittenfs.model.Configuration;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.Consensus;
+import io.kittenfs.raft.ConsensusNode;
+import io.kittenfs.raft.CopySource;
+import io.kittenfs.raft.LogRuntime;
+import io.kittenfs.raft.RaftLog;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.command.StoreCodec;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files of this worker's copies of replicated groups: a store and a Raft log for each, which
+ * are created, opened and given up together. One thread changes them; many may ask.
+ */
+public final class LocalCopies {
+  private static final Logger LOGGER = LoggerFactory.getLogger(LocalCopies.class);
+
+  /** More than the number of elections of a group between two recoveries. */
+  private static final long TERMS = 1_000_000_000;
+
+  private final CopyDirectories directories;
+  private final ConsensusNode node;
+  private final VotingNodes nodes;
+  private final PeerId self;
+  private final long incarnation;
+  private final Semaphore copying = new Semaphore(1);
+  private final Map<Integer, Consensus> logs = new ConcurrentHashMap<>();
+
+  /** The members according to logs that were open before, in case they do not open again. */
+  private final Map<Integer, Configuration> lastWords = new ConcurrentHashMap<>();
+
+  /**
+   * @param node has the logs
+   * @param vote the peer ID that votes with the copies, and the number of this start
+   */
+  public LocalCopies(
+      CopyDirectories directories, ConsensusNode node, VotingNodes nodes, Member.Vote vote) {
+    this.directories = directories;
+    this.node = node;
+    this.nodes = nodes;
+    this.self = vote.peer();
+    this.incarnation = vote.incarnation();
+  }
+
+  /** The log of a group; empty before its copy is first opened. */
+  public Optional<Consensus> log(int group) {
+    return Optional.ofNullable(logs.get(group));
+  }
+
+  /**
+   * The members of a group, committed or not, according to its log here, or to the last one that
+   * was open.
+   */
+  private Optional<Configuration> configuration(int group) {
+    return log(group)
+        .map(log -> log.state().configuration())
+        .or(() -> Optional.ofNullable(lastWords.get(group)));
+  }
+
+  /** Whether this worker's peer ID is a member of a group. */
+  public boolean isMember(Group group) {
+    return group.peers().contains(self);
+  }
+
+  /** Whether this worker's peer ID is a member of a group, or joins it. */
+  public boolean isWanted(Group group) {
+    return isMember(group) || isToJoin(group);
+  }
+
+  /**
+   * Whether a copy may be given up, according to this state of its group. Not while the copy's own
+   * log, or its file if the log was not open yet, shows that this worker was added later: data that
+   * others rely on must stay on this disk.
+   *
+   * @param agreed a term in which the group agreed on its members; 0 when unknown
+   * @throws IOException when that file cannot be read
+   */
+  public boolean mayBeGivenUp(Group group, long agreed) throws IOException {
+    Optional<Configuration> own = configuration(group.id());
+    if (own.isEmpty()) {
+      own = directories.find(group.id()).map(file -> file.group().configured());
+    }
+    return !isWanted(group)
+        && own.filter(word -> word.mayCountSince(group, agreed, self)).isEmpty();
+  }
+
+  /** Whether this worker's peer ID joins a group. */
+  public boolean isToJoin(Group group) {
+    return group.joining().equals(Optional.of(self));
+  }
+
+  /**
+   * Begins an empty copy. An earlier one becomes a former copy, except for its log and this
+   * worker's votes.
+   *
+   * @param group the group before this copy is a member
+   */
+  public void begin(Group group) throws IOException {
+    if (isToJoin(group)) {
+      node.forget(group.uuid());
+      forget(group.id());
+    }
+    directories.begin(group, self, incarnation);
+  }
+
+  /** Opens the copy of a group. Its log may be missing only before the first opening. */
+  public Store open(int group) throws IOException {
+    CopyFile file = directories.file(group);
+    BlobPeers others = nodes.blobPeers().apply(file.group());
+    CopyOfLeader source = copyOfLeader(group, others);
+    Store store =
+        nodes
+            .stores()
+            .copy(group, (database, machine) -> log(file, database, machine, source), others);
+    source.begin(store);
+    if (!file.begun()) {
+      try {
+        directories.save(file.whenBegun());
+      } catch (IOException e) {
+        try (store) {
+          throw e;
+        }
+      }
+    }
+    return store;
+  }
+
+  private CommandLog log(
+      CopyFile file, Database database, StateMachine machine, CopySource source) {
+    int group = file.group().id();
+    configuration(group).ifPresent(known -> lastWords.put(group, known));
+    Consensus consensus = node.group(file.group(), !file.begun(), nodes.tellMaster());
+    logs.put(group, consensus);
+    StoreOpener stores = nodes.stores();
+    LogRuntime runtime =
+        new LogRuntime(stores.scheduler(), stores.random(), stores.commits().of("groups"));
+    return RaftLog.open(group, database, machine, new StoreCodec(), consensus, source, runtime);
+  }
+
+  private CopyOfLeader copyOfLeader(int group, BlobPeers others) {
+    return new CopyOfLeader(group, others, copying, nodes.stores().scheduler());
+  }
+
+  /** Prevents a copy from being opened until its database was replaced. */
+  public void quarantine(int group, String why) throws IOException {
+    nodes.stores().renewal(group).quarantine(why);
+  }
+
+  /**
+   * Replaces the database of a copy that is not open by that of the leader; its log and this
+   * worker's votes are kept. Called by any thread, one at a time for each group.
+   *
+   * @return whether it succeeded; a failure is logged
+   */
+  public boolean renew(Group group, BooleanSupplier isCancelled) {
+    int id = group.id();
+    try {
+      LOGGER.info("Replacing this worker's copy of group {} by that of its leader", id);
+      copyOfLeader(id, nodes.blobPeers().apply(group))
+          .renew(nodes.stores().renewal(id), isCancelled);
+      LOGGER.info("This worker's copy of group {} was replaced", id);
+      return true;
+    } catch (IOException | RuntimeException | Error e) {
+      LOGGER.warn("This worker's copy of group {} could not be replaced yet: {}", id, e.toString());
+      return false;
+    }
+  }
+
+  /**
+   * Makes a copy that is not open the first copy of a recovered group. Its log is moved to the
+   * former copies. After a crash in between, the log is missing and this must be repeated.
+   *
+   * @param former the group before the recovery
+   * @param successor the group after the recovery
+   */
+  public void recover(Group former, Group successor) throws IOException {
+    directories.keepAside(former.id(), node.directoryOf(former.uuid()));
+    // Later terms than any before, so that an earlier leader is never taken for the present one.
+    node.beginVoting(successor.uuid(), successor.recoveries() * TERMS);
+    forget(successor.id());
+    directories.save(new CopyFile(successor, self, incarnation, false));
+  }
+
+  /** Updates the members of a group, including the one that joins. */
+  public void know(Group group) throws IOException {
+    node.introduce(group.peers());
+    group.joining().map(List::of).ifPresent(node::introduce);
+    directories.noteMembers(group);
+  }
+
+  /**
+   * Gives up a copy that is closed: the store becomes a former copy, and of the log only this
+   * worker's votes are kept.
+   */
+  public void giveUp(Group group) throws IOException {
+    directories.giveUp(group.id());
+    node.forget(group.uuid());
+    forget(group.id());
+  }
+
+  /** Deletes former copies that were kept for this long; returns whether there were any. */
+  public boolean removeFormer(Duration kept) throws IOException {
+    return directories.removeFormer(kept);
+  }
+
+  private void forget(int group) {
+    logs.remove(group);
+    lastWords.remove(group);
+  }
+}

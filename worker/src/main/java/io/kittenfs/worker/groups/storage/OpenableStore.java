@@ -1,0 +1,38 @@
+package io.kittenfs.worker.groups.storage;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.log.LogStatus;
+import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Openable;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.worker.values.StoreAccess;
+import java.io.IOException;
+
+/** A store of a worker, open or closed. Safe for use by many threads. */
+public final class OpenableStore extends Openable<Store> implements StoreAccess {
+  /** Creates a closed store. */
+  public OpenableStore(Opener<Store> opener, Scheduler scheduler) {
+    super(opener, scheduler);
+  }
+
+  /** Whether it is open but refuses writes, because its disk failed. */
+  public boolean hasFailed() {
+    return ask(Store::logStatus).filter(log -> log.role() == LogStatus.Role.STOPPED).isPresent();
+  }
+
+  @Override
+  public void with(Use<Store> use) throws IOException {
+    if (!use(use)) {
+      throw closed();
+    }
+  }
+
+  /** The refusal of a store that is not open. */
+  public static KittenException closed() {
+    return new KittenException(
+        ErrorCode.UNAVAILABLE,
+        "This worker's store is closed. Open it with POST /worker/INDEX on this worker; GET"
+            + " /getindex returns the index.");
+  }
+}

@@ -1,0 +1,99 @@
+package io.kittenfs.worker.groups.storage;
+
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.log.CommitObserver;
+import io.kittenfs.log.Fsync;
+import io.kittenfs.log.LocalLog;
+import io.kittenfs.log.LogFactory;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.transfer.StoreRenewal;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.worker.registration.WorkerClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Opens the stores of a worker.
+ *
+ * @param data the worker's directory
+ * @param engine the implementation of LevelDB
+ * @param verifyRate as {@link StoreOptions#verifyRate}
+ * @param keepDeleted how long stores of cluster keys keep deleted and replaced values; empty while
+ *     it is unknown
+ * @param areAllUpgraded whether all workers know the commands of this release
+ * @param commits counts the commits of the stores' logs
+ */
+public record StoreOpener(
+    Path data,
+    Engine engine,
+    Fsync fsync,
+    long verifyRate,
+    WorkerClock clock,
+    SpaceGuard space,
+    Supplier<Optional<Duration>> keepDeleted,
+    BooleanSupplier areAllUpgraded,
+    LogMetrics commits,
+    Scheduler scheduler,
+    RandomGenerator random) {
+  /** Opens the store of node-local keys. */
+  public Store own() throws IOException {
+    return open(data.resolve("own"), StoreOptions.ownStore(), "own");
+  }
+
+  /** The directory of a group's store. */
+  public Path place(int group) {
+    return data.resolve("cluster").resolve(Integer.toString(group));
+  }
+
+  /** Opens the store of this worker's solo group. */
+  public Store solo(int group) throws IOException {
+    return open(place(group), ofCluster(), "cluster");
+  }
+
+  /**
+   * Opens a copy of a replicated group. It refuses writes while this worker's clock is far ahead of
+   * those of the others.
+   */
+  Store copy(int group, LogFactory logs, BlobPeers peers) throws IOException {
+    return open(
+        place(group), ofCluster().upgradedWhen(areAllUpgraded), logs, clock::objection, peers);
+  }
+
+  private StoreOptions ofCluster() {
+    return StoreOptions.clusterStore().keepingDeleted(keepDeleted);
+  }
+
+  /** Replaces the database of a copy that is not open. */
+  StoreRenewal renewal(int group) {
+    return new StoreRenewal(place(group), engine, space, clock, random);
+  }
+
+  private Store open(Path directory, StoreOptions options, String log) throws IOException {
+    CommitObserver observer = commits.of(log);
+    LogFactory factory =
+        (database, machine) ->
+            new LocalLog(database, machine, fsync, log + "-log", scheduler, observer);
+    return open(directory, options, factory, Optional::empty, BlobPeers.NONE);
+  }
+
+  private Store open(
+      Path directory,
+      StoreOptions options,
+      LogFactory logs,
+      Supplier<Optional<String>> objection,
+      BlobPeers peers)
+      throws IOException {
+    StoreClock time = new StoreClock(clock, scheduler::nanoTime, objection, scheduler);
+    return Store.open(
+        directory, engine, options.verifying(verifyRate), logs, space, time, random, peers);
+  }
+}

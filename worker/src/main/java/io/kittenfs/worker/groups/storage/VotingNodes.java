@@ -1,0 +1,119 @@
+package io.kittenfs.worker.groups.storage;
+
+import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.ConsensusNode;
+import io.kittenfs.raft.ratis.RatisSettings;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts this worker's Raft node.
+ *
+ * @param host address to listen on for the other members
+ * @param port port to listen on; 0 for that of the last start, or any free one
+ * @param trustsNetwork whether the members may connect without TLS beyond loopback
+ * @param logKept maximum bytes of each log that are kept for members that are away
+ * @param tls for connections between the members, if it is turned on
+ * @param stores opens the stores of copies
+ * @param blobPeers returns the other copies of a group
+ * @param tellMaster called when this worker begins to lead a group
+ */
+public record VotingNodes(
+    String host,
+    int port,
+    boolean trustsNetwork,
+    WorkerIdentity identity,
+    long logKept,
+    ConsensusLibrary library,
+    NodeTls tls,
+    StoreOpener stores,
+    Function<Group, BlobPeers> blobPeers,
+    Runnable tellMaster) {
+  // How long a copy hears no leader before it stands for election. They suit busy machines and slow
+  // networks.
+  private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(1500);
+  private static final Duration MAX_ELECTION_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(VotingNodes.class);
+
+  /**
+   * Listens for the other members.
+   *
+   * @throws IOException when it cannot listen, or would listen beyond loopback without TLS
+   * @param self the peer ID of this worker
+   * @param logs the directory of the groups' logs
+   * @param lastPort the port of the last start; 0 when there was none
+   */
+  public ConsensusNode start(PeerId self, Path logs, int lastPort) throws IOException {
+    if (!tls.isServed() && !trustsNetwork && !InetAddress.getByName(host).isLoopbackAddress()) {
+      throw new IOException(
+          "--host "
+              + host
+              + " is open to other machines, and the connections between copies are not protected."
+              + " Give all workers --tls-cert and --tls-key, or --insecure if no one else can reach"
+              + " them");
+    }
+    if (tls.isServed() && !tls.hasOwnAuthorities()) {
+      LOGGER.warn(
+          "Anyone with a certificate that Java trusts can connect to the copies on this worker. Set"
+              + " --tls-ca to an authority of your own.");
+    }
+    if (port != 0 || lastPort == 0) {
+      return listenAt(self, logs, port);
+    }
+    try {
+      return listenAt(self, logs, lastPort);
+    } catch (IOException taken) {
+      LOGGER.info("Port {} is taken; the replicated groups use another one", lastPort);
+      return listenAt(self, logs, 0);
+    }
+  }
+
+  private ConsensusNode listenAt(PeerId self, Path logs, int at) throws IOException {
+    return library.listen(
+        new RatisSettings(
+            logs,
+            host,
+            at,
+            self,
+            MIN_ELECTION_TIMEOUT,
+            MAX_ELECTION_TIMEOUT,
+            RatisSettings.Compaction.keeping(logKept),
+            tls,
+            () -> stores.space().isFull()),
+        this::address,
+        stores.scheduler());
+  }
+
+  /**
+   * A member whose address changed is found at the new one; a peer ID that its worker has replaced
+   * is not found.
+   */
+  private Optional<InetSocketAddress> address(PeerId peer) {
+    return identity
+        .view()
+        .member(peer.worker())
+        .filter(member -> !member.removed())
+        .flatMap(member -> address(member, peer));
+  }
+
+  private static Optional<InetSocketAddress> address(Member member, PeerId peer) {
+    return member
+        .voting()
+        .filter(vote -> vote.peer().equals(peer))
+        .map(vote -> new InetSocketAddress(NodeUrl.parse(member.url()).host(), vote.port()));
+  }
+}

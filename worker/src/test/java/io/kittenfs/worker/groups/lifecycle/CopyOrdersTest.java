@@ -1,0 +1,140 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.raft.ConsensusNode;
+import io.kittenfs.raft.ratis.RatisNode;
+import io.kittenfs.raft.ratis.RatisSettings;
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
+import io.kittenfs.wire.GroupOrder;
+import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.storage.CopyDirectories;
+import io.kittenfs.worker.groups.storage.CopyFile;
+import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import io.kittenfs.worker.values.BodyRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How a worker carries out orders to begin a copy, including late ones. */
+class CopyOrdersTest {
+  private static final PeerId SELF = new PeerId(0, "0000000a");
+  private static final Group BEFORE =
+      Group.replicated(
+          65_536,
+          new UUID(0, 1),
+          List.of(SELF, new PeerId(1, "0000000b"), new PeerId(2, "0000000c")),
+          0);
+  private static final Group ONCE = BEFORE.recovered(new UUID(0, 2), SELF);
+  private static final Group TWICE = ONCE.recovered(new UUID(0, 3), SELF);
+
+  @TempDir private Path data;
+  private final Map<Integer, Copy> replicas = new TreeMap<>();
+  private ConsensusNode node;
+  private CopyOrders orders;
+
+  @BeforeEach
+  void start() throws IOException {
+    WorkerIdentity identity =
+        WorkerIdentity.start(data, "native", InstantSource.system(), UUID::randomUUID);
+    node =
+        new RatisNode(
+            new RatisSettings(
+                data.resolve("raft"),
+                "127.0.0.1",
+                0,
+                SELF,
+                Duration.ofMillis(1500),
+                Duration.ofSeconds(2),
+                RatisSettings.Compaction.USUAL,
+                new NodeTls(TlsFiles.NONE),
+                () -> false),
+            peer -> Optional.empty(),
+            new SystemScheduler());
+    CopyDirectories directories =
+        new CopyDirectories(data, group -> data.resolve("copy-" + group), InstantSource.system());
+    orders =
+        new CopyOrders(
+            identity,
+            new LocalCopies(directories, node, null, new Member.Vote(SELF, node.port(), 1)),
+            replicas,
+            CopyOrdersTest::closed,
+            new SpaceForCopies(() -> 0, () -> 0, 0),
+            System::nanoTime,
+            () -> {});
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    node.close();
+  }
+
+  private static Copy closed(Group group) {
+    return new Copy(
+        group,
+        () -> {
+          throw new AssertionError("opened");
+        },
+        BodyRules.withImports(1, Optional.empty()).withoutImports(),
+        Optional::empty,
+        new SystemScheduler());
+  }
+
+  private void begin(Group group) {
+    orders.follow(List.of(new GroupOrder(group, true, null, null, null)));
+  }
+
+  private Group copy() throws IOException {
+    return CopyFile.load(data.resolve("copy-65536")).orElseThrow().group();
+  }
+
+  @Test
+  void aNewGroupIsBegunEmpty() throws IOException {
+    begin(BEFORE);
+    assertThat(copy()).isEqualTo(BEFORE);
+  }
+
+  @Test
+  void aRecoveredGroupGoesOnWithTheCopyOfTheFormerAndNeverGoesBack() throws IOException {
+    begin(BEFORE);
+    Path record = Files.createFile(data.resolve("copy-65536/record"));
+    await()
+        .until(
+            () -> {
+              begin(TWICE);
+              return copy().equals(TWICE);
+            });
+    assertThat(replicas.get(65_536).group()).isEqualTo(TWICE);
+
+    begin(ONCE);
+    assertThat(replicas.get(65_536).isLeaving()).isFalse();
+    assertThat(copy()).isEqualTo(TWICE);
+    assertThat(record).exists();
+  }
+
+  /** The data to be recovered is not here, and an empty copy would replace it. */
+  @Test
+  void aRecoveredGroupIsNotBegunWithNothing() {
+    begin(ONCE);
+    assertThat(replicas).isEmpty();
+    assertThat(data.resolve("copy-65536")).doesNotExist();
+  }
+}

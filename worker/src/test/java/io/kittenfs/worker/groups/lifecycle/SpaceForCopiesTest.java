@@ -1,0 +1,89 @@
+package io.kittenfs.worker.groups.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** Copies close when less than half of --min-free is free, and open again at three quarters. */
+class SpaceForCopiesTest {
+  private static final long MIN_FREE = 400 << 20;
+
+  private final AtomicLong free = new AtomicLong(MIN_FREE);
+  private final SpaceForCopies space = new SpaceForCopies(free::get, () -> 0, MIN_FREE);
+
+  private void assertUnchangedAt(long bytes) {
+    boolean before = space.isEnough();
+    free.set(bytes);
+    assertThat(space.look(() -> false)).as("changed").isFalse();
+    assertThat(space.isEnough()).isEqualTo(before);
+  }
+
+  private void assertChangedAt(long bytes) {
+    boolean before = space.isEnough();
+    free.set(bytes);
+    assertThat(space.look(() -> false)).as("changed").isTrue();
+    assertThat(space.isEnough()).isNotEqualTo(before);
+  }
+
+  @Test
+  void thereIsAGapBetweenTooLittleAndEnoughAgain() {
+    assertThat(space.isEnough()).isTrue();
+    assertUnchangedAt(MIN_FREE);
+    assertUnchangedAt(MIN_FREE / 2);
+    assertChangedAt(MIN_FREE / 2 - 1);
+    assertUnchangedAt(0);
+    assertUnchangedAt(MIN_FREE / 4 * 3 - 1);
+    assertChangedAt(MIN_FREE / 4 * 3);
+    assertUnchangedAt(MIN_FREE / 2);
+  }
+
+  @Test
+  void itSaysHowMuchIsFreeAndHowMuchIsNeeded() {
+    assertThat(space.problem()).isEmpty();
+    assertChangedAt(199 << 20);
+    assertThat(space.problem())
+        .hasValueSatisfying(
+            text -> assertThat(text).contains("199 MiB", "--min-free", "400 MiB", "300 MiB"));
+    assertUnchangedAt(7 << 20);
+    assertThat(space.problem()).hasValueSatisfying(text -> assertThat(text).contains("7 MiB"));
+    assertChangedAt(MIN_FREE);
+    assertThat(space.problem()).isEmpty();
+  }
+
+  @Test
+  void whatNobodyNeedsGoesBeforeCopiesStop() {
+    free.set(MIN_FREE);
+    assertThat(
+            space.look(
+                () -> {
+                  throw new AssertionError("there is enough");
+                }))
+        .isFalse();
+    free.set(0);
+    assertThat(
+            space.look(
+                () -> {
+                  free.set(MIN_FREE);
+                  return true;
+                }))
+        .isFalse();
+    assertThat(space.isEnough()).isTrue();
+  }
+
+  @Test
+  void withoutAFloorThereIsAlwaysEnough() {
+    SpaceForCopies always = new SpaceForCopies(() -> 0, () -> 0, 0);
+    assertThat(always.look(() -> false)).isFalse();
+    assertThat(always.isEnough()).isTrue();
+  }
+
+  @Test
+  void copiesWithDeadRowsStayOpenDownToAQuarter() {
+    SpaceForCopies reclaiming = new SpaceForCopies(free::get, () -> MIN_FREE, MIN_FREE);
+    free.set(MIN_FREE / 4);
+    assertThat(reclaiming.look(() -> false)).isFalse();
+    free.decrementAndGet();
+    assertThat(reclaiming.look(() -> false)).isTrue();
+  }
+}

@@ -1,0 +1,56 @@
+package io.kittenfs.worker.groups.storage;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kittenfs.log.Fsync;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Copies need TLS or {@code --insecure} beyond loopback, because the cluster's secret does not
+ * protect their connections.
+ */
+class CopiesBeyondLoopbackTest {
+  @AutoClose private final NodeTls inClear = new NodeTls(TlsFiles.NONE);
+
+  private VotingNodes nodes(boolean trustsNetwork) {
+    return new VotingNodes(
+        "0.0.0.0",
+        0,
+        trustsNetwork,
+        null,
+        1 << 30,
+        ConsensusLibrary.RATIS,
+        inClear,
+        new StoreOpener(
+            null,
+            null,
+            Fsync.OFF,
+            0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new SystemScheduler(),
+            new Random()),
+        group -> BlobPeers.NONE,
+        () -> {});
+  }
+
+  @Test
+  void needCertificatesOrAWordThatNobodyElseIsThere(@TempDir Path logs) throws IOException {
+    PeerId self = PeerId.random(0, new Random());
+    assertThatThrownBy(() -> nodes(false).start(self, logs, 0)).hasMessageContaining("--tls-cert");
+    nodes(true).start(self, logs, 0).close();
+  }
+}
