@@ -1,5 +1,19 @@
 package io.kittenfs.app;
 
+import io.kittenfs.app.background.Demo;
+import io.kittenfs.app.background.Down;
+import io.kittenfs.app.background.Up;
+import io.kittenfs.app.backup.Backup;
+import io.kittenfs.app.backup.Restore;
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.Ls;
+import io.kittenfs.app.client.Rm;
+import io.kittenfs.app.client.Share;
+import io.kittenfs.app.client.Status;
+import io.kittenfs.app.client.Undo;
+import io.kittenfs.app.cp.Cp;
+import io.kittenfs.app.home.Certificate;
+import io.kittenfs.app.serve.Serve;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;

@@ -1,5 +1,8 @@
 package io.kittenfs.app;
 
+import io.kittenfs.app.background.Background;
+import io.kittenfs.app.background.BackgroundNode;
+import io.kittenfs.app.background.BackgroundOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

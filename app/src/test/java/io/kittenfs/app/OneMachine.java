@@ -3,6 +3,7 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.app.serve.ProcessNodes;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
@@ -18,14 +19,14 @@ import java.time.InstantSource;
 import java.util.Map;
 
 /** A cluster in this process, on which commands can be run. */
-final class OneMachine implements Closeable {
+public final class OneMachine implements Closeable {
   private final int port = LeasedPorts.next();
   private final RawClient client = new RawClient(port);
   private final ProcessNodes nodes = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
   private StringWriter out = new StringWriter();
   private StringWriter messages = new StringWriter();
 
-  OneMachine(Path data) throws IOException {
+  public OneMachine(Path data) throws IOException {
     Map<String, String> environment = Map.of();
     MasterServer master =
         nodes.startMaster(
@@ -39,7 +40,7 @@ final class OneMachine implements Closeable {
   }
 
   /** Runs a command and returns its exit code. */
-  int run(String... arguments) {
+  public int run(String... arguments) {
     out = new StringWriter();
     messages = new StringWriter();
     return Main.commandLine(Map.of("KITTEN_URL", "http://localhost:" + port))
@@ -54,29 +55,29 @@ final class OneMachine implements Closeable {
   }
 
   /** Standard error of the last command. */
-  String messages() {
+  public String messages() {
     return messages.toString();
   }
 
-  RawClient client() {
+  public RawClient client() {
     return client;
   }
 
-  static String encoded(String key) {
+  public static String encoded(String key) {
     return URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  void put(String key, String value, String... headers) {
+  public void put(String key, String value, String... headers) {
     assertThat(client.sendText("PUT", "/kv?key=" + encoded(key), value, headers).status())
         .isBetween(200, 201);
   }
 
-  String get(String key) {
+  public String get(String key) {
     return client.send("GET", "/kv?key=" + encoded(key)).text();
   }
 
   /** Deletes all keys for good. */
-  void clear() {
+  public void clear() {
     assertThat(client.send("DELETE", "/kv?prefix=&exact&forever").status()).isEqualTo(200);
   }
 

@@ -15,10 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The allowed dependencies between the packages of a module, as stated in their package-info. Names
- * of packages omit {@code io.kittenfs}.
- */
+/** The allowed dependencies between the packages. Names of packages omit {@code io.kittenfs}. */
 final class PackageArrows {
   private static final String ROOT = "io.kittenfs.";
 

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 
-/** The arrows between packages, as each package's package-info states them. */
+/** Which packages and libraries each package may use. */
 class PackageArrowsTest {
   private static final JavaClasses CLASSES = PackageArrows.classesOf("io.kittenfs");
 
@@ -302,25 +302,56 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
+        .from("app.home", "cli", "files", "model")
         .from(
-            "app",
-            "master",
-            "master.membership",
-            "worker",
-            "worker.groups.storage",
-            "launch",
-            "kv",
-            "machine",
+            "app.client",
+            "app.home",
             "cli",
-            "cluster",
-            "http.server",
             "http.request",
-            "http",
             "tls",
             "files",
             "wire",
             "model",
             "error")
+        .from(
+            "app.background",
+            "app.client",
+            "app.home",
+            "master",
+            "http.server",
+            "http",
+            "files",
+            "model",
+            "error")
+        .from("app.backup", "app.client", "files", "model", "error")
+        .from("app.cp", "app.client", "model", "error")
+        .from(
+            "app.serve",
+            "app.client",
+            "app.home",
+            "master",
+            "master.membership",
+            "worker",
+            "worker.groups.storage",
+            "kv",
+            "machine",
+            "cli",
+            "cluster",
+            "files",
+            "model",
+            "error")
+        .from(
+            "app",
+            "app.serve",
+            "app.cp",
+            "app.backup",
+            "app.background",
+            "app.client",
+            "app.home",
+            "master",
+            "worker",
+            "launch",
+            "cli")
         .check(CLASSES);
   }
 
@@ -371,7 +402,7 @@ class PackageArrowsTest {
   void onlyTheSchedulerCreatesThreads() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app")
+        .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app..")
         .and()
         .haveNameNotMatching(".*\\.(RequestThread|JettyConnections|NodeProcess|SlowAnswer).*")
         .should()
@@ -390,7 +421,7 @@ class PackageArrowsTest {
         .that()
         .resideOutsideOfPackages(
             "io.kittenfs.tasks",
-            "io.kittenfs.app",
+            "io.kittenfs.app..",
             "io.kittenfs.http.server",
             "io.kittenfs.raft.ratis")
         .and()

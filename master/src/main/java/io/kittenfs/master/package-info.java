@@ -1,5 +1,2 @@
-/**
- * The master: routes, heartbeats, events, start and stop. Uses everything of common, {@code
- * membership}, {@code rebalance}, {@code registry} and {@code plan}.
- */
+/** The master: routes, heartbeats, events, start and stop. */
 package io.kittenfs.master;

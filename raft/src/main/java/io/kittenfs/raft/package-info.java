@@ -1,7 +1,6 @@
 /**
  * The log of a replicated group: commands in batches on which a majority of its members agrees, and
- * the lease that lets its leader answer reads. {@code RaftLimits} has the times and sizes. Uses
- * {@code log}, {@code leveldb}, {@code model}, {@code tasks} and {@code error}; reaches agreement
- * only through the port {@link io.kittenfs.raft.Consensus}.
+ * the lease that lets its leader answer reads. {@code RaftLimits} has the times and sizes. Reaches
+ * agreement only through the port {@link io.kittenfs.raft.Consensus}.
  */
 package io.kittenfs.raft;

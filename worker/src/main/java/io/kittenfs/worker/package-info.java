@@ -1,5 +1,2 @@
-/**
- * The worker: its wiring, its routes and its command line. Uses {@code groups}, {@code values},
- * {@code registration}, {@code moves} and the common modules.
- */
+/** The worker: its wiring, its routes and its command line. */
 package io.kittenfs.worker;

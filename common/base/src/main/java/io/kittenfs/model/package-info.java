@@ -1,5 +1,5 @@
 /**
  * The terms that all nodes share, as immutable values: keys, slots, groups, members, addresses. No
- * I/O. Uses {@code error}.
+ * I/O.
  */
 package io.kittenfs.model;

@@ -1,5 +1,4 @@
 /**
  * Time and threads: the scheduler of a node, queues of tasks, jobs that repeat, and ways to wait.
- * Uses {@code error}.
  */
 package io.kittenfs.tasks;

@@ -1,5 +1,5 @@
 /**
  * The TLS certificate of a node and the authorities that it trusts, from files that may change
- * while it runs. Uses {@code files}, {@code tasks} and {@code error}.
+ * while it runs.
  */
 package io.kittenfs.tls;

@@ -1,5 +1,5 @@
 /**
  * The messages between nodes: heartbeats, reports, views, pages and problems, as plain records with
- * their JSON format. Uses {@code model} and {@code error}.
+ * their JSON format.
  */
 package io.kittenfs.wire;

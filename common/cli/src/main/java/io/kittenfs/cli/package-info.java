@@ -1,6 +1,2 @@
-/**
- * The command line of both nodes: flags, sizes, environment, version. Uses {@code http.server},
- * {@code tls}, {@code leveldb}, {@code log}, {@code files}, {@code model} and {@code error} for
- * what flags set.
- */
+/** The command line of both nodes: flags, sizes, environment, version. */
 package io.kittenfs.cli;

@@ -1,6 +1,5 @@
 /**
  * What a master or worker gets from the machine that it runs on: time, threads, randomness, network
- * and databases. Uses {@code client}, {@code http.server}, {@code leveldb}, {@code tasks} and
- * {@code tls}.
+ * and databases.
  */
 package io.kittenfs.machine;

@@ -1,6 +1,5 @@
 /**
  * Routes requests to the leader of the group that owns a key, in this process or elsewhere, until
- * it answers. Uses {@code keys}, {@code client}, {@code http.request}, {@code wire}, {@code model},
- * {@code tasks} and {@code error}.
+ * it answers.
  */
 package io.kittenfs.cluster;

@@ -1,5 +1,5 @@
 /**
- * The keys of the cluster as code uses them, wherever they are stored. Uses {@code http.request},
- * {@code wire}, {@code model} and {@code error}; knows neither a store nor another node.
+ * The keys of the cluster as code uses them, wherever they are stored. Knows neither a store nor
+ * another node.
  */
 package io.kittenfs.keys;

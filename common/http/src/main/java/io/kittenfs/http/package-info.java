@@ -1,5 +1,2 @@
-/**
- * What a route sees of HTTP: request and response, query, JSON, problems. Uses {@code wire}, {@code
- * model} and {@code error}; knows no store.
- */
+/** What a route sees of HTTP: request and response, query, JSON, problems. Knows no store. */
 package io.kittenfs.http;

@@ -1,5 +1,5 @@
 /**
  * The only package that uses LevelDB: takes plain changes, returns rows and views. Independent of
- * {@code log}. Uses {@code files}, {@code tasks} and {@code error}.
+ * {@code log}.
  */
 package io.kittenfs.leveldb;

@@ -1,5 +1,5 @@
 /**
  * Commands, the state machine contract and the logs that order and persist commands. Independent of
- * HTTP and of any particular state machine. Uses {@code leveldb}, {@code tasks} and {@code error}.
+ * HTTP and of any particular state machine.
  */
 package io.kittenfs.log;

@@ -2,7 +2,7 @@ package io.kittenfs.e2e.dev;
 
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.app.ProcessNodes;
+import io.kittenfs.app.serve.ProcessNodes;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;

@@ -1,7 +1,6 @@
 /**
  * The workers that the master knows: registration with probes and grace period, heartbeats and when
- * a worker is down ({@code Liveness}), saved figures, and all of these as facts of one time. Uses
- * {@code registry}, {@code client}, {@code wire}, {@code model}, {@code tasks} and {@code error};
- * knows no routes, and only those moves that workers report.
+ * a worker is down ({@code Liveness}), saved figures, and all of these as facts of one time. Knows
+ * no routes, and only those moves that workers report.
  */
 package io.kittenfs.master.membership;

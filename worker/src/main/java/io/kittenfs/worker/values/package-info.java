@@ -1,5 +1,2 @@
-/**
- * Answers requests about the values of one store. Uses {@code kv}, {@code http}, {@code store},
- * {@code model} and {@code error}.
- */
+/** Answers requests about the values of one store. */
 package io.kittenfs.worker.values;

@@ -1,5 +1,2 @@
-/**
- * Access control: identifies the senders of requests, and checks their rights. Uses {@code http},
- * {@code http.request}, {@code model} and {@code error}.
- */
+/** Access control: identifies the senders of requests, and checks their rights. */
 package io.kittenfs.http.access;

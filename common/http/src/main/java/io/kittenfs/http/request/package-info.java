@@ -1,5 +1,2 @@
-/**
- * Parts of requests: keys in paths, fields, ranges, entity tags, encodings. Uses {@code http},
- * {@code model} and {@code error}.
- */
+/** Parts of requests: keys in paths, fields, ranges, entity tags, encodings. */
 package io.kittenfs.http.request;

@@ -1,5 +1,2 @@
-/**
- * The commands that change a store, with their encoding. Uses {@code store.record}, {@code log}
- * (its interfaces only), {@code model} and {@code error}.
- */
+/** The commands that change a store, with their encoding. */
 package io.kittenfs.store.command;

@@ -1,5 +1,2 @@
-/**
- * The rows of a store: their keys, their formats and their meaning. Uses {@code leveldb} for views,
- * {@code model} and {@code error}.
- */
+/** The rows of a store: their keys, their formats and their meaning. */
 package io.kittenfs.store.record;

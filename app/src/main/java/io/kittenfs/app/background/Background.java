@@ -1,0 +1,330 @@
+package io.kittenfs.app.background;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Stopwatch;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.app.home.NodeFlags;
+import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.files.TextFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Starts and stops the nodes of one home, each as a process that outlives this one. */
+public final class Background {
+  static final Duration LOOK = Duration.ofMillis(50);
+
+  private static final Pattern PID_FILE = Pattern.compile("(master|worker)-([0-9]{1,5})\\.pid");
+  private static final int LAST_LINES = 20;
+
+  private final Home home;
+  private final Duration patience;
+  private final Map<String, String> environment;
+  private final PrintWriter out;
+
+  /**
+   * Creates the directories of the home that are missing.
+   *
+   * @param patience how long a node may take to start or stop
+   * @param environment of this process and its nodes
+   * @param out reports what happens
+   */
+  Background(Home home, Duration patience, Map<String, String> environment, PrintWriter out)
+      throws IOException {
+    this.home = home;
+    this.patience = patience;
+    this.environment = environment;
+    this.out = out;
+    for (Path directory : List.of(home.run(), home.logs(), home.imports(), home.data())) {
+      Files.createDirectories(directory);
+    }
+  }
+
+  Home home() {
+    return home;
+  }
+
+  Duration patience() {
+    return patience;
+  }
+
+  public PrintWriter out() {
+    return out;
+  }
+
+  public BackgroundNode node(String role, int port) {
+    return new BackgroundNode(home, role, port);
+  }
+
+  /** The URL of a node on this machine. */
+  public String url(int port) {
+    return home.url("127.0.0.1", port);
+  }
+
+  /** URL of the master in this home, if the worker has joined a cluster before. */
+  public Optional<String> earlierMaster(BackgroundNode worker) throws IOException {
+    Path identity = worker.data().resolve("identity.json");
+    List<Home.Node> masters = home.masters(0);
+    boolean hasMaster = masters.size() == 1 && masters.get(0).port() > 0;
+    return hasMaster
+            && Files.exists(identity)
+            && new ObjectMapper().readTree(identity.toFile()).path("index").isInt()
+        ? Optional.of(url(masters.get(0).port()))
+        : Optional.empty();
+  }
+
+  /** A client with all rights for a node on this machine. */
+  RemoteKeys client(String url) throws IOException {
+    return RemoteKeys.withAllRights(home, url);
+  }
+
+  /** Whether a node answers at this URL. */
+  public boolean isReady(String url) throws IOException {
+    return isReady(client(url), false);
+  }
+
+  /** A shell command that runs this program for this home. */
+  String command(String words) throws IOException {
+    Path usual = Home.usual(environment);
+    boolean isUsual = Files.exists(usual) && Files.isSameFile(usual, home.directory());
+    String place = isUsual ? "" : " --home " + ThisProgram.quoted(home.directory());
+    return ThisProgram.name() + " " + words + place;
+  }
+
+  /** Fails if nodes run: they could not communicate with new nodes that have this protection. */
+  void refuseRunningNodes(String protection) throws IOException {
+    if (!running().isEmpty()) {
+      throw new Refusal(
+          "The nodes in %s run without %s. Stop them first: %s"
+              .formatted(home.directory(), protection, command("down")));
+    }
+  }
+
+  /** Fails if another program uses the port of a node that does not run yet. */
+  public void refuseTakenPort(BackgroundNode node) throws IOException {
+    if (node.process().isPresent() || !node.isPortTaken()) {
+      return;
+    }
+    throw new Refusal(
+        """
+        Port %d is in use by %s, so the %s was not started.
+        Stop it, or choose another port (for kittenfs up: KITTEN_BASE_PORT=%d)."""
+            .formatted(
+                node.port(),
+                node.homeOnItsPort()
+                    .map(other -> "a node of another cluster, KITTEN_HOME=" + other)
+                    .orElse("another program"),
+                node.role(),
+                node.port() < 60_000 ? node.port() + 1_000 : 3_000));
+  }
+
+  /** Starts a node unless it is running, and waits until it is ready. */
+  void start(BackgroundNode node, String... flags) throws IOException {
+    launch(node, flags);
+    awaitReady(node, List.of(flags).stream().anyMatch(flag -> flag.startsWith("--master=")));
+  }
+
+  /** Starts a node unless it is running. */
+  public void launch(BackgroundNode node, String... flags) throws IOException {
+    Optional<ProcessHandle> running = node.process();
+    if (running.isPresent()) {
+      boolean isOld =
+          running.get().info().startInstant().filter(ThisProgram::isNewerThan).isPresent();
+      out.printf(
+          "%s on %s is running already (pid %d)%s%n",
+          node.role(),
+          url(node.port()),
+          running.get().pid(),
+          isOld ? ", from an older build: restart it to update it" : "");
+      return;
+    }
+    refuseTakenPort(node);
+    if (Files.exists(node.log())) {
+      Path earlier = node.log().resolveSibling(node.log().getFileName() + ".1");
+      Files.move(node.log(), earlier, StandardCopyOption.REPLACE_EXISTING);
+    }
+    Process process =
+        ThisProgram.inBackground(environment, node.mark(), arguments(node, flags))
+            .redirectErrorStream(true)
+            .redirectOutput(node.log().toFile())
+            .start();
+    process.getOutputStream().close();
+    Files.write(node.pidFile(), (process.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** The arguments that make this program run the node. */
+  public String[] arguments(BackgroundNode node, String... flags) {
+    List<String> own = new ArrayList<>(Arrays.asList(flags));
+    if (node.role().equals("worker")) {
+      own.add("--import-dir=" + home.imports());
+    }
+    List<String> all = new ArrayList<>(List.of(node.role()));
+    all.addAll(
+        Arrays.asList(
+            NodeFlags.plain(home, "127.0.0.1")
+                .with(new Home.Node(node.data(), node.port()), own.toArray(String[]::new))));
+    return all.toArray(String[]::new);
+  }
+
+  /**
+   * Waits until a node answers.
+   *
+   * @param joins whether the node also needs an index from its master
+   */
+  public void awaitReady(BackgroundNode node, boolean joins) throws IOException {
+    RemoteKeys client = client(url(node.port()));
+    Stopwatch waited = Stopwatch.createStarted();
+    while (!isReady(client, joins)) {
+      if (isGone(node)) {
+        throw ended(node);
+      }
+      if (waited.elapsed().compareTo(patience) >= 0) {
+        throw new Refusal(
+            "The %s was not ready after %d seconds.%s"
+                .formatted(node, patience.toSeconds(), lastLines(node)));
+      }
+      Uninterruptibles.sleepUninterruptibly(LOOK);
+    }
+    // Another program may have taken the port in between and be the one that answers.
+    if (isGone(node)) {
+      throw ended(node);
+    }
+    out.printf(
+        "%s on %s is ready (pid %s, log %s)%n",
+        node.role(), url(node.port()), TextFile.read(node.pidFile()).strip(), node.log());
+  }
+
+  /** Whether a node answers and, if it joins a cluster, has its index. */
+  private static boolean isReady(RemoteKeys client, boolean joins) throws IOException {
+    try {
+      client.ask("/health");
+      return !joins || client.ask("/getindex").isInt();
+    } catch (Refusal notYet) {
+      return false;
+    }
+  }
+
+  /** Whether a node does not run. A process has no command line while it begins. */
+  private static boolean isGone(BackgroundNode node) throws IOException {
+    if (node.process().isPresent()) {
+      return false;
+    }
+    Uninterruptibles.sleepUninterruptibly(LOOK);
+    return node.process().isEmpty();
+  }
+
+  private static Refusal ended(BackgroundNode node) throws IOException {
+    Files.deleteIfExists(node.pidFile());
+    return new Refusal("The " + node + " ended before it was ready." + lastLines(node));
+  }
+
+  private static String lastLines(BackgroundNode node) {
+    try {
+      List<String> lines = TextFile.read(node.log()).lines().toList();
+      return "\nThe last lines of "
+          + node.log()
+          + ":\n  | "
+          + String.join(
+              "\n  | ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+    } catch (IOException noLog) {
+      return "";
+    }
+  }
+
+  /** The nodes that run in the background, workers first. */
+  List<BackgroundNode> running() throws IOException {
+    List<BackgroundNode> running = new ArrayList<>();
+    try (Stream<Path> files = Files.list(home.run())) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Matcher name = PID_FILE.matcher(file.getFileName().toString());
+        if (name.matches()) {
+          BackgroundNode node = node(name.group(1), Integer.parseInt(name.group(2)));
+          if (isGone(node)) {
+            Files.deleteIfExists(file);
+          } else {
+            running.add(node);
+          }
+        }
+      }
+    }
+    return running;
+  }
+
+  /**
+   * Stops running nodes, first the workers. These stop at the same time, because each waits until
+   * others lead its groups.
+   */
+  void stop(List<BackgroundNode> nodes) throws IOException {
+    for (String role : List.of("worker", "master")) {
+      Map<BackgroundNode, ProcessHandle> stopping = new LinkedHashMap<>();
+      for (BackgroundNode node : nodes) {
+        Optional<ProcessHandle> running = node.process();
+        // Otherwise it ended by itself meanwhile.
+        if (node.role().equals(role) && running.isPresent()) {
+          stopping.put(node, running.get());
+          beginToStop(node, running.get());
+        }
+      }
+      for (Map.Entry<BackgroundNode, ProcessHandle> node : stopping.entrySet()) {
+        awaitStop(node.getKey(), node.getValue());
+      }
+    }
+  }
+
+  private void beginToStop(BackgroundNode node, ProcessHandle process) throws IOException {
+    if (!process.supportsNormalTermination()) {
+      // Windows can only kill a process. With its store closed, the node answers what it has begun.
+      close(node);
+    }
+    process.destroy();
+  }
+
+  /** Kills a node that takes too long. */
+  private void awaitStop(BackgroundNode node, ProcessHandle process) throws IOException {
+    if (!hasEnded(node)) {
+      out.printf("The %s did not stop in %d seconds: killing it%n", node, patience.toSeconds());
+      process.destroyForcibly();
+      hasEnded(node);
+    }
+    Files.deleteIfExists(node.pidFile());
+    out.printf("stopped the %s (pid %d)%n", node, process.pid());
+  }
+
+  private void close(BackgroundNode node) throws IOException {
+    RemoteKeys client = client(url(node.port()));
+    try {
+      client.ask("POST", client.url("/close"));
+    } catch (Refusal killedAnyway) {
+      out.printf("The %s could not close its store: %s%n", node, killedAnyway.getMessage());
+    }
+  }
+
+  /**
+   * Waits for the end of a node. An ended process may stay listed for seconds, but without its
+   * command line.
+   */
+  private boolean hasEnded(BackgroundNode node) throws IOException {
+    Stopwatch waited = Stopwatch.createStarted();
+    while (node.process().isPresent() && waited.elapsed().compareTo(patience) < 0) {
+      Uninterruptibles.sleepUninterruptibly(LOOK);
+    }
+    return node.process().isEmpty();
+  }
+}

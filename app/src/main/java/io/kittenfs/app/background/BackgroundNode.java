@@ -1,0 +1,105 @@
+package io.kittenfs.app.background;
+
+import com.google.common.net.InetAddresses;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.files.TextFile;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A node that runs as a separate process, which outlives the command that started it. A file holds
+ * the process ID.
+ *
+ * @param role master or worker
+ */
+public record BackgroundNode(Home home, String role, int port) {
+  private static final int TIMEOUT_MILLIS = 1_000;
+
+  Path data() {
+    return home.data().resolve(name());
+  }
+
+  Path log() {
+    return home.logs().resolve(name() + ".log");
+  }
+
+  Path pidFile() {
+    return home.run().resolve(name() + ".pid");
+  }
+
+  /** The option of Java by which its process is recognized. */
+  String mark() {
+    return "-Dkittenfs.node=" + data();
+  }
+
+  private String name() {
+    return role + "-" + port;
+  }
+
+  /** Such as "worker on port 3001". */
+  @Override
+  public String toString() {
+    return role + " on port " + port;
+  }
+
+  /** The process of the node, if it runs in the background. */
+  Optional<ProcessHandle> process() throws IOException {
+    if (!Files.exists(pidFile())) {
+      return Optional.empty();
+    }
+    // The scripts for Windows of earlier versions added the time of the start.
+    Matcher pid =
+        Pattern.compile("([0-9]{1,18})( [0-9]+)?").matcher(TextFile.read(pidFile()).strip());
+    if (!pid.matches()) {
+      return Optional.empty();
+    }
+    Instant written = Files.getLastModifiedTime(pidFile()).toInstant();
+    return ProcessHandle.of(Long.parseLong(pid.group(1)))
+        .filter(ThisProgram.IS_ON_WINDOWS ? it -> isAsOldAs(written, it) : this::isThisNode);
+  }
+
+  /**
+   * Process IDs are reused, but only after the node has ended. For Windows, where command lines are
+   * invisible.
+   */
+  private static boolean isAsOldAs(Instant pidFile, ProcessHandle process) {
+    return process.info().startInstant().filter(start -> !start.isAfter(pidFile)).isPresent();
+  }
+
+  /** Process IDs are reused, so the command line must also be that of this node. */
+  private boolean isThisNode(ProcessHandle process) {
+    String line = process.info().commandLine().orElse("") + " ";
+    // Scripts of earlier versions gave the directory alone.
+    return line.contains(" " + mark() + " ") || line.contains(" --data " + data() + " ");
+  }
+
+  /** Whether any program on this machine listens on the port of the node. */
+  boolean isPortTaken() {
+    try (Socket socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(InetAddresses.forString("127.0.0.1"), port), TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException nobody) {
+      return false;
+    }
+  }
+
+  /** The {@code KITTEN_HOME} of another node that uses the port. */
+  Optional<String> homeOnItsPort() {
+    Pattern other =
+        Pattern.compile(" (?:-Dkittenfs.node=|--data )(.*?)/data/(?:master|worker)-" + port + " ");
+    return ProcessHandle.allProcesses()
+        .map(process -> other.matcher(process.info().commandLine().orElse("") + " "))
+        .filter(Matcher::find)
+        .map(found -> found.group(1))
+        .findAny();
+  }
+}

@@ -1,0 +1,60 @@
+package io.kittenfs.app.background;
+
+import io.kittenfs.app.home.Home;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Options of nodes in the background: where they keep files, and a time limit. */
+public final class BackgroundOptions {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  @Option(
+      names = "--home",
+      paramLabel = "DIR",
+      description =
+          "Directory for data, logs and process IDs: ~/.kittenfs by default. [KITTEN_HOME]")
+  private Path directory;
+
+  @Option(
+      names = "--cluster-secret-file",
+      paramLabel = "FILE",
+      description =
+          "File with the secret of the cluster: cluster-secret in the home by default."
+              + " [KITTEN_CLUSTER_SECRET_FILE]")
+  private Path secret;
+
+  @Option(
+      names = "--patience",
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description = "How long a node may take to start or stop: 60 by default. [KITTEN_PATIENCE]")
+  private int patience;
+
+  /** Refuses a number of copies that no cluster keeps; null leaves it to the master. */
+  public void checkReplicas(Integer replicas) {
+    if (replicas != null && replicas != 1 && replicas != 3) {
+      throw new ParameterException(
+          command.commandLine(),
+          "A cluster keeps 1 or 3 copies of each value, not " + replicas + ".");
+    }
+  }
+
+  /** The nodes of the home. */
+  public Background background(Map<String, String> environment) throws IOException {
+    // Running nodes are found by this path, so it must always have the same form.
+    Path path =
+        Files.createDirectories(directory == null ? Home.usual(environment) : directory)
+            .toRealPath();
+    Home home = secret == null ? new Home(path) : new Home(path, secret.toAbsolutePath());
+    return new Background(
+        home, Duration.ofSeconds(patience), environment, command.commandLine().getOut());
+  }
+}

@@ -1,0 +1,143 @@
+package io.kittenfs.app.background;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Stopwatch;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.RemoteKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import okhttp3.HttpUrl;
+
+/** The workers that run in the background on this machine, and their master. */
+final class LocalCluster {
+  /** Number of workers that start at the same time: more would only slow each other down. */
+  private static final int AT_ONCE = 8;
+
+  private static final Duration REPORT = Duration.ofSeconds(2);
+
+  private final Background background;
+  private final String master;
+  private final RemoteKeys cluster;
+
+  /**
+   * @param master URL of a running master
+   */
+  LocalCluster(Background background, String master) throws IOException {
+    this.background = background;
+    this.master = master;
+    this.cluster = background.client(master);
+  }
+
+  /** Ports of the cluster's workers on this machine, except those that run in the foreground. */
+  List<Integer> ports() throws IOException {
+    List<Integer> ports = new ArrayList<>();
+    for (JsonNode worker : cluster.ask("/workers")) {
+      HttpUrl url = HttpUrl.get(worker.path("url").asText());
+      BackgroundNode node = background.node("worker", url.port());
+      if (url.host().equals("127.0.0.1")
+          && Files.exists(node.data())
+          && (node.process().isPresent() || !node.isPortTaken())) {
+        ports.add(url.port());
+      }
+    }
+    ports.sort(Comparator.naturalOrder());
+    return ports;
+  }
+
+  /** Starts workers, several at a time. New ones get their indices in the order of their ports. */
+  void start(List<Integer> ports) throws IOException {
+    Set<String> known = new HashSet<>(cluster.ask("/workers").findValuesAsText("url"));
+    String flag = "--master=" + master;
+    List<BackgroundNode> nodes =
+        ports.stream().map(port -> background.node("worker", port)).toList();
+    for (BackgroundNode node : nodes) {
+      String url = background.url(node.port());
+      if (known.contains(url)) {
+        continue;
+      }
+      if (Files.exists(node.data())) {
+        // It may have an index, which it must register before new workers get theirs.
+        background.start(node, flag);
+      } else {
+        cluster.ask("GET", cluster.url("/add_worker").addQueryParameter("url", url));
+      }
+    }
+    for (int number = 0; number < nodes.size() + AT_ONCE; number++) {
+      if (number >= AT_ONCE) {
+        background.awaitReady(nodes.get(number - AT_ONCE), true);
+      }
+      if (number < nodes.size()) {
+        background.launch(nodes.get(number), flag);
+      }
+    }
+  }
+
+  /**
+   * Waits until all keys can be read and written, or until only workers that were not started are
+   * missing.
+   */
+  void awaitKeys() throws IOException {
+    Duration patience = background.patience();
+    Stopwatch waited = Stopwatch.createStarted();
+    Duration report = REPORT;
+    for (Optional<String> problem = problem(); problem.isPresent(); problem = problem()) {
+      Duration elapsed = waited.elapsed();
+      if (elapsed.compareTo(patience.dividedBy(3)) >= 0 && lacksWorkers()) {
+        background
+            .out()
+            .printf(
+                "Warning: %s%nThese keys may be on workers that were not started: %s/workers%n",
+                problem.get(), master);
+        return;
+      }
+      if (elapsed.compareTo(patience) >= 0) {
+        throw new Refusal(
+            "Some keys of the cluster are still unavailable after "
+                + patience.toSeconds()
+                + " seconds: "
+                + problem.get());
+      }
+      if (elapsed.compareTo(report) >= 0) {
+        report = report.multipliedBy(2);
+        background
+            .out()
+            .printf(
+                "waiting, %d of at most %d seconds: %s%n",
+                elapsed.toSeconds(), patience.toSeconds(), problem.get());
+      }
+      Uninterruptibles.sleepUninterruptibly(Background.LOOK);
+    }
+    background.out().println("All keys can be read and written: /kv is ready on all nodes.");
+  }
+
+  private Optional<String> problem() throws IOException {
+    try {
+      cluster.ask("/ready");
+      return Optional.empty();
+    } catch (Refusal notReady) {
+      return Optional.of(notReady.getMessage());
+    }
+  }
+
+  private boolean lacksWorkers() throws IOException {
+    return cluster.ask("/workers").findValuesAsText("state").contains("down");
+  }
+
+  /** Describes how many copies of each value the cluster keeps. */
+  String copies() throws IOException {
+    String missing = cluster.ask("/rebalance").path("short").asText("");
+    return missing.isEmpty()
+        ? "each value has "
+            + cluster.ask("/").path("replicas").asInt()
+            + " copies, on as many workers"
+        : missing;
+  }
+}

@@ -1,0 +1,94 @@
+package io.kittenfs.app.client;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that uses a cluster as its client. */
+@Command(
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:done",
+      "1:failed",
+      "2:wrong usage",
+      "3:not found",
+      "4:a condition failed",
+      "5:unavailable; nothing was stored",
+      "6:unknown; the value may have been stored"
+    },
+    footerHeading = "%n",
+    footer = {
+      "kv: stands for the cluster, as in kv:photos/cat.jpg. Choose the cluster with",
+      "these variables, or with the same lines in ~/.config/kittenfs/config:",
+      "  KITTEN_URL      http://localhost:3000 by default",
+      "  KITTEN_TOKEN    token, if the cluster has a secret",
+      "  KITTEN_TLS_CA   certificate file of its authority, if Java does not trust it"
+    })
+public abstract class ClientCommand implements Callable<Integer> {
+  private static final String CLUSTER = "kv:";
+
+  private final Map<String, String> environment;
+
+  public ClientCommand(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
+  @Spec private CommandSpec command;
+
+  @Override
+  public final Integer call() {
+    try {
+      int exitCode = run(new RemoteKeys(UserConfig.with(environment, messages()::println)));
+      out().flush();
+      StandardOutput.check();
+      return exitCode;
+    } catch (IOException | UncheckedIOException e) {
+      Refusal refusal = Refusal.of(e);
+      messages().println(refusal.getMessage());
+      return refusal.exitCode();
+    }
+  }
+
+  /** Standard output, for results that programs may read. */
+  final PrintWriter out() {
+    return command.commandLine().getOut();
+  }
+
+  /** Standard error, for human-readable messages. */
+  public final PrintWriter messages() {
+    return command.commandLine().getErr();
+  }
+
+  /** Runs the command and returns its exit code, {@link ExitCode#OK} on success. */
+  protected abstract int run(RemoteKeys keys) throws IOException;
+
+  public static boolean isRemote(String place) {
+    return place.startsWith(CLUSTER);
+  }
+
+  /** The key or prefix in an argument, without {@code kv:}. */
+  public static String key(String place) {
+    return isRemote(place) ? place.substring(CLUSTER.length()) : place;
+  }
+
+  /** As {@link #key}, but refuses the empty prefix, which stands for all keys. */
+  final String keyOrFolder(String place) {
+    String key = key(place);
+    if (key.isEmpty()) {
+      throw wrong("Name a key, or a folder that ends in a slash.");
+    }
+    return key;
+  }
+
+  public ParameterException wrong(String message) {
+    return new ParameterException(command.commandLine(), message);
+  }
+}

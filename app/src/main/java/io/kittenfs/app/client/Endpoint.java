@@ -1,0 +1,212 @@
+package io.kittenfs.app.client;
+
+import com.google.common.base.CharMatcher;
+import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
+import io.kittenfs.wire.ProblemDocument;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
+import okhttp3.Credentials;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+import okio.BufferedSink;
+
+/** Sends requests to the node that the user has named, each write at most once. Thread-safe. */
+final class Endpoint {
+  private static final String DEFAULT_URL = "http://localhost:3000";
+
+  /** Paths of a node itself that users paste with its URL. Any other is that of a proxy. */
+  private static final Pattern OWN_PATHS = Pattern.compile("(/kv|/ui)?/*$");
+
+  private final OkHttpClient http;
+
+  /** Ends in a slash, and has no password. */
+  private final HttpUrl node;
+
+  private final Optional<String> credentials;
+
+  /** The node that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
+  Endpoint(Map<String, String> environment) throws IOException {
+    http = client(EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of));
+    String text = EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(DEFAULT_URL);
+    HttpUrl url = HttpUrl.parse(text);
+    if (url == null) {
+      throw new Refusal(
+          "KITTEN_URL is not a URL such as " + DEFAULT_URL + ": " + text, Refusal.USAGE);
+    }
+    node =
+        url.newBuilder()
+            .username("")
+            .password("")
+            .query(null)
+            .fragment(null)
+            .encodedPath(OWN_PATHS.matcher(url.encodedPath()).replaceFirst("/"))
+            .build();
+    credentials = credentials(EnvironmentDefaults.read(environment, "KITTEN_TOKEN"), url);
+  }
+
+  private static Optional<String> credentials(Optional<String> token, HttpUrl url) throws Refusal {
+    if (token.isEmpty()) {
+      return url.password().isEmpty()
+          ? Optional.empty()
+          : Optional.of(Credentials.basic(url.username(), url.password(), StandardCharsets.UTF_8));
+    }
+    int odd = CharMatcher.inRange(' ', '~').negate().indexIn(token.get());
+    if (odd >= 0) {
+      throw new Refusal(
+          "KITTEN_TOKEN has the character U+%04X, which no token has. Copy the token again."
+              .formatted(token.get().codePointAt(odd)),
+          Refusal.USAGE);
+    }
+    return Optional.of("Bearer " + token.get());
+  }
+
+  private static OkHttpClient client(Optional<Path> authorities) throws IOException {
+    OkHttpClient.Builder client =
+        new OkHttpClient.Builder()
+            // A write would be followed with a GET, and seem to have succeeded.
+            .followRedirects(false)
+            .readTimeout(Duration.ofMinutes(1))
+            .writeTimeout(Duration.ofMinutes(1));
+    if (authorities.isPresent()) {
+      // Nothing needs to watch the file: commands end before it changes.
+      try (NodeTls tls = new NodeTls(new TlsFiles(Optional.empty(), authorities))) {
+        client.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted());
+      } catch (KittenException e) {
+        throw new Refusal("KITTEN_TLS_CA: " + e.getMessage(), Refusal.USAGE);
+      }
+    }
+    return client.build();
+  }
+
+  boolean hasCredentials() {
+    return credentials.isPresent();
+  }
+
+  /** The URL of a percent-encoded path of the node, with or without a query. */
+  HttpUrl url(String target) {
+    return HttpUrl.get(node + target.substring(1));
+  }
+
+  /**
+   * Returns a successful response, which the caller closes.
+   *
+   * @throws Refusal for any other, and if there is none
+   */
+  Response send(Request request) throws IOException {
+    // Without this field OkHttp unpacks values that are stored with Content-Encoding: gzip.
+    Request.Builder whole = request.newBuilder().header("Accept-Encoding", "identity");
+    credentials.ifPresent(it -> whole.header("Authorization", it));
+    if (isWrite(request)) {
+      whole.method(
+          request.method(),
+          new OneShot(Objects.requireNonNullElse(request.body(), RequestBody.EMPTY)));
+    }
+    Response answer = answer(whole.build());
+    if (answer.isSuccessful()) {
+      return answer;
+    }
+    try (answer) {
+      throw Refusal.ofStatus(message(answer), answer.code());
+    }
+  }
+
+  private static boolean isWrite(Request request) {
+    return !request.method().equals("GET") && !request.method().equals("HEAD");
+  }
+
+  /** Keeps OkHttp from repeating a request after a lost answer; it still tries all addresses. */
+  private static final class OneShot extends RequestBody {
+    private final RequestBody body;
+
+    OneShot(RequestBody body) {
+      this.body = body;
+    }
+
+    @Override
+    public boolean isOneShot() {
+      return true;
+    }
+
+    @Override
+    public MediaType contentType() {
+      return body.contentType();
+    }
+
+    @Override
+    public long contentLength() throws IOException {
+      return body.contentLength();
+    }
+
+    @Override
+    public void writeTo(BufferedSink sink) throws IOException {
+      body.writeTo(sink);
+    }
+  }
+
+  private Response answer(Request request) throws IOException {
+    String silence = "No answer from " + node + ": ";
+    try {
+      return http.newCall(request).execute();
+    } catch (ConnectException e) {
+      throw Refusal.unreachable(
+          silence
+              + "nothing runs there. Start a cluster with kittenfs serve, or set KITTEN_URL to the"
+              + " URL of one.");
+    } catch (SSLHandshakeException e) {
+      throw Refusal.unreachable(
+          silence
+              + "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the cluster.");
+    } catch (UnknownHostException | NoRouteToHostException e) {
+      throw Refusal.unreachable(silence + e.getMessage() + ". Check KITTEN_URL.");
+    } catch (IOException e) {
+      throw new Refusal(
+          silence
+              + e.getMessage()
+              + (isWrite(request) ? ". The change may or may not have been made." : ".")
+              + (node.isHttps()
+                  ? ""
+                  : " If the cluster uses TLS, set KITTEN_URL to a URL with https://."),
+          isWrite(request) ? Refusal.UNKNOWN : Refusal.UNAVAILABLE);
+    }
+  }
+
+  /** What a refusal means, and what to do. */
+  private String message(Response answer) throws IOException {
+    if (answer.isRedirect()) {
+      return node
+          + " redirects to "
+          + answer.header("Location")
+          + ". Set KITTEN_URL to the new address of the cluster.";
+    }
+    if (answer.code() == 401 && credentials.isEmpty()) {
+      return "This cluster requires a token. Set KITTEN_TOKEN.";
+    }
+    byte[] body = answer.body().bytes();
+    if (body.length > 0) {
+      ProblemDocument problem = ProblemDocument.parse(body);
+      return problem.equals(ProblemDocument.EMPTY)
+          ? new String(body, StandardCharsets.UTF_8).strip()
+          : problem.detail();
+    }
+    return answer.code() == 404
+        ? "There is no value under this key."
+        : answer.request().url() + ": status " + answer.code();
+  }
+}

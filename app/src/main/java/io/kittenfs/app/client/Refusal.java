@@ -1,0 +1,101 @@
+package io.kittenfs.app.client;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.Directories;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+
+/** The failure of a command, with its exit code. */
+public final class Refusal extends IOException {
+  public static final int FAILED = 1;
+  public static final int USAGE = 2;
+  public static final int NOT_FOUND = 3;
+  static final int CONDITION_FAILED = 4;
+
+  /** Nothing was stored. */
+  static final int UNAVAILABLE = 5;
+
+  /** The value may have been stored. */
+  static final int UNKNOWN = 6;
+
+  private static final long serialVersionUID = 1L;
+
+  private static final int NO_STATUS = 0;
+  private static final int UNREACHABLE = -1;
+
+  private final int exitCode;
+  private final int status;
+
+  public Refusal(String message) {
+    this(message, FAILED);
+  }
+
+  public Refusal(String message, int exitCode) {
+    this(message, exitCode, NO_STATUS);
+  }
+
+  private Refusal(String message, int exitCode, int status) {
+    super(message);
+    this.exitCode = exitCode;
+    this.status = status;
+  }
+
+  /** The refusal in a response with this status. */
+  static Refusal ofStatus(String message, int status) {
+    return new Refusal(message, exitCode(status), status);
+  }
+
+  /** The failure to connect to a node. */
+  static Refusal unreachable(String message) {
+    return new Refusal(message, UNAVAILABLE, UNREACHABLE);
+  }
+
+  /** Any failure, in words for users. */
+  public static Refusal of(Throwable failure) {
+    if (failure instanceof Refusal refusal) {
+      return refusal;
+    }
+    if (failure instanceof UncheckedIOException wrapper) {
+      return of(wrapper.getCause());
+    }
+    if (failure instanceof FileSystemException file) {
+      return new Refusal(
+          file.getFile()
+              + ": "
+              + (file instanceof NoSuchFileException
+                  ? "no such file or folder"
+                  : Directories.why(file)));
+    }
+    return new Refusal(
+        failure instanceof IOException && failure.getMessage() != null
+            ? failure.getMessage()
+            : failure.toString());
+  }
+
+  /** Whether the cluster has answered with the status of this code. */
+  public boolean is(ErrorCode code) {
+    return status == code.status();
+  }
+
+  /** Whether requests for other keys would fail, too. */
+  public boolean concernsAllKeys() {
+    return status == UNREACHABLE || status / 100 == 3 || is(ErrorCode.UNAUTHENTICATED);
+  }
+
+  int exitCode() {
+    return exitCode;
+  }
+
+  /** The exit code for the status of a response. */
+  private static int exitCode(int status) {
+    return switch (status) {
+      case 404 -> NOT_FOUND;
+      case 412 -> CONDITION_FAILED;
+      case 503, 507 -> UNAVAILABLE;
+      case 504 -> UNKNOWN;
+      default -> FAILED;
+    };
+  }
+}

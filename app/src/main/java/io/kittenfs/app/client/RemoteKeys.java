@@ -1,0 +1,280 @@
+package io.kittenfs.app.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.TextFile;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Metadata;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+
+/** A client for the keys of a cluster, which works with any of its nodes. Thread-safe. */
+public final class RemoteKeys {
+
+  /** Attempts for a request that is refused as unavailable, and so has no effect. */
+  private static final int ATTEMPTS = 10;
+
+  private static final int PAGE = 1_000;
+  private static final int BUFFER_BYTES = 8 << 10;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Endpoint node;
+
+  /**
+   * Set once a request has used all its attempts. The command has failed then, and waits no more.
+   */
+  private volatile boolean hasGivenUp;
+
+  /**
+   * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
+   * name.
+   */
+  RemoteKeys(Map<String, String> environment) throws IOException {
+    node = new Endpoint(environment);
+  }
+
+  /**
+   * A client with all rights for a node on this machine.
+   *
+   * @param home has the secret and the certificates of the node, if there are any
+   */
+  public static RemoteKeys withAllRights(Home home, String url) throws IOException {
+    Map<String, String> access = new HashMap<>(Map.of("KITTEN_URL", url));
+    if (Files.exists(home.secret())) {
+      access.put("KITTEN_TOKEN", TextFile.read(home.secret()).strip());
+    }
+    if (home.hasCertificate()) {
+      access.put("KITTEN_TLS_CA", home.tls().resolve("ca.pem").toString());
+    }
+    return new RemoteKeys(access);
+  }
+
+  /**
+   * A key in a list, with the properties of its value.
+   *
+   * @param digest SHA-256 of the value as hex digits
+   */
+  public record Entry(String key, long size, String etag, String digest, GivenTimes times) {}
+
+  /** Receives the keys of a list one by one. */
+  public interface Reader {
+    void read(Entry entry) throws IOException;
+  }
+
+  boolean hasToken() {
+    return node.hasCredentials();
+  }
+
+  /** The URL of a route, to which parameters can be added. */
+  public HttpUrl.Builder url(String path) {
+    return node.url(path).newBuilder();
+  }
+
+  /**
+   * Lists all keys with this prefix in ascending order. Requests page after page, so the reader may
+   * be slow.
+   */
+  public void list(String prefix, Reader reader) throws IOException {
+    list(prefix, Map.of(), reader);
+  }
+
+  /** Lists all keys, also those beside a damaged record. Of these only the name is known. */
+  public void salvage(Reader reader) throws IOException {
+    list("", Map.of("salvage", "true"), reader);
+  }
+
+  private void list(String prefix, Map<String, String> parameters, Reader reader)
+      throws IOException {
+    Optional<String> after = Optional.empty();
+    do {
+      JsonNode page = page(prefix, after, parameters);
+      for (JsonNode entry : page.path("keys")) {
+        reader.read(
+            new Entry(
+                entry.path("key").asText(),
+                entry.path("size").asLong(),
+                entry.path("etag").asText(),
+                entry.path("digest").asText().replaceFirst("^sha-256:", ""),
+                times(entry)));
+      }
+      after = Optional.ofNullable(page.path("next").asText(null));
+    } while (after.isPresent());
+  }
+
+  /**
+   * One page of the keys with this prefix.
+   *
+   * @param after the {@code next} of the previous page
+   * @param parameters further query parameters
+   */
+  JsonNode page(String prefix, Optional<String> after, Map<String, String> parameters)
+      throws IOException {
+    HttpUrl.Builder url =
+        url("/kv")
+            .addQueryParameter("prefix", prefix)
+            .addQueryParameter("limit", Integer.toString(PAGE));
+    after.ifPresent(key -> url.addQueryParameter("after", key));
+    parameters.forEach(url::addQueryParameter);
+    try (Response answer = sendPatiently(request("GET", url))) {
+      JsonNode page = JSON.readTree(answer.body().byteStream());
+      if (!page.path("keys").isArray()) {
+        throw new Refusal(
+            node.url("/") + " does not answer with a list of keys. Check KITTEN_URL.");
+      }
+      return page;
+    }
+  }
+
+  /**
+   * Stores a value.
+   *
+   * @param parameters further query parameters, such as {@code ttl}
+   */
+  public void put(
+      String key, RequestBody body, Map<String, String> headers, Map<String, String> parameters)
+      throws IOException {
+    HttpUrl.Builder url = url("/kv").addQueryParameter("key", key);
+    parameters.forEach(url::addQueryParameter);
+    Request.Builder request = new Request.Builder().url(url.build()).put(body);
+    headers.forEach(request::header);
+    sendPatiently(request.build()).close();
+  }
+
+  /** Sends a request about one key. The caller closes the response. */
+  public Response send(String method, String key) throws IOException {
+    return sendPatiently(request(method, url("/kv").addQueryParameter("key", key)));
+  }
+
+  /** Copies the value in a response, and compares its digest at the end. */
+  public static void copy(Response value, OutputStream out) throws IOException {
+    HashingOutputStream hashing = new HashingOutputStream(Hashing.sha256(), out);
+    InputStream in = value.body().byteStream();
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (int count = read(in, buffer); count >= 0; count = read(in, buffer)) {
+      hashing.write(buffer, 0, count);
+    }
+    if (!Metadata.reprDigestOf(hashing.hash()).equals(value.header("Repr-Digest"))) {
+      throw new Refusal("damaged in transit; try again");
+    }
+  }
+
+  /** A failure of the node is a {@link Refusal}, unlike one of the receiver. */
+  private static int read(InputStream value, byte[] buffer) throws Refusal {
+    try {
+      return value.read(buffer);
+    } catch (IOException e) {
+      throw new Refusal(
+          "the value broke off ("
+              + e.getMessage()
+              + "). kittenfs status shows whether it is damaged.");
+    }
+  }
+
+  /** Returns the JSON at a path. */
+  public JsonNode ask(String path) throws IOException {
+    return ask("GET", url(path));
+  }
+
+  /** Sends a request without a body, and returns the JSON of the response. */
+  public JsonNode ask(String method, HttpUrl.Builder url) throws IOException {
+    return ask(request(method, url));
+  }
+
+  /** Posts a document as JSON, and returns the JSON of the response. */
+  public JsonNode post(String path, Object document) throws IOException {
+    RequestBody body =
+        RequestBody.create(JSON.writeValueAsBytes(document), MediaType.get("application/json"));
+    return ask(new Request.Builder().url(url(path).build()).post(body).build());
+  }
+
+  private JsonNode ask(Request request) throws IOException {
+    try (Response answer = node.send(request)) {
+      return JSON.readTree(answer.body().string());
+    }
+  }
+
+  /** A request without content. */
+  private static Request request(String method, HttpUrl.Builder url) {
+    return new Request.Builder()
+        .url(url.build())
+        .method(method, method.equals("POST") ? RequestBody.create(new byte[0]) : null)
+        .build();
+  }
+
+  /**
+   * Sends a request that changes many keys, and returns how many it changed. The last line of the
+   * response reports whether it succeeded.
+   *
+   * @param done what that line calls the keys that were changed
+   */
+  long changeMany(String method, HttpUrl.Builder url, String done) throws IOException {
+    String last = "";
+    Response answer = node.send(request(method, url));
+    try (answer) {
+      while (!answer.body().source().exhausted()) {
+        last = answer.body().source().readUtf8LineStrict();
+      }
+    } catch (IOException e) {
+      throw failure(JSON.readTree(last));
+    }
+    JsonNode tally = JSON.readTree(last);
+    if (!tally.has(done)) {
+      throw failure(tally);
+    }
+    return tally.path(done).asLong();
+  }
+
+  /** The failure after some keys were changed, by the last line that arrived. */
+  private static Refusal failure(JsonNode last) {
+    boolean isKnown =
+        last.has("detail") && last.path("status").asInt() != ErrorCode.OUTCOME_UNKNOWN.status();
+    return new Refusal(
+        last.path("detail")
+            .asText("The answer broke off. Repeat the command for the remaining keys."),
+        isKnown ? Refusal.FAILED : Refusal.UNKNOWN);
+  }
+
+  private Response sendPatiently(Request request) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return node.send(request);
+      } catch (Refusal e) {
+        if (e.exitCode() != Refusal.UNAVAILABLE || e.is(ErrorCode.DISK_FULL)) {
+          throw e;
+        }
+        if (hasGivenUp || attempt == ATTEMPTS) {
+          hasGivenUp = true;
+          throw e;
+        }
+      }
+      Uninterruptibles.sleepUninterruptibly(PAUSE);
+    }
+  }
+
+  /** The times in an entry of a list, that of a backup or that of a cluster. */
+  public static GivenTimes times(JsonNode entry) {
+    return new GivenTimes(time(entry.path("modified_at")), time(entry.path("expires_at")));
+  }
+
+  private static Optional<Instant> time(JsonNode text) {
+    return Optional.ofNullable(text.asText(null)).map(Instant::parse);
+  }
+}

@@ -1,0 +1,149 @@
+package io.kittenfs.app.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** Shows the state of a cluster. */
+@Command(
+    name = "status",
+    description = "Shows whether all keys can be read and written, and the state of the workers.")
+public final class Status extends ClientCommand {
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final String CLEAR_SCREEN = "\033[H\033[2J";
+
+  @Option(names = "--json", description = "Print a JSON object for programs.")
+  private boolean isJson;
+
+  @Option(names = "--watch", description = "Show it again every two seconds, until Ctrl-C.")
+  private boolean isWatched;
+
+  public Status(Map<String, String> environment) {
+    super(environment);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    while (isWatched) {
+      ObjectNode now = read(keys);
+      out().print(isJson ? "" : CLEAR_SCREEN);
+      print(keys, now);
+      StandardOutput.check();
+      Uninterruptibles.sleepUninterruptibly(PAUSE);
+    }
+    ObjectNode now = read(keys);
+    print(keys, now);
+    return isReady(now) ? ExitCode.OK : Refusal.UNAVAILABLE;
+  }
+
+  private static ObjectNode read(RemoteKeys keys) throws IOException {
+    ObjectNode all = JsonNodeFactory.instance.objectNode();
+    for (String part : List.of("problems", "workers", "rebalance")) {
+      all.set(part, keys.ask("/" + part));
+    }
+    return all;
+  }
+
+  /** Whether all keys can be read and written. */
+  private static boolean isReady(ObjectNode now) {
+    return now.path("problems").findValuesAsText("type").stream().noneMatch("not-ready"::equals);
+  }
+
+  private void print(RemoteKeys keys, ObjectNode now) {
+    if (isJson) {
+      out().println(now);
+      return;
+    }
+    out().println("Cluster at " + keys.url("/").build());
+    if (isReady(now)) {
+      out().println("All keys can be read and written.");
+    }
+    for (JsonNode problem : now.path("problems")) {
+      out().println(problem.path("text").asText() + " " + problem.path("remedy").asText());
+    }
+    out().println();
+    out()
+        .printf(
+            "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
+            "worker", "state", "slots", "keys", "data", "disk free", "address");
+    for (JsonNode worker : now.path("workers")) {
+      out()
+          .printf(
+              "%6d  %-8s  %5d  %,12d  %9s  %-20s  %s%n",
+              worker.path("index").asInt(),
+              worker.path("state").asText(),
+              worker.path("slots").asInt(),
+              worker.path("cluster_keys").asLong(),
+              size(worker.path("cluster_bytes").asLong()),
+              disk(worker),
+              worker.path("url").asText());
+    }
+    printSpace(now.path("workers"));
+    JsonNode rebalance = now.path("rebalance");
+    if (rebalance.path("state").asText().equals("running")) {
+      out()
+          .printf(
+              "%n%d of %d slots have moved%s%n",
+              rebalance.path("slots_done").asInt(),
+              rebalance.path("slots_total").asInt(),
+              rebalance.path("eta_seconds").isNull()
+                  ? ""
+                  : ", about " + rebalance.path("eta_seconds").asLong() + " s left");
+    }
+    if (!rebalance.path("waiting_for").isNull()) {
+      out().println(rebalance.path("waiting_for").asText());
+    }
+    out().flush();
+  }
+
+  /** Workers of earlier releases, and those that have not reported yet, are left out. */
+  private void printSpace(JsonNode workers) {
+    String separator = System.lineSeparator();
+    for (JsonNode worker : workers) {
+      JsonNode space = worker.path("space");
+      if (space.isObject()) {
+        out()
+            .printf(
+                "%sDisk of worker %d: %s values, %s kept for undo, %s logs, %s being freed, %s other%n",
+                separator,
+                worker.path("index").asInt(),
+                size(space.path("values").asLong()),
+                size(space.path("kept").asLong()),
+                size(space.path("logs").asLong()),
+                size(space.path("reclaiming").asLong()),
+                size(space.path("other").asLong()));
+        separator = "";
+      }
+    }
+  }
+
+  private static String disk(JsonNode worker) {
+    return worker.path("disk_total").isNull()
+        ? "unknown"
+        : size(worker.path("disk_free").asLong())
+            + " of "
+            + size(worker.path("disk_total").asLong());
+  }
+
+  /** Such as 1.2 GB. */
+  static String size(long bytes) {
+    String[] units = {"B", "kB", "MB", "GB", "TB", "PB"};
+    double number = bytes;
+    int unit = 0;
+    while (number >= 999.5 && unit < units.length - 1) {
+      number /= 1000;
+      unit++;
+    }
+    return String.format(
+        Locale.ROOT, number < 9.95 && unit > 0 ? "%.1f %s" : "%.0f %s", number, units[unit]);
+  }
+}

@@ -1,0 +1,89 @@
+package io.kittenfs.app.cp;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.RemoteKeys;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import okhttp3.Response;
+
+/**
+ * The download of one value.
+ *
+ * @param root the file must be inside this directory, even if links lead elsewhere; empty for a
+ *     file that the user has named
+ */
+record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> root, Path file)
+    implements Transfers.Transfer {
+  @Override
+  public String name() {
+    return "kv:" + entry.key();
+  }
+
+  @Override
+  public long size() {
+    return entry.size();
+  }
+
+  /** Whether a key marks a folder, as S3 programs do. */
+  static boolean isFolder(RemoteKeys.Entry entry) {
+    return entry.key().endsWith("/") && entry.size() == 0;
+  }
+
+  /** Writes a value, and compares its digest at the end. */
+  static void write(RemoteKeys keys, String key, OutputStream out) throws IOException {
+    try (Response answer = keys.send("GET", key)) {
+      RemoteKeys.copy(answer, out);
+    }
+  }
+
+  @Override
+  public boolean run() throws IOException {
+    if (isThere()) {
+      return false;
+    }
+    if (root.isPresent()) {
+      requireInside(root.get());
+    }
+    if (isFolder(entry)) {
+      createFolder(file);
+    } else {
+      createFolder(file.toAbsolutePath().getParent());
+      TargetFile.write(file, out -> write(keys, entry.key(), out));
+    }
+    return true;
+  }
+
+  private boolean isThere() throws IOException {
+    return isFolder(entry)
+        ? Files.isDirectory(file)
+        : Files.isRegularFile(file)
+            && Files.size(file) == entry.size()
+            && MoreFiles.asByteSource(file)
+                .hash(Hashing.sha256())
+                .toString()
+                .equals(entry.digest());
+  }
+
+  private void requireInside(Path folder) throws IOException {
+    createFolder(folder);
+    Path existing = file.toAbsolutePath();
+    while (!Files.exists(existing)) {
+      existing = existing.getParent();
+    }
+    if (!existing.toRealPath().startsWith(folder.toRealPath())) {
+      throw new Refusal("a link leads out of " + folder + "; skipped");
+    }
+  }
+
+  /** Some releases of Java refuse a link to a folder. */
+  private static void createFolder(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      Files.createDirectories(folder);
+    }
+  }
+}

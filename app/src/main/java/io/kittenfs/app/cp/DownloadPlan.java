@@ -1,0 +1,111 @@
+package io.kittenfs.app.cp;
+
+import com.google.common.base.Splitter;
+import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the keys that {@code cp} downloads, and their files. */
+record DownloadPlan(RemoteKeys keys, FailureLog failures) {
+  /**
+   * @param source a key or a folder
+   * @param to as the user wrote it, because a final slash means a folder
+   */
+  List<Download> of(String source, String to) throws IOException {
+    List<RemoteKeys.Entry> found = list(source);
+    if (found.isEmpty()) {
+      throw new Refusal("There is nothing under kv:" + source + ".", Refusal.NOT_FOUND);
+    }
+    Path target = Path.of(to);
+    // A key can have a value and also be the folder of other keys.
+    boolean isFile =
+        found.size() == 1 && found.get(0).key().equals(source) && !Download.isFolder(found.get(0));
+    if (isFile && !to.endsWith("/") && !to.endsWith(File.separator) && !Files.isDirectory(target)) {
+      return List.of(new Download(keys, found.get(0), Optional.empty(), target));
+    }
+    Optional<Path> root = isFile ? Optional.empty() : Optional.of(target);
+    Map<Path, Download> downloads = new LinkedHashMap<>();
+    for (RemoteKeys.Entry entry : found) {
+      Path file = file(entry, source, target);
+      if (file == null) {
+        failures.add("kv:" + entry.key(), "cannot be a file below " + target);
+      } else if (downloads.containsKey(file)) {
+        failures.add(
+            "kv:" + entry.key(),
+            "will not overwrite " + file + ", which is copied from " + downloads.get(file).name());
+      } else {
+        downloads.put(file, new Download(keys, entry, root, file));
+      }
+    }
+    return List.copyOf(downloads.values());
+  }
+
+  /** The key itself, and all below it. */
+  private List<RemoteKeys.Entry> list(String source) throws IOException {
+    List<RemoteKeys.Entry> found = new ArrayList<>();
+    String folder = Cp.folder(source);
+    try {
+      keys.list(
+          source,
+          entry -> {
+            if (entry.key().equals(source) || entry.key().startsWith(folder)) {
+              found.add(entry);
+            }
+          });
+      return found;
+    } catch (Refusal e) {
+      if (!e.is(ErrorCode.FORBIDDEN) || folder.equals(source)) {
+        throw e;
+      }
+      // A token may be for the folder alone.
+      return list(folder);
+    }
+  }
+
+  /** Null if the key cannot be a path. */
+  private static Path file(RemoteKeys.Entry entry, String source, Path target) {
+    String name =
+        entry
+            .key()
+            .substring(
+                entry.key().equals(source)
+                    ? source.lastIndexOf('/') + 1
+                    : Cp.folder(source).length());
+    if (Download.isFolder(entry)) {
+      return name.isEmpty() ? target : place(target, name.substring(0, name.length() - 1));
+    }
+    return place(target, name);
+  }
+
+  /** The file for a key below a folder; null if the key is not a valid relative path. */
+  private static Path place(Path folder, String key) {
+    Path file = folder;
+    for (String part : Splitter.on('/').split(key)) {
+      try {
+        Path name = Path.of(part);
+        if (part.isEmpty()
+            || part.equals(".")
+            || part.equals("..")
+            || name.isAbsolute()
+            || name.getNameCount() != 1) {
+          return null;
+        }
+        file = file.resolve(name);
+      } catch (InvalidPathException e) {
+        return null;
+      }
+    }
+    return file;
+  }
+}

@@ -1,0 +1,82 @@
+package io.kittenfs.app.cp;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.FailureLog;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import me.tongfei.progressbar.DelegatingProgressBarConsumer;
+import me.tongfei.progressbar.ProgressBar;
+import me.tongfei.progressbar.ProgressBarBuilder;
+import picocli.CommandLine.Help.Ansi;
+
+/** Copies files in parallel and shows the progress. For a single use. */
+final class Transfers {
+  private static final int AT_ONCE = 8;
+
+  private final PrintWriter messages;
+  private final AtomicInteger copied = new AtomicInteger();
+  private final AtomicInteger there = new AtomicInteger();
+  private final FailureLog failures;
+
+  Transfers(PrintWriter messages, FailureLog failures) {
+    this.failures = failures;
+    this.messages = messages;
+  }
+
+  /** The copy of one file. */
+  interface Transfer {
+    /** The name in error messages. */
+    String name();
+
+    /** The size in bytes. */
+    long size();
+
+    /** Copies the file unless the target already has it. Returns whether it was copied. */
+    boolean run() throws IOException;
+  }
+
+  /** Runs all transfers, even if some fail, and returns the exit code. */
+  int run(List<? extends Transfer> transfers) {
+    long bytes = transfers.stream().mapToLong(Transfer::size).sum();
+    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    try (ProgressBar progress = progress(bytes)) {
+      for (Transfer transfer : transfers) {
+        Future<?> unused = threads.submit(() -> run(transfer, progress));
+      }
+      threads.shutdown();
+      Uninterruptibles.awaitTerminationUninterruptibly(threads);
+    }
+    messages.printf(
+        "%,d copied, %,d there already, %,d failed%n", copied.get(), there.get(), failures.count());
+    return failures.exitCode();
+  }
+
+  /** The bar is visible only on a terminal. */
+  private static ProgressBar progress(long bytes) {
+    ProgressBarBuilder progress =
+        new ProgressBarBuilder()
+            .setTaskName("copy")
+            .setInitialMax(bytes)
+            .setUnit(" MB", 1_000_000)
+            .showSpeed();
+    return Ansi.AUTO.enabled()
+        ? progress.build()
+        : progress.setConsumer(new DelegatingProgressBarConsumer(line -> {})).build();
+  }
+
+  private void run(Transfer transfer, ProgressBar progress) {
+    try {
+      (transfer.run() ? copied : there).incrementAndGet();
+    } catch (IOException | RuntimeException | Error e) {
+      // Errors, too: the file must not be missing unnoticed.
+      failures.add(transfer.name(), e);
+    } finally {
+      progress.stepBy(transfer.size());
+    }
+  }
+}

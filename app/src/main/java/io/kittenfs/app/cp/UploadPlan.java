@@ -1,0 +1,93 @@
+package io.kittenfs.app.cp;
+
+import com.google.common.io.MoreFiles;
+import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the files that {@code cp} uploads, and their keys. Not thread-safe. */
+final class UploadPlan {
+  private final RemoteKeys keys;
+  private final FailureLog failures;
+  private final Map<String, RemoteKeys.Entry> there = new HashMap<>();
+
+  /** By key. */
+  private final Map<String, Upload> uploads = new LinkedHashMap<>();
+
+  UploadPlan(RemoteKeys keys, FailureLog failures) {
+    this.keys = keys;
+    this.failures = failures;
+  }
+
+  List<Upload> uploads() {
+    return List.copyOf(uploads.values());
+  }
+
+  /** Adds what the user has named. That may be a link, a pipe or a device, too. */
+  void add(Path source, String target) throws IOException {
+    if (!Files.exists(source)) {
+      throw new Refusal(source + " does not exist.", Refusal.NOT_FOUND);
+    }
+    if (Files.isDirectory(source)) {
+      list(Cp.folder(target));
+      addFolder(source, Cp.folder(target));
+    } else {
+      String key = target.equals(Cp.folder(target)) ? target + source.getFileName() : target;
+      list(key);
+      addFile(source, key);
+    }
+  }
+
+  private void list(String prefix) throws IOException {
+    try {
+      keys.list(prefix, entry -> there.put(entry.key(), entry));
+    } catch (Refusal e) {
+      // A token that may only write uploads without comparing.
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+    }
+  }
+
+  private void addFolder(Path folder, String prefix) {
+    try {
+      for (Path file : MoreFiles.listFiles(folder)) {
+        String key = prefix + file.getFileName();
+        if (!Path.of(file.toString()).equals(file)) {
+          failures.add(file.toString(), "the name is not valid UTF-8; skipped. Rename it.");
+        } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+          addFolder(file, key + "/");
+        } else if (!Files.isRegularFile(file)) {
+          failures.add(file.toString(), "neither a file nor a folder; skipped");
+        } else if (!TargetFile.isUnfinished(file)) {
+          addFile(file, key);
+        }
+      }
+    } catch (IOException e) {
+      failures.add(folder.toString(), e);
+    }
+  }
+
+  private void addFile(Path file, String key) {
+    try {
+      Upload first =
+          uploads.putIfAbsent(key, new Upload(keys, file, key, Files.size(file), there.get(key)));
+      if (first != null && !Files.isSameFile(first.file(), file)) {
+        failures.add(
+            file.toString(),
+            "will not overwrite kv:" + key + ", which is copied from " + first.file());
+      }
+    } catch (IOException e) {
+      failures.add(file.toString(), e);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.kittenfs.app.home;
+
+import io.kittenfs.cli.UserHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The directory with all files of the nodes on one machine: that of {@code kittenfs serve}, or a
+ * {@code KITTEN_HOME}, in which each node has its own process and port.
+ *
+ * @param directory may be missing
+ * @param secret file with the secret of the cluster, if it has one
+ */
+public record Home(Path directory, Path secret) {
+  private static final Pattern NODE = Pattern.compile("(master|worker)-([0-9]{1,5})");
+
+  public Home(Path directory) {
+    this(directory, directory.resolve("cluster-secret"));
+  }
+
+  /**
+   * A node.
+   *
+   * @param data its data directory
+   * @param port on which it listens; 0 for any free port
+   */
+  public record Node(Path data, int port) {}
+
+  /** The default {@code KITTEN_HOME}. */
+  public static Path usual(Map<String, String> environment) {
+    return UserHome.of(environment).resolve(".kittenfs");
+  }
+
+  /** The directory with the certificates of this machine, if it has any. */
+  public Path tls() {
+    return directory.resolve("tls");
+  }
+
+  public boolean hasCertificate() {
+    return Files.exists(tls().resolve("cert.pem"));
+  }
+
+  /** The URL of a node, by a name or an address of this machine. */
+  public String url(String host, int port) {
+    return (hasCertificate() ? "https" : "http") + "://" + host + ":" + port;
+  }
+
+  /** The directory with the process IDs of nodes in the background. */
+  public Path run() {
+    return directory.resolve("run");
+  }
+
+  /** The directory with the logs of nodes in the background. */
+  public Path logs() {
+    return directory.resolve("logs");
+  }
+
+  /** The directory from which clients may import files, if it exists. */
+  public Path imports() {
+    return directory.resolve("import");
+  }
+
+  /** The directory with the data of nodes that have their own process and port. */
+  public Path data() {
+    return directory.resolve("data");
+  }
+
+  /**
+   * The masters that have data here, or a new one if there are none.
+   *
+   * @param port of the new one
+   */
+  public List<Node> masters(int port) throws IOException {
+    return nodes("master", port);
+  }
+
+  /**
+   * The workers that have data here, or a new one if there are none.
+   *
+   * @param port of the new one
+   */
+  public List<Node> workers(int port) throws IOException {
+    return nodes("worker", port);
+  }
+
+  /**
+   * Whether a master that starts here begins a new cluster. Where a secret or a worker is left, the
+   * master may have lost its disk, and must first wait for the workers that know the cluster.
+   */
+  public boolean isNew() throws IOException {
+    return !Files.exists(secret())
+        && Stream.of(masters(0), workers(0))
+            .flatMap(List::stream)
+            .noneMatch(node -> Files.exists(node.data()));
+  }
+
+  private List<Node> nodes(String role, int port) throws IOException {
+    List<Node> nodes = new ArrayList<>();
+    if (Files.isDirectory(data())) {
+      try (Stream<Path> found = Files.list(data())) {
+        for (Path node : found.toList()) {
+          Matcher name = NODE.matcher(node.getFileName().toString());
+          if (name.matches() && name.group(1).equals(role)) {
+            nodes.add(new Node(node, Integer.parseInt(name.group(2))));
+          }
+        }
+      }
+      nodes.sort(Comparator.comparingInt(Node::port));
+    }
+    return nodes.isEmpty() ? List.of(new Node(directory.resolve(role), port)) : nodes;
+  }
+}

@@ -1,0 +1,67 @@
+package io.kittenfs.app.home;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The flags that all nodes of a {@link Home} share: their address and protection.
+ *
+ * @param host address to listen on
+ * @param address at which other machines reach this one; null if they do not
+ */
+public record NodeFlags(Home home, String host, String address) {
+  /** Flags of nodes that only this machine reaches, or that other flags protect. */
+  public static NodeFlags plain(Home home, String host) {
+    return new NodeFlags(home, host, null);
+  }
+
+  /**
+   * Flags of nodes that other machines reach. Creates the secret of the cluster if it is missing,
+   * and a certificate signed by the authority of the cluster.
+   *
+   * @param host address to listen on
+   * @param address at which other machines reach this one
+   */
+  public static NodeFlags open(Home home, String host, String address)
+      throws IOException, GeneralSecurityException {
+    Protection.addSecret(home);
+    Set<String> names = new LinkedHashSet<>(Certificate.namesOfThisMachine());
+    names.add(address);
+    Protection.addCertificate(home, names);
+    return new NodeFlags(home, host, address);
+  }
+
+  public boolean isOpen() {
+    return address != null;
+  }
+
+  /** The URL of a node on this machine. */
+  public String url(int port) {
+    return home.url(isOpen() ? address : "localhost", port);
+  }
+
+  /** These flags and those of a single node. */
+  public String[] with(Home.Node node, String... own) {
+    List<String> flags = new ArrayList<>(List.of(own));
+    flags.add("--host=" + host);
+    flags.add("--port=" + node.port());
+    flags.add("--data=" + node.data());
+    if (isOpen()) {
+      flags.add("--advertise=" + url(node.port()));
+    }
+    if (Files.exists(home.secret())) {
+      flags.add("--cluster-secret-file=" + home.secret());
+    }
+    if (home.hasCertificate()) {
+      flags.add("--tls-cert=" + home.tls().resolve("cert.pem"));
+      flags.add("--tls-key=" + home.tls().resolve("key.pem"));
+      flags.add("--tls-ca=" + home.tls().resolve("ca.pem"));
+    }
+    return flags.toArray(new String[0]);
+  }
+}

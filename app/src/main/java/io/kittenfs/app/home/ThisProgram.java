@@ -1,0 +1,98 @@
+package io.kittenfs.app.home;
+
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The jar and the Java that run this program, for starting further processes. */
+public final class ThisProgram {
+  public static final boolean IS_ON_WINDOWS = File.separatorChar == '\\';
+
+  /** A path that no shell needs quoted. */
+  private static final String PLAIN_WORD = "[-\\w:.+" + (IS_ON_WINDOWS ? "\\\\" : "/") + "]+";
+
+  private static final String ARCHIVE_OF_CLASSES =
+      "-XX:(SharedArchiveFile|AOTCache)=.*|-Xshare:auto|-Xlog:(cds|aot).*";
+
+  private static final Set<String> OF_EVERY_JAVA = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+
+  private ThisProgram() {}
+
+  private static Path jar() {
+    try {
+      return Path.of(ThisProgram.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Whether the jar is newer than a process that started at this time. */
+  public static boolean isNewerThan(Instant start) {
+    return start.toEpochMilli() < jar().toFile().lastModified();
+  }
+
+  /** The shell command that runs this program. On Windows, the shell is PowerShell. */
+  public static String name() {
+    String command = System.getProperty("kittenfs.command");
+    if (command == null) {
+      return "java -jar " + quoted(jar());
+    }
+    return command.matches(PLAIN_WORD)
+        ? command
+        : (IS_ON_WINDOWS ? "& " : "") + quoted(Path.of(command));
+  }
+
+  /** The command curl, which is another program in Windows PowerShell. */
+  public static String curl() {
+    return IS_ON_WINDOWS ? "curl.exe" : "curl";
+  }
+
+  /** A path as one word of a shell. */
+  public static String quoted(Path path) {
+    return "'" + path.toString().replace("'", IS_ON_WINDOWS ? "''" : "'\\''") + "'";
+  }
+
+  /**
+   * This program as a process that outlives the terminal.
+   *
+   * @param environment {@code JAVA_OPTS} replaces the options of this Java
+   * @param mark the first option of Java, by which the process is recognized
+   */
+  public static ProcessBuilder inBackground(
+      Map<String, String> environment, String mark, String... arguments) {
+    List<String> line = new ArrayList<>();
+    if (!IS_ON_WINDOWS) {
+      line.addAll(List.of("sh", "-c", "trap '' HUP INT QUIT; exec \"$@\"", "kittenfs"));
+    }
+    // On Windows, java would end with its terminal, and javaw has none.
+    String java = IS_ON_WINDOWS ? "javaw" : "java";
+    line.add(Path.of(System.getProperty("java.home"), "bin", java).toString());
+    line.add(mark);
+    line.addAll(options(environment));
+    line.addAll(List.of("-jar", jar().toString()));
+    line.addAll(Arrays.asList(arguments));
+    ProcessBuilder builder = new ProcessBuilder(line);
+    // They are among the options of this Java already.
+    builder.environment().keySet().removeAll(OF_EVERY_JAVA);
+    return builder;
+  }
+
+  private static List<String> options(Map<String, String> environment) {
+    List<String> own = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    String wanted = environment.get("JAVA_OPTS");
+    return wanted == null
+        ? own
+        : Stream.concat(
+                own.stream().filter(option -> option.matches(ARCHIVE_OF_CLASSES)),
+                Arrays.stream(wanted.split("\\s+")).filter(option -> !option.isEmpty()))
+            .toList();
+  }
+}

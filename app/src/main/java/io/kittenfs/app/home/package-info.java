@@ -1,0 +1,2 @@
+/** What nodes need on a machine: their directory, flags, secret and certificates. */
+package io.kittenfs.app.home;

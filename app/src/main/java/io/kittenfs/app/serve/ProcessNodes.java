@@ -1,0 +1,55 @@
+package io.kittenfs.app.serve;
+
+import com.google.common.io.Closer;
+import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.kv.KeysHere;
+import io.kittenfs.machine.SystemMachine;
+import io.kittenfs.master.MasterServer;
+import io.kittenfs.worker.WorkerServer;
+import io.kittenfs.worker.WorkerSettings;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.function.Consumer;
+
+/** The nodes that run in this process. Each uses the stores of all its workers directly. */
+public final class ProcessNodes implements Closeable {
+  private final InstantSource clock;
+  private final LocalWorkers<KeysHere> local;
+
+  /** Closed first: the workers report their stop, and then the master finishes its requests. */
+  private final Closer front = Closer.create();
+
+  /** Closed last, because those requests use their stores. */
+  private final Closer workers = Closer.create();
+
+  /**
+   * @param local gets the workers while they run
+   */
+  public ProcessNodes(InstantSource clock, LocalWorkers<KeysHere> local) {
+    this.clock = clock;
+    this.local = local;
+  }
+
+  /** Starts the master, before any worker. */
+  public MasterServer startMaster(MasterServer.Settings settings) throws IOException {
+    return front.register(MasterServer.start(settings, clock, new SystemMachine(), local));
+  }
+
+  /**
+   * Starts a worker.
+   *
+   * @param mustStop gets a message for the operator when the master says that it must stop
+   */
+  public void startWorker(WorkerSettings settings, Consumer<String> mustStop) throws IOException {
+    WorkerServer worker = workers.register(WorkerServer.start(settings, clock, mustStop, local));
+    front.register(worker::deregister);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (workers) {
+      front.close();
+    }
+  }
+}
