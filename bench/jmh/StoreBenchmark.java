@@ -62,7 +62,7 @@ public class StoreBenchmark {
     for (int first = 0; first < KEYS; first += AT_ONCE) {
       List<CompletableFuture<Stored>> stored = new ArrayList<>();
       for (int key = first; key < first + AT_ONCE; key++) {
-        stored.add(store.putNow(Key.of("key" + key), value()));
+        stored.add(store.tryPut(Key.of("key" + key), value()));
       }
       stored.forEach(CompletableFuture::join);
     }
@@ -91,13 +91,13 @@ public class StoreBenchmark {
   @Benchmark
   @Threads(1)
   public Optional<OpenValue> getByOne() {
-    return store.getNow(anyKey());
+    return store.tryGet(anyKey());
   }
 
   @Benchmark
   @Threads(2)
   public Optional<OpenValue> getByTwo() {
-    return store.getNow(anyKey());
+    return store.tryGet(anyKey());
   }
 
   @Benchmark

@@ -3,7 +3,7 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ class CommandsTest {
     assertThat(cluster.get("several/two.txt")).isEqualTo("2");
     assertThat(cluster.get("several/folder/three.txt")).isEqualTo("3");
 
-    assertThat(run("cp", sources[0], sources[1], "kv:several")).isEqualTo(Refusal.USAGE);
+    assertThat(run("cp", sources[0], sources[1], "kv:several")).isEqualTo(CommandFailure.USAGE);
     assertThat(cluster.messages()).contains("kv:several/");
   }
 
@@ -104,7 +104,7 @@ class CommandsTest {
     Path target = Files.createDirectory(directory.resolve("target"));
     Files.createSymbolicLink(target.resolve("link"), outside);
 
-    assertThat(run("cp", "kv:odd", target.toString())).isEqualTo(Refusal.FAILED);
+    assertThat(run("cp", "kv:odd", target.toString())).isEqualTo(CommandFailure.FAILED);
 
     assertThat(cluster.messages())
         .contains("kv:odd/../../out: ", "kv:odd//x: ", "kv:odd/link/new/x: ", "1 copied");
@@ -117,10 +117,10 @@ class CommandsTest {
     write("old/a", "a");
     assertThat(run("cp", directory.resolve("old").toString(), "kv:old")).isZero();
     assertThat(run("rm", "--yes", "kv:old/")).isZero();
-    assertThat(run("rm", "kv:old/a")).isEqualTo(Refusal.NOT_FOUND);
+    assertThat(run("rm", "kv:old/a")).isEqualTo(CommandFailure.NOT_FOUND);
     assertThat(cluster.messages()).contains("kv:old/a/");
-    assertThat(run("cp", "kv:old", directory.toString())).isEqualTo(Refusal.NOT_FOUND);
-    assertThat(run("cp", "here", "there")).isEqualTo(Refusal.USAGE);
+    assertThat(run("cp", "kv:old", directory.toString())).isEqualTo(CommandFailure.NOT_FOUND);
+    assertThat(run("cp", "here", "there")).isEqualTo(CommandFailure.USAGE);
   }
 
   @Test
@@ -129,8 +129,8 @@ class CommandsTest {
     assertThat(run("share", "kv:to all/ä.txt")).isZero();
     assertThat(cluster.out().strip()).endsWith("/kv/to%20all/%C3%A4.txt");
     assertThat(cluster.messages()).contains("never expires");
-    assertThat(run("share", "--for=2weeks", "kv:to all/ä.txt")).isEqualTo(Refusal.USAGE);
-    assertThat(run("share", "kv:nothing")).isEqualTo(Refusal.NOT_FOUND);
+    assertThat(run("share", "--for=2weeks", "kv:to all/ä.txt")).isEqualTo(CommandFailure.USAGE);
+    assertThat(run("share", "kv:nothing")).isEqualTo(CommandFailure.NOT_FOUND);
     assertThat(cluster.messages()).contains("There is no value under this key.");
   }
 

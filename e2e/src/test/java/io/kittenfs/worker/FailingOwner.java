@@ -12,8 +12,8 @@ import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyOperations;
-import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.ListQuery;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.wire.ClusterMap;
@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real worker, of whose operations one kind fails: for nodes in its process, and over HTTP. */
 final class FailingOwner implements AutoCloseable {
-  private final KeysHere worker;
+  private final LocalKeys worker;
   private final HttpService service;
   private final ClusterMap map;
   private final AtomicInteger failures = new AtomicInteger();
@@ -82,9 +82,9 @@ final class FailingOwner implements AutoCloseable {
   }
 
   /** The same as a worker in this process. */
-  KeysHere local() {
+  LocalKeys local() {
     return Reflection.newProxy(
-        KeysHere.class,
+        LocalKeys.class,
         (proxy, method, arguments) -> {
           Object result = invoke(worker, method, arguments);
           return result instanceof KeyOperations keys ? failing(keys) : result;

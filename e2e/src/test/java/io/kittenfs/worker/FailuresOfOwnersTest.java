@@ -12,8 +12,8 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
-import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
@@ -60,12 +60,12 @@ class FailuresOfOwnersTest {
     owner = new FailingOwner(cluster);
     nodeLocal = TestStores.open(directory.resolve("node-local"));
     TestStores.put(nodeLocal, "box/key", "another value");
-    LocalWorkers<KeysHere> local = new LocalWorkers<>();
+    LocalWorkers<LocalKeys> local = new LocalWorkers<>();
     local.add(owner.local());
     nodes = Map.of("local", node(local), "remote", node(new LocalWorkers<>()));
   }
 
-  private static HttpService node(LocalWorkers<KeysHere> local) {
+  private static HttpService node(LocalWorkers<LocalKeys> local) {
     ClusterClient client = cluster.client(owner.map(), local);
     Bulkheads limits = Bulkheads.forHeap(1 << 30);
     InstantSource clock = InstantSource.system();

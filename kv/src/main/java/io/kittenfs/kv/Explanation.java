@@ -31,10 +31,10 @@ import java.util.concurrent.CompletionException;
  */
 final class Explanation {
   private final ClusterClient client;
-  private final LocalWorkers<KeysHere> local;
+  private final LocalWorkers<LocalKeys> local;
   private final Bulkhead bulkhead;
 
-  Explanation(ClusterClient client, LocalWorkers<KeysHere> local, Bulkhead bulkhead) {
+  Explanation(ClusterClient client, LocalWorkers<LocalKeys> local, Bulkhead bulkhead) {
     this.client = client;
     this.local = local;
     this.bulkhead = bulkhead;

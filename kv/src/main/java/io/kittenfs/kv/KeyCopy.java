@@ -63,7 +63,7 @@ final class KeyCopy {
     ChangeOptions change =
         new ChangeOptions(
             Conditions.ofPut(exchange),
-            RepeatedWrites.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))));
+            WriteHeaders.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))));
     Optional<Duration> ttl = TimeToLive.of(exchange);
     GivenTimes times = TimeParameters.of(exchange);
     ReadOptions onSource =

@@ -155,7 +155,7 @@ final class KvBatch {
     Run(Exchange exchange) {
       this.exchange = exchange;
       this.cluster = keys.forRequest(exchange.requestId());
-      this.idempotencyKey = RepeatedWrites.key(exchange);
+      this.idempotencyKey = WriteHeaders.key(exchange);
     }
 
     void answer(List<BatchLine> lines) throws IOException {

@@ -1,7 +1,7 @@
 package io.kittenfs.kv;
 
 import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterClient.Here;
+import io.kittenfs.cluster.ClusterClient.LocalHandler;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.RoutedKeys;
@@ -14,7 +14,7 @@ import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ChangeOptions;
@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
  * its process, and forwards others to the owner. Safe for use by many threads.
  */
 public final class KvRoutes {
-  private final LocalWorkers<KeysHere> local;
+  private final LocalWorkers<LocalKeys> local;
   private final ClusterKeys keys;
   private final MapCache maps;
   private final RequestProxy proxy;
@@ -46,7 +46,7 @@ public final class KvRoutes {
   private final KeyLocks locks;
   private final KvList list;
   private final KeyPages pages;
-  private final ManyKeys many;
+  private final PrefixOperations prefixes;
   private final Explanation explanation;
   private final Bulkheads limits;
   private final Scheduler scheduler;
@@ -56,7 +56,7 @@ public final class KvRoutes {
    */
   public KvRoutes(
       ClusterClient client,
-      LocalWorkers<KeysHere> local,
+      LocalWorkers<LocalKeys> local,
       Bulkheads limits,
       InstantSource clock,
       Scheduler scheduler) {
@@ -73,7 +73,7 @@ public final class KvRoutes {
 
     this.list = new KvList(keys, lists);
     this.pages = new KeyPages(keys, forwarding, lists);
-    this.many = new ManyKeys(keys, lists, clock, scheduler);
+    this.prefixes = new PrefixOperations(keys, lists, clock, scheduler);
 
     this.explanation = new Explanation(client, local, forwarding);
   }
@@ -85,11 +85,11 @@ public final class KvRoutes {
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
-        .getValue("/kv", this::getNow, this::get)
+        .getValue("/kv", this::tryGet, this::get)
         .readValue("/kv", this::getPlain)
         .putKey(
             "/kv",
-            this::putNow,
+            this::tryPut,
             this::put,
             "ttl",
             KvProtocol.MODIFIED_AT,
@@ -100,9 +100,9 @@ public final class KvRoutes {
         .getList("/kv", this::list)
         .patchKey("/kv", this::touch, "ttl")
         .lockKey("/kv", locks::lock, locks::unlock)
-        .deleteList("/kv", many::delete, "prefix", "exact", "dry_run", KvProtocol.FOREVER)
+        .deleteList("/kv", prefixes::delete, "prefix", "exact", "dry_run", KvProtocol.FOREVER)
         .postKey("/kv:undo", this::undo)
-        .postList("/kv:undo", many::undo, "prefix", "exact", "dry_run", "since")
+        .postList("/kv:undo", prefixes::undo, "prefix", "exact", "dry_run", "since")
         .getKey("/explain", explanation::explain);
     routes
         .openTo(Access.KNOWN)
@@ -110,43 +110,43 @@ public final class KvRoutes {
         .post("/kv:sign", new KvSign(routes.control())::answer);
   }
 
-  private CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key, byte[] none)
+  private CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key, byte[] none)
       throws IOException {
     boolean takesAnyCopy = ReadConsistency.of(exchange).maxStale().isPresent();
     if ((takesAnyCopy && withCopy(key).isPresent()) || KeyPages.areAskedFor(exchange, key)) {
-      return QuickRoute.NEEDS_THREAD;
+      return NonBlockingRoute.NEEDS_THREAD;
     }
     Optional<Values> values = takesAnyCopy ? Optional.empty() : localValues(key);
     return values.isPresent()
-        ? QuickRoute.result(values.get().getNow(exchange, key))
-        : proxy.forwardNow(exchange, key, none);
+        ? NonBlockingRoute.result(values.get().tryGet(exchange, key))
+        : proxy.tryForward(exchange, key, none);
   }
 
   private boolean getPlain(Exchange exchange, Key key) throws IOException {
     Optional<Values> values = localValues(key);
     return values.isPresent()
         && !KeyPages.areAskedFor(exchange, key)
-        && values.get().getNow(exchange, key);
+        && values.get().tryGet(exchange, key);
   }
 
-  private CompletableFuture<Boolean> putNow(AsyncExchange exchange, Key key, byte[] body)
+  private CompletableFuture<Boolean> tryPut(AsyncExchange exchange, Key key, byte[] body)
       throws IOException {
     if (KeyCopy.isAskedFor(exchange) || exchange.query().get(KeyLocks.ID).isPresent()) {
-      return QuickRoute.NEEDS_THREAD;
+      return NonBlockingRoute.NEEDS_THREAD;
     }
     // Refuses invalid header fields here, without asking another node.
     PutHead head = PutHead.of(exchange);
     Optional<Values> values = localValues(key);
     return values.isPresent()
-        ? values.get().putNow(exchange, key, head, body)
-        : proxy.forwardNow(exchange, key, body);
+        ? values.get().tryPut(exchange, key, head, body)
+        : proxy.tryForward(exchange, key, body);
   }
 
   private Optional<Values> localValues(Key key) {
     return local.ownerOf(key).map(owner -> owner.values(key.slot()));
   }
 
-  private Optional<KeysHere> withCopy(Key key) {
+  private Optional<LocalKeys> withCopy(Key key) {
     return local.find(worker -> worker.hasCopyOf(key.slot()));
   }
 
@@ -209,7 +209,7 @@ public final class KvRoutes {
 
   /** Brings back the value that a key had before it was last deleted or replaced. */
   private void undo(Exchange exchange, Key key) throws IOException {
-    ChangeOptions options = RepeatedWrites.ofPut(exchange);
+    ChangeOptions options = WriteHeaders.ofPut(exchange);
     limits
         .forwarding()
         .run(
@@ -236,10 +236,10 @@ public final class KvRoutes {
         worker -> worker.values(key.slot()).put(exchange, key, head, body));
   }
 
-  /** Answers a request from a worker in this process. Throws as a {@link Here} does. */
+  /** Answers a request from a worker in this process. Throws as a {@link LocalHandler} does. */
   @FunctionalInterface
   private interface LocalAnswer {
-    void from(KeysHere worker) throws IOException;
+    void from(LocalKeys worker) throws IOException;
   }
 
   private void answer(Exchange exchange, Key key, Optional<ClientBody> body, LocalAnswer answering)
@@ -254,10 +254,10 @@ public final class KvRoutes {
       Exchange exchange,
       Key key,
       Optional<ClientBody> body,
-      Optional<KeysHere> first,
+      Optional<LocalKeys> first,
       LocalAnswer answering)
       throws IOException {
-    Here here = worker -> answerWhole(exchange, answering, local.get(worker));
+    LocalHandler handler = worker -> answerWhole(exchange, answering, local.get(worker));
     if (first.isPresent()) {
       try {
         answerWhole(exchange, answering, first.get());
@@ -268,21 +268,21 @@ public final class KvRoutes {
         if (!mayOthersAnswer(e, key, body)) {
           throw e;
         }
-        here = refusedBefore(first.get(), e, here);
+        handler = refusedBefore(first.get(), e, handler);
       }
     }
     if (body.isPresent()) {
       body.get().requireReplayable();
       body.get().readAhead();
     }
-    proxy.forward(exchange, key, body.map(ReplayableBody.class::cast), here);
+    proxy.forward(exchange, key, body.map(ReplayableBody.class::cast), handler);
   }
 
   /**
    * Reports a response that breaks off as an IOException: after a refusal, another node would
    * answer as well.
    */
-  private static void answerWhole(Exchange exchange, LocalAnswer answering, KeysHere worker)
+  private static void answerWhole(Exchange exchange, LocalAnswer answering, LocalKeys worker)
       throws IOException {
     try {
       answering.from(worker);
@@ -305,13 +305,14 @@ public final class KvRoutes {
    * Repeats a refusal before the request is tried here again: it may have taken seconds, so other
    * members come first.
    */
-  private static Here refusedBefore(KeysHere refuser, KittenException refusal, Here here) {
+  private static LocalHandler refusedBefore(
+      LocalKeys refuser, KittenException refusal, LocalHandler handler) {
     Iterator<KittenException> before = List.of(refusal).iterator();
     return worker -> {
       if (refuser.hasIndex(worker) && before.hasNext()) {
         throw before.next();
       }
-      here.answer(worker);
+      handler.answer(worker);
     };
   }
 }

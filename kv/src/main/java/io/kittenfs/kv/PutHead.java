@@ -61,7 +61,7 @@ public record PutHead(PutOptions options, DigestClaims digests, boolean isRaw) {
     requireWholeBody(exchange);
     PutOptions options =
         new PutOptions(
-            RepeatedWrites.ofPut(exchange),
+            WriteHeaders.ofPut(exchange),
             fields(exchange),
             exchange.header(RepresentationFields.MD5).isPresent(),
             TimeToLive.of(exchange),

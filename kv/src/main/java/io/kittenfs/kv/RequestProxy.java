@@ -9,7 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
@@ -43,7 +43,7 @@ final class RequestProxy {
           "If-Unmodified-Since",
           "If-Range",
           "Range",
-          KvProtocol.ONCE,
+          KvProtocol.IDEMPOTENCY_KEY,
           KvProtocol.RAW_BODY);
 
   /** Header fields that are forwarded to the client. */
@@ -78,7 +78,8 @@ final class RequestProxy {
    * @throws KittenException as {@link ClusterClient#send} does, and UNAVAILABLE when this node
    *     forwards too many already
    */
-  void forward(Exchange exchange, Key key, Optional<ReplayableBody> body, ClusterClient.Here here)
+  void forward(
+      Exchange exchange, Key key, Optional<ReplayableBody> body, ClusterClient.LocalHandler here)
       throws IOException {
     KvRequest request = request(exchange, key, body);
     bulkhead.run(
@@ -99,11 +100,11 @@ final class RequestProxy {
 
   /**
    * Answers a request as the owner of its key does, without a waiting thread; see {@link
-   * QuickRoute}.
+   * NonBlockingRoute}.
    *
    * @param body of the request; empty for none
    */
-  CompletableFuture<Boolean> forwardNow(AsyncExchange exchange, Key key, byte[] body) {
+  CompletableFuture<Boolean> tryForward(AsyncExchange exchange, Key key, byte[] body) {
     return client.trySend(
         request(exchange, key, Optional.empty()),
         body,

@@ -16,7 +16,7 @@ public interface Values {
    *
    * @return whether the response is in the exchange; if not, nothing happened
    */
-  boolean getNow(Exchange exchange, Key key) throws IOException;
+  boolean tryGet(Exchange exchange, Key key) throws IOException;
 
   /** Stores the value that a client sends. */
   void put(Exchange exchange, Key key, PutHead head, BodySource body) throws IOException;
@@ -24,9 +24,9 @@ public interface Values {
   /**
    * As {@link #put}, for a small value that has arrived, without waiting.
    *
-   * @return as a {@link io.kittenfs.http.QuickRoute} does
+   * @return as a {@link io.kittenfs.http.NonBlockingRoute} does
    */
-  CompletableFuture<Boolean> putNow(Exchange exchange, Key key, PutHead head, byte[] body)
+  CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, PutHead head, byte[] body)
       throws IOException;
 
   /** Deletes a value. */

@@ -60,7 +60,7 @@ final class ClusterEvents {
         opened.workers().size(),
         opened.owned(),
         SlotTable.SLOTS);
-    tellOfCopies(null, opened.missing());
+    reportCopies(null, opened.missing());
   }
 
   private void info(String type, String format, Object... parts) {
@@ -96,7 +96,7 @@ final class ClusterEvents {
     nearlyFull.retainAll(now.workers().keySet());
     corrupt.keySet().retainAll(now.workers().keySet());
     slotsChanged(now);
-    tellOfCopies(before.missing(), now.missing());
+    reportCopies(before.missing(), now.missing());
     rebalanceChanged(now);
     List<Group> groups = now.facts().snapshot().view().groups();
     groups.forEach(this::membersChanged);
@@ -283,15 +283,15 @@ final class ClusterEvents {
     Set<PeerId> wereToGo = set(earlier.flatMap(Group::leaving));
     Set<PeerId> areToCome = set(group.joining());
     Set<PeerId> areToGo = set(group.leaving());
-    tell(id, Sets.difference(were, are), "is no longer a member");
+    report(id, Sets.difference(were, are), "is no longer a member");
     if (earlier.isPresent()) {
-      tell(id, Sets.difference(are, were), "became a member");
+      report(id, Sets.difference(are, were), "became a member");
     }
-    tell(id, Sets.difference(areToCome, wereToCome), "will become a member");
-    tell(id, Sets.difference(areToGo, wereToGo), "will leave");
+    report(id, Sets.difference(areToCome, wereToCome), "will become a member");
+    report(id, Sets.difference(areToGo, wereToGo), "will leave");
     Set<PeerId> doNotCome = Sets.difference(Sets.difference(wereToCome, areToCome), are);
-    tell(id, doNotCome, "will not become a member after all");
-    tell(id, Sets.intersection(Sets.difference(wereToGo, areToGo), are), "remains a member");
+    report(id, doNotCome, "will not become a member after all");
+    report(id, Sets.intersection(Sets.difference(wereToGo, areToGo), are), "remains a member");
   }
 
   private void leaderChanged(Group group) {
@@ -321,12 +321,12 @@ final class ClusterEvents {
     return peer.map(Set::of).orElse(Set.of());
   }
 
-  private void tell(int group, Set<PeerId> peers, String what) {
+  private void report(int group, Set<PeerId> peers, String what) {
     peers.forEach(
         peer -> info("group-members", "Group {}: worker {} {}", group, peer.worker(), what));
   }
 
-  private void tellOfCopies(String earlier, String now) {
+  private void reportCopies(String earlier, String now) {
     if (now != null && !now.equals(earlier)) {
       warn("copies-missing", "{}", now);
     } else if (now == null && earlier != null) {

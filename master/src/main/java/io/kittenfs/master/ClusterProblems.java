@@ -52,7 +52,7 @@ final class ClusterProblems {
     ClusterProblems problems = new ClusterProblems(facts, connections);
     Readiness.problem(facts)
         .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
-    facts.statuses().forEach(problems::look);
+    facts.statuses().forEach(problems::check);
     MissingCopies.of(facts)
         .ifPresent(
             missing ->
@@ -149,7 +149,7 @@ final class ClusterProblems {
                     .toList());
   }
 
-  private void look(WorkerStatus worker) {
+  private void check(WorkerStatus worker) {
     int index = worker.index();
     MemberFacts known = facts.members().get(index);
     if (isDown(known)) {
@@ -164,7 +164,7 @@ final class ClusterProblems {
               + " lost, "
               + remedyOfLoss(index));
     } else {
-      lookAtRunning(worker, known);
+      checkRunning(worker, known);
     }
     boolean isDrained =
         worker.draining()
@@ -172,7 +172,7 @@ final class ClusterProblems {
             && worker.keys() == 0
             && facts.groupsWith(index).isEmpty();
     if (known.disk() != null && !isDrained) {
-      look(index, known.disk());
+      check(index, known.disk());
     }
   }
 
@@ -180,7 +180,7 @@ final class ClusterProblems {
     return time.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  private void lookAtRunning(WorkerStatus worker, MemberFacts known) {
+  private void checkRunning(WorkerStatus worker, MemberFacts known) {
     int index = worker.index();
     connections.of(index).ifPresent(cause -> addUnreachable(worker, cause));
     if (!known.isPending() && !known.takesSlots()) {
@@ -250,7 +250,7 @@ final class ClusterProblems {
         "Replace its files; a restart is not needed.");
   }
 
-  private void look(int index, DiskSpace disk) {
+  private void check(int index, DiskSpace disk) {
     if (disk.failed()) {
       add(
           "disk-failed",

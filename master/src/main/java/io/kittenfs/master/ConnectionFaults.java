@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Faults that keep nodes from connecting to each other while all of them run. A worker that sends
  * heartbeats may still not answer at its address: a firewall blocks the port, or its certificate
  * does not name the address. Safe for use by many threads, except that one at a time calls {@link
- * #look}.
+ * #poll}.
  */
 final class ConnectionFaults {
   /** A worker that is busy or restarts may fail once. */
@@ -66,7 +66,7 @@ final class ConnectionFaults {
   }
 
   /** Asks all workers that are up, if the pause is over. Does not wait for their answers. */
-  void look(ClusterFacts facts) {
+  void poll(ClusterFacts facts) {
     long now = nanoTime.getAsLong();
     if (now - lastLook < pause.toNanos()) {
       return;

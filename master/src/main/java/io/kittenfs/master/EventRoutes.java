@@ -21,10 +21,10 @@ final class EventRoutes {
   }
 
   void addTo(Routes routes) {
-    routes.openTo(Access.READERS).get("/events", this::tell);
+    routes.openTo(Access.READERS).get("/events", this::send);
   }
 
-  private void tell(Exchange exchange) throws IOException {
+  private void send(Exchange exchange) throws IOException {
     long last = lastId(exchange);
     if (!LiveFeeds.areAskedFor(exchange)) {
       Json.write(exchange, 200, history.after(last));
@@ -35,7 +35,7 @@ final class EventRoutes {
         exchange,
         feed -> {
           for (EventHistory.Event event : history.after(told[0])) {
-            feed.tell(event.id(), event);
+            feed.send(event.id(), event);
             told[0] = event.id();
           }
           return true;

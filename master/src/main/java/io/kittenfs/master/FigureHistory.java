@@ -27,11 +27,11 @@ final class FigureHistory {
   private final EvictingQueue<Sum> sums = EvictingQueue.create(MOST);
 
   /** The last report of each worker, by its index. */
-  private final Map<Integer, Told> told = new HashMap<>();
+  private final Map<Integer, Report> reports = new HashMap<>();
 
   private Traffic ownBefore = Traffic.NONE;
 
-  private record Told(String process, Traffic traffic) {}
+  private record Report(String process, Traffic traffic) {}
 
   private static final class Sum {
     private final Instant time;
@@ -78,8 +78,8 @@ final class FigureHistory {
     now.traffic = now.traffic.plus(own.since(ownBefore));
     ownBefore = own;
     if (heartbeat.traffic() != null && heartbeat.index() != null) {
-      Told latest = new Told(heartbeat.process(), heartbeat.traffic());
-      Told before = told.put(heartbeat.index(), latest);
+      Report latest = new Report(heartbeat.process(), heartbeat.traffic());
+      Report before = reports.put(heartbeat.index(), latest);
       now.traffic = now.traffic.plus(news(before, latest));
     }
     DiskSpace disk = heartbeat.disk();
@@ -89,7 +89,7 @@ final class FigureHistory {
   }
 
   /** What a worker answered since its last report. What it did before the first is unknown. */
-  private static Traffic news(Told before, Told latest) {
+  private static Traffic news(Report before, Report latest) {
     if (before == null) {
       return Traffic.NONE;
     }

@@ -13,7 +13,7 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.membership.GroupStatus;
+import io.kittenfs.master.membership.GroupSummary;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
@@ -39,7 +39,8 @@ final class GroupRoutes {
   void addTo(Routes routes) {
     routes
         .openTo(Access.READERS)
-        .get("/groups", exchange -> node.answer(exchange, store -> GroupStatus.all(store.facts())));
+        .get(
+            "/groups", exchange -> node.answer(exchange, store -> GroupSummary.all(store.facts())));
     routes.command("/groups/{group}/lead", this::lead, "worker");
     routes.command("/groups/{group}/scrub", this::scrub);
     routes.command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
@@ -68,7 +69,7 @@ final class GroupRoutes {
                         ErrorCode.UNAVAILABLE,
                         "Group " + id + " has no leader at the moment. Try again."));
     client.scrub(leader, id, DEADLINE);
-    Json.write(exchange, 202, GroupStatus.of(now, group));
+    Json.write(exchange, 202, GroupSummary.of(now, group));
   }
 
   private void recover(Exchange exchange) throws IOException {
@@ -102,7 +103,7 @@ final class GroupRoutes {
         store -> {
           store.rebalancer().prefer(group, worker);
           ClusterFacts now = store.facts();
-          return GroupStatus.of(now, now.snapshot().view().group(group).orElseThrow());
+          return GroupSummary.of(now, now.snapshot().view().group(group).orElseThrow());
         });
   }
 

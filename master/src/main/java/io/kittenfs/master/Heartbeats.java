@@ -38,7 +38,7 @@ final class Heartbeats {
         return given.reply();
       }
       RegisterOutcome.Probe earlier = ((HeartbeatOutcome.Probe) answer).process();
-      ProcessProbe.Sign sign = probe.look(earlier.url(), heartbeat.uuid(), earlier.process());
+      ProcessProbe.Sign sign = probe.poll(earlier.url(), heartbeat.uuid(), earlier.process());
       probed = Optional.of(new ProbeResult(earlier.url(), earlier.process(), sign));
     }
   }

@@ -45,7 +45,7 @@ final class LiveFeeds implements Closeable {
   /** Where the events of a feed come from. */
   interface Source {
     /** Sends new events, if there are any. Called every second; returns whether more may follow. */
-    boolean tellTo(Feed feed) throws IOException;
+    boolean writeTo(Feed feed) throws IOException;
   }
 
   /** The feed of one client. */
@@ -58,14 +58,14 @@ final class LiveFeeds implements Closeable {
     }
 
     /** Sends an event without an id. */
-    void tell(Object event) throws IOException {
+    void send(Object event) throws IOException {
       write("data: " + new String(WireJson.write(event), StandardCharsets.UTF_8) + "\n\n");
     }
 
     /** Sends an event with an id, after which the client continues when it reconnects. */
-    void tell(long id, Object event) throws IOException {
+    void send(long id, Object event) throws IOException {
       write("id: " + id + "\n");
-      tell(event);
+      send(event);
     }
 
     private void write(String text) throws IOException {
@@ -101,7 +101,7 @@ final class LiveFeeds implements Closeable {
       Feed feed = new Feed(exchange.output());
       boolean goesOn;
       do {
-        goesOn = source.tellTo(feed);
+        goesOn = source.writeTo(feed);
         feed.send();
       } while (goesOn && !closesWithinASecond());
     } finally {

@@ -18,8 +18,8 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
-import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
@@ -143,7 +143,7 @@ public final class MasterServer implements Closeable {
    * @param local the workers in this process, whose stores it uses directly
    */
   public static MasterServer start(
-      Settings settings, InstantSource clock, Machine machine, LocalWorkers<KeysHere> local)
+      Settings settings, InstantSource clock, Machine machine, LocalWorkers<LocalKeys> local)
       throws IOException {
     Closer parts = Closer.create();
     try {
@@ -163,7 +163,7 @@ public final class MasterServer implements Closeable {
       Settings settings,
       InstantSource clock,
       Machine machine,
-      LocalWorkers<KeysHere> local,
+      LocalWorkers<LocalKeys> local,
       Closer parts)
       throws IOException {
     // First, so that a node that cannot listen leaves no directory behind.
@@ -220,7 +220,7 @@ public final class MasterServer implements Closeable {
                   ApiDescription.addTo(routes);
                   Console.addTo(routes);
                   new AdminRoutes(node, figures, clock, engine.name(), fsync).addTo(routes);
-                  new WorkerRoutes(node, heartbeats, figures, client).addTo(routes);
+                  new WorkerListRoutes(node, heartbeats, figures, client).addTo(routes);
                   new MembershipRoutes(node, client).addTo(routes);
                   new GroupRoutes(node, client).addTo(routes);
                   new RebalanceRoutes(node, client, ofRebalances).addTo(routes);
@@ -255,7 +255,7 @@ public final class MasterServer implements Closeable {
       Routes routes,
       MasterNode node,
       NodeClient nodes,
-      LocalWorkers<KeysHere> local,
+      LocalWorkers<LocalKeys> local,
       InstantSource clock,
       Machine machine) {
 

@@ -58,7 +58,7 @@ final class MasterStore implements Closeable {
   private final ConnectionFaults connections;
   private final TaskQueue queue;
   private final Job steps;
-  private final Rhythm rhythm;
+  private final AdaptiveInterval interval;
   private final OptionalInt askedCopies;
   private boolean toldOfCopies;
 
@@ -68,10 +68,11 @@ final class MasterStore implements Closeable {
     this.database = database;
     this.log = log;
     this.connections = parts.connections();
-    this.rhythm = new Rhythm(times.pause());
+    this.interval = new AdaptiveInterval(times.pause());
     this.queue = new TaskQueue(parts.scheduler(), "master-steps");
-    this.steps = queue.job(rhythm.lively(), this::step);
-    registry = new Registry(database, log, parts.space(), () -> steps.wakeWithin(rhythm.lively()));
+    this.steps = queue.job(interval.active(), this::step);
+    registry =
+        new Registry(database, log, parts.space(), () -> steps.wakeWithin(interval.active()));
     Map<Integer, SavedFigures> saved = registry.savedFigures();
     Liveness liveness = new Liveness(parts.clock(), saved);
     directory = new MemberDirectory(registry, liveness, parts.newUuid(), parts.scheduler());
@@ -113,7 +114,7 @@ final class MasterStore implements Closeable {
     askedCopies = settings.replicas();
     beginWithCopies();
     events = new ClusterEvents(overview(), parts.history());
-    steps.start(rhythm.lively());
+    steps.start(interval.active());
   }
 
   /**
@@ -258,8 +259,8 @@ final class MasterStore implements Closeable {
     warnOfCopies();
     rebalancer.step();
     events.observe(overview());
-    connections.look(facts());
-    return rhythm.pause(registry.snapshot(), MasterStore::isBusy);
+    connections.poll(facts());
+    return interval.pause(registry.snapshot(), MasterStore::isBusy);
   }
 
   /**

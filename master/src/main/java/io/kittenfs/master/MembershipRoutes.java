@@ -100,12 +100,12 @@ final class MembershipRoutes {
     WorkerStatus worker = node.use(store -> store.facts().status(index));
     byte[] answer = client.adopt(worker.address(), ADOPTION_DEADLINE);
     // The adoption is complete, even if the store was closed meanwhile.
-    node.find(MasterStore::events).ifPresent(events -> tell(events, index, answer));
+    node.find(MasterStore::events).ifPresent(events -> report(events, index, answer));
 
     Json.writeBytes(exchange, 200, answer);
   }
 
-  private void tell(ClusterEvents events, int index, byte[] answer) {
+  private void report(ClusterEvents events, int index, byte[] answer) {
     try {
       Adopted adopted = JsonBodies.parse(answer, Adopted.class, "");
       events.adopted(index, adopted.adopted(), adopted.bytes());

@@ -111,7 +111,7 @@ final class RebalanceRoutes {
           boolean isSettled = node.find(store -> store.rebalancer().isSettled()).orElse(true);
           Optional<RebalanceStatus> status = node.find(store -> store.rebalancer().status());
           if (status.isPresent()) {
-            feed.tell(status.get());
+            feed.send(status.get());
           }
           return !isSettled;
         });

@@ -59,7 +59,7 @@ final class TokenRoutes {
    * @param accessKey with {@code secretKey} for S3 clients
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Told(
+  record TokenDocument(
       String id,
       String name,
       List<AccessToken.Right> rights,
@@ -69,8 +69,8 @@ final class TokenRoutes {
       String token,
       String accessKey,
       String secretKey) {
-    static Told of(AccessToken known, String token) {
-      return new Told(
+    static TokenDocument of(AccessToken known, String token) {
+      return new TokenDocument(
           known.id(),
           known.name(),
           known.rights(),
@@ -90,7 +90,7 @@ final class TokenRoutes {
         200,
         now.view().tokens().stream()
             .filter(token -> !token.wasDeleted())
-            .map(token -> Told.of(token, null))
+            .map(token -> TokenDocument.of(token, null))
             .toList());
   }
 
@@ -103,7 +103,7 @@ final class TokenRoutes {
     }
     NewTokens.Made made = newTokens.read(exchange, clock.instant());
     change(new CreateToken(made.known()));
-    Json.write(exchange, 201, Told.of(made.known(), made.token()));
+    Json.write(exchange, 201, TokenDocument.of(made.known(), made.token()));
   }
 
   private void delete(Exchange exchange) {

@@ -19,9 +19,9 @@ final class Answers {
   /**
    * @param why creates the exception, outside the lock
    */
-  void fail(List<? extends Caller<?>> callers, Supplier<? extends KittenException> why) {
+  void fail(List<? extends WaitingCaller<?>> callers, Supplier<? extends KittenException> why) {
     if (!callers.isEmpty()) {
-      List<? extends Caller<?>> those = List.copyOf(callers);
+      List<? extends WaitingCaller<?>> those = List.copyOf(callers);
       answers.add(
           () -> {
             KittenException failure = why.get();

@@ -138,7 +138,7 @@ final class CommittedEntries implements Consensus.Events {
 
   private void requireSound() {
     if (broken) {
-      throw Failures.stopped();
+      throw RaftFailures.stopped();
     }
   }
 

@@ -117,7 +117,7 @@ final class LeadershipCalls {
       listener.leading();
       done = true;
     } catch (RuntimeException | Error e) {
-      tell(again, e);
+      notifyListener(again, e);
     }
     synchronized (this) {
       succeeded = done;
@@ -143,7 +143,7 @@ final class LeadershipCalls {
    * Logs a failure as an error once for each leadership. A leadership or a majority that was lost
    * meanwhile is not an error.
    */
-  private void tell(boolean again, Throwable failure) {
+  private void notifyListener(boolean again, Throwable failure) {
     if (again || isLost(failure)) {
       LOGGER.debug("Beginning the leadership of group {} failed", group, failure);
     } else {

@@ -3,7 +3,7 @@ package io.kittenfs.raft;
 import java.nio.ByteBuffer;
 
 /** A command that was submitted here and has no result yet. */
-final class PendingCommand<R> extends Caller<R> {
+final class PendingCommand<R> extends WaitingCaller<R> {
   final ByteBuffer bytes;
   final int weight;
 

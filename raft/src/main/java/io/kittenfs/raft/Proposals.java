@@ -12,8 +12,8 @@ import java.util.function.Predicate;
  */
 final class Proposals {
   private final Deque<PendingCommand<?>> commands = new ArrayDeque<>();
-  private final List<Caller<Void>> readers = new ArrayList<>();
-  private final List<Flight> flights = new ArrayList<>();
+  private final List<WaitingCaller<Void>> readers = new ArrayList<>();
+  private final List<InFlightEntry> flights = new ArrayList<>();
   private long waitingBytes;
   private boolean renewal;
 
@@ -38,7 +38,7 @@ final class Proposals {
    *
    * @return false when the queue is full
    */
-  boolean add(Caller<Void> reader) {
+  boolean add(WaitingCaller<Void> reader) {
     return readers.size() < RaftLimits.WAITING && readers.add(reader);
   }
 
@@ -75,7 +75,7 @@ final class Proposals {
   }
 
   /** Creates an entry from the commands that have waited longest. */
-  Flight takeOff(long term, long writer, long number, long now) {
+  InFlightEntry takeOff(long term, long writer, long number, long now) {
     List<PendingCommand<?>> batch = new ArrayList<>();
     long bytes = 0;
     while (!commands.isEmpty() && batch.size() < RaftLimits.ENTRY_COMMANDS) {
@@ -88,7 +88,7 @@ final class Proposals {
     }
     Entry entry =
         new Entry(term, writer, number, batch.stream().map(command -> command.bytes).toList());
-    Flight flight = new Flight(entry, now, batch, List.copyOf(readers));
+    InFlightEntry flight = new InFlightEntry(entry, now, batch, List.copyOf(readers));
     readers.clear();
     renewal = false;
     flights.add(flight);
@@ -100,13 +100,13 @@ final class Proposals {
    *
    * @param number the number of its entry
    */
-  List<Flight> land(long number) {
+  List<InFlightEntry> land(long number) {
     return removeFlights(flight -> flight.entry().number() == number);
   }
 
   /** Removes and returns the flights that match this condition. */
-  List<Flight> removeFlights(Predicate<Flight> which) {
-    List<Flight> removed = flights.stream().filter(which).toList();
+  List<InFlightEntry> removeFlights(Predicate<InFlightEntry> which) {
+    List<InFlightEntry> removed = flights.stream().filter(which).toList();
     flights.removeAll(removed);
     return removed;
   }
@@ -130,25 +130,25 @@ final class Proposals {
   }
 
   /** Removes and returns all reads without a proposed entry. */
-  List<Caller<Void>> removeReaders() {
+  List<WaitingCaller<Void>> removeReaders() {
     return removeReaders(Long.MAX_VALUE);
   }
 
   /**
    * Removes and returns the reads without a proposed entry whose deadline has passed at this time.
    */
-  List<Caller<Void>> removeReaders(long deadline) {
-    List<Caller<Void>> removed = overdue(readers, deadline);
+  List<WaitingCaller<Void>> removeReaders(long deadline) {
+    List<WaitingCaller<Void>> removed = overdue(readers, deadline);
     readers.removeIf(reader -> reader.deadline <= deadline);
     return removed;
   }
 
   /** The callers whose deadline has passed at this time. */
-  static <C extends Caller<?>> List<C> overdue(List<C> callers, long deadline) {
+  static <C extends WaitingCaller<?>> List<C> overdue(List<C> callers, long deadline) {
     return callers.stream().filter(caller -> caller.deadline <= deadline).toList();
   }
 
-  List<Flight> flights() {
+  List<InFlightEntry> flights() {
     return List.copyOf(flights);
   }
 }

@@ -48,9 +48,9 @@ final class Proposer {
 
   private final Object lock = new Object();
   private final Proposals proposals = new Proposals();
-  private final Gathering gathering = new Gathering();
+  private final BatchDelay batchDelay = new BatchDelay();
   private volatile long term;
-  private long serves;
+  private long servingFromNanos;
   private long lastNumber;
   private volatile boolean draining;
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -107,24 +107,24 @@ final class Proposer {
     act(
         answers -> {
           if (admits(command, answers) && !proposals.add(command)) {
-            answers.fail(List.of(command), Failures::tooMany);
+            answers.fail(List.of(command), RaftFailures::tooMany);
           }
         });
   }
 
   /** Completes a read once an entry is applied that was proposed after this, or fails it. */
-  void read(Caller<Void> reader) {
+  void read(WaitingCaller<Void> reader) {
     act(
         answers -> {
           if (admits(reader, answers) && !proposals.add(reader)) {
-            answers.fail(List.of(reader), Failures::tooMany);
+            answers.fail(List.of(reader), RaftFailures::tooMany);
           }
         });
   }
 
-  private boolean admits(Caller<?> caller, Answers answers) {
+  private boolean admits(WaitingCaller<?> caller, Answers answers) {
     if (draining || role == Role.STOPPED) {
-      answers.fail(List.of(caller), draining ? Failures::closed : Failures::stopped);
+      answers.fail(List.of(caller), draining ? RaftFailures::closed : RaftFailures::stopped);
       return false;
     }
     if (role == Role.FOLLOWER) {
@@ -153,7 +153,7 @@ final class Proposer {
           if (role != Role.STOPPED) {
             loseLeadership(Role.WAITING, answers);
             term = newTerm;
-            serves = clock.getAsLong() + lease.leaderWait();
+            servingFromNanos = clock.getAsLong() + lease.leaderWait();
             scheduler.after(Duration.ofNanos(lease.leaderWait()), () -> serve(newTerm));
           }
         });
@@ -162,7 +162,7 @@ final class Proposer {
   private void serve(long inTerm) {
     act(
         answers -> {
-          long left = serves - clock.getAsLong();
+          long left = servingFromNanos - clock.getAsLong();
           if (role == Role.WAITING && term == inTerm) {
             if (left > 0) {
               scheduler.after(Duration.ofNanos(left), () -> serve(inTerm));
@@ -204,33 +204,33 @@ final class Proposer {
         answers -> {
           proposals
               .removeFlights(flight -> flight.entry().term() < position.term())
-              .forEach(flight -> fail(flight, Failures::lost, answers));
+              .forEach(flight -> fail(flight, RaftFailures::lost, answers));
           if (entry != null && entry.writer() == writer) {
             // Entries are committed in the order of their proposals, so an earlier one that is
             // missing is lost.
             proposals
                 .removeFlights(flight -> flight.entry().number() < entry.number())
-                .forEach(flight -> fail(flight, Failures::lost, answers));
+                .forEach(flight -> fail(flight, RaftFailures::lost, answers));
             proposals.land(entry.number()).forEach(flight -> land(flight, outcomes, answers));
           }
         });
   }
 
-  private void land(Flight flight, List<BatchApplier.Outcome> outcomes, Answers answers) {
+  private void land(InFlightEntry flight, List<BatchApplier.Outcome> outcomes, Answers answers) {
     if (role == Role.LEADER && flight.entry().term() == term) {
       lease.committed(flight.proposed());
     }
     if (!flight.commands().isEmpty()) {
       long now = clock.getAsLong();
       commits.committed(flight.commands().size(), now - flight.proposed());
-      gathering.committed(
+      batchDelay.committed(
           flight.commands().size() + proposals.unanswered(), flight.proposed(), now);
     }
     answers.add(() -> flight.complete(outcomes));
   }
 
   private void fail(
-      Flight flight, Supplier<? extends KittenException> whatBecameOfIt, Answers answers) {
+      InFlightEntry flight, Supplier<? extends KittenException> whatBecameOfIt, Answers answers) {
     answers.fail(flight.commands(), whatBecameOfIt);
     answers.fail(flight.readers(), notLeader);
   }
@@ -241,10 +241,10 @@ final class Proposer {
         answers ->
             proposals
                 .removeFlights(flight -> true)
-                .forEach(flight -> fail(flight, Failures::unknown, answers)));
+                .forEach(flight -> fail(flight, RaftFailures::unknown, answers)));
   }
 
-  private void rejected(Flight flight) {
+  private void rejected(InFlightEntry flight) {
     act(
         answers ->
             proposals
@@ -259,11 +259,11 @@ final class Proposer {
           role = Role.STOPPED;
           lease.drop();
           leadership.follow();
-          answers.fail(proposals.removeCommands(), Failures::stopped);
-          answers.fail(proposals.removeReaders(), Failures::stopped);
-          for (Flight flight : proposals.removeFlights(each -> true)) {
-            answers.fail(flight.commands(), Failures::failedMeanwhile);
-            answers.fail(flight.readers(), Failures::stopped);
+          answers.fail(proposals.removeCommands(), RaftFailures::stopped);
+          answers.fail(proposals.removeReaders(), RaftFailures::stopped);
+          for (InFlightEntry flight : proposals.removeFlights(each -> true)) {
+            answers.fail(flight.commands(), RaftFailures::failedMeanwhile);
+            answers.fail(flight.readers(), RaftFailures::stopped);
           }
         });
   }
@@ -300,7 +300,7 @@ final class Proposer {
 
   private void propose() {
     while (true) {
-      Flight next;
+      InFlightEntry next;
       synchronized (lock) {
         if (proposing || role != Role.LEADER || !proposals.canTakeOff() || isGathering()) {
           return;
@@ -324,7 +324,7 @@ final class Proposer {
 
   private boolean isGathering() {
     return proposals.hasRoomForMore()
-        && gathering.holds(proposals.unanswered(), clock.getAsLong(), scheduler, this::propose);
+        && batchDelay.holds(proposals.unanswered(), clock.getAsLong(), scheduler, this::propose);
   }
 
   /** Schedules a check for overdue callers while any caller waits. */
@@ -340,11 +340,11 @@ final class Proposer {
         answers -> {
           watching = false;
           long now = clock.getAsLong();
-          answers.fail(proposals.removeCommands(now), Failures::noMajority);
-          answers.fail(proposals.removeReaders(now), Failures::noMajority);
-          for (Flight flight : proposals.flights()) {
-            answers.fail(Proposals.overdue(flight.commands(), now), Failures::unknown);
-            answers.fail(Proposals.overdue(flight.readers(), now), Failures::noMajority);
+          answers.fail(proposals.removeCommands(now), RaftFailures::noMajority);
+          answers.fail(proposals.removeReaders(now), RaftFailures::noMajority);
+          for (InFlightEntry flight : proposals.flights()) {
+            answers.fail(Proposals.overdue(flight.commands(), now), RaftFailures::unknown);
+            answers.fail(Proposals.overdue(flight.readers(), now), RaftFailures::noMajority);
           }
           // All callers that waited for such a flight have their results.
           proposals.removeFlights(flight -> flight.proposed() + RaftLimits.ANSWER_NANOS <= now);

@@ -117,7 +117,7 @@ public final class RaftLog implements CommandLog {
     int weight = command.weight();
     PendingCommand<R> pending = new PendingCommand<>(deadline(), codec.encode(command), weight);
     if (pending.bytes.remaining() > RaftLimits.ENTRY_BYTES) {
-      pending.fail(Failures.tooLarge());
+      pending.fail(RaftFailures.tooLarge());
     } else {
       proposer.submit(pending);
     }
@@ -163,7 +163,7 @@ public final class RaftLog implements CommandLog {
   }
 
   @Override
-  public <T> Optional<T> readNow(Supplier<T> reading) {
+  public <T> Optional<T> tryRead(Supplier<T> reading) {
     long term = leadershipTerm();
     if (!isCoveredByLease()) {
       return Optional.empty();
@@ -194,7 +194,7 @@ public final class RaftLog implements CommandLog {
   }
 
   private CompletableFuture<Void> afterBarrier() {
-    Caller<Void> reader = new Caller<>(deadline());
+    WaitingCaller<Void> reader = new WaitingCaller<>(deadline());
     proposer.read(reader);
     return reader.future;
   }
@@ -245,7 +245,7 @@ public final class RaftLog implements CommandLog {
   @Override
   public void makeDurable() {
     if (proposer.isClosed()) {
-      throw Failures.closed();
+      throw RaftFailures.closed();
     }
     entries.makeDurable();
   }

@@ -145,7 +145,7 @@ final class TimedConsensus implements Consensus {
         postponeElection();
         askBeforeElection();
       }
-    } else if (disk.voters().isMajority(member -> isHeard(member, patience()))) {
+    } else if (disk.voters().isMajority(member -> isHeard(member, timeout()))) {
       raft.replicate();
     } else {
       raft.stepDown();
@@ -155,7 +155,7 @@ final class TimedConsensus implements Consensus {
   }
 
   /** Longer than an election takes, so that two members may believe that they lead. */
-  private Duration patience() {
+  private Duration timeout() {
     return node.settings.electionMax().multipliedBy(2);
   }
 

@@ -3,7 +3,7 @@ package io.kittenfs.s3;
 import com.google.common.base.Throwables;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.NotModifiedException;
@@ -30,15 +30,18 @@ final class Downloads {
     return exchange.method().equals("HEAD") ? options.withoutContent() : options;
   }
 
-  /** Answers without a waiting thread, however slowly the client reads; see {@link QuickRoute}. */
-  CompletableFuture<Boolean> getNow(AsyncExchange exchange, Key key) {
+  /**
+   * Answers without a waiting thread, however slowly the client reads; see {@link
+   * NonBlockingRoute}.
+   */
+  CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key) {
     return keys.forRequest(exchange.requestId())
         .tryGet(key, options(exchange), new ToClient(exchange))
         .exceptionallyCompose(
             failure -> {
               if (Throwables.getRootCause(failure) instanceof NotModifiedException known) {
                 ObjectFields.answerNotModified(exchange, known.validators());
-                return QuickRoute.ANSWERED;
+                return NonBlockingRoute.ANSWERED;
               }
               return CompletableFuture.failedFuture(failure);
             });

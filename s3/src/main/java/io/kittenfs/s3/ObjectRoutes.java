@@ -3,7 +3,7 @@ package io.kittenfs.s3;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Conditions;
@@ -45,11 +45,11 @@ final class ObjectRoutes {
     return ObjectFields.stored(exchange).with(ObjectFields.ofPut(exchange));
   }
 
-  /** PUT with a small body that has arrived, without waiting; see {@link QuickRoute}. */
-  CompletableFuture<Boolean> putNow(Exchange exchange, Signer signer, Key key) throws IOException {
+  /** PUT with a small body that has arrived, without waiting; see {@link NonBlockingRoute}. */
+  CompletableFuture<Boolean> tryPut(Exchange exchange, Signer signer, Key key) throws IOException {
     CheckedBody body = CheckedBody.of(exchange, signer);
     if (body.isOneShot()) {
-      return QuickRoute.NEEDS_THREAD;
+      return NonBlockingRoute.NEEDS_THREAD;
     }
     return keys.forRequest(exchange.requestId())
         .tryPut(key, options(exchange), body.bytes())

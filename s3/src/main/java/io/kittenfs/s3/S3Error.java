@@ -3,7 +3,7 @@ package io.kittenfs.s3;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -89,11 +89,11 @@ final class S3Error extends RuntimeException {
     Xml.ofError(this, exchange.requestId()).write(exchange, status);
   }
 
-  /** The same as the result of a {@link QuickRoute}. */
+  /** The same as the result of a {@link NonBlockingRoute}. */
   CompletableFuture<Boolean> answerNow(Exchange exchange) {
     try {
       answer(exchange);
-      return QuickRoute.ANSWERED;
+      return NonBlockingRoute.ANSWERED;
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -6,7 +6,7 @@ import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
@@ -55,18 +55,20 @@ public final class S3Routes {
    */
   public static void addTo(Routes routes, ClusterKeys keys, Bulkheads limits, InstantSource clock) {
     S3Routes s3 = new S3Routes(keys, limits, routes.control(), clock);
-    routes.openTo(Access.EVERYBODY).aws(s3::answerNow, s3::answer);
+    routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
   }
 
-  /** Answers most requests that read an object or store a small one; see {@link QuickRoute}. */
-  private CompletableFuture<Boolean> answerNow(AsyncExchange exchange, Key unused, byte[] body)
+  /**
+   * Answers most requests that read an object or store a small one; see {@link NonBlockingRoute}.
+   */
+  private CompletableFuture<Boolean> tryAnswer(AsyncExchange exchange, Key unused, byte[] body)
       throws IOException {
     boolean isPut = exchange.method().equals("PUT");
     Admitted admitted;
     try {
       Parameters parameters = Parameters.of(exchange);
       if (!parameters.arePlain() || (isPut ? ObjectRoutes.isCopy(exchange) : body.length > 0)) {
-        return QuickRoute.NEEDS_THREAD;
+        return NonBlockingRoute.NEEDS_THREAD;
       }
       begin(exchange);
       admitted = admit(exchange, parameters);
@@ -74,14 +76,14 @@ public final class S3Routes {
       return S3Error.ofEither(e).answerNow(exchange);
     }
     if (!admitted.target().isObject()) {
-      return QuickRoute.NEEDS_THREAD;
+      return NonBlockingRoute.NEEDS_THREAD;
     }
     Key key = admitted.target().key();
     try {
       CompletableFuture<Boolean> answer =
           isPut
-              ? objects.putNow(exchange, admitted.signer(), key)
-              : downloads.getNow(exchange, key);
+              ? objects.tryPut(exchange, admitted.signer(), key)
+              : downloads.tryGet(exchange, key);
       return answer.exceptionallyCompose(failure -> afterFailure(exchange, failure));
     } catch (S3Error e) {
       return e.answerNow(exchange);
@@ -102,7 +104,7 @@ public final class S3Routes {
 
   private void begin(Exchange exchange) {
     exchange.header(S3Error.REQUEST_ID, exchange.requestId());
-    OtherSites.admit(exchange, control);
+    Cors.admit(exchange, control);
   }
 
   private Admitted admit(Exchange exchange, Parameters parameters) {
@@ -128,7 +130,7 @@ public final class S3Routes {
     try {
       begin(exchange);
       if (exchange.method().equals("OPTIONS")) {
-        OtherSites.answerPreflight(exchange, control);
+        Cors.answerPreflight(exchange, control);
       } else if (FormUploads.isForm(exchange)) {
         forwarding.run(() -> forms.store(exchange));
       } else {

@@ -15,8 +15,8 @@ import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
@@ -71,7 +71,7 @@ final class ClusterParts implements Closeable {
   private final CopyKeeper keeper;
   private final Scrubs scrubs;
   private final KeysOfWorker keys;
-  private final LocalWorkers<KeysHere> local;
+  private final LocalWorkers<LocalKeys> local;
   private final ClusterClient client;
   private final Runnable tellMaster;
   private final SlotMover mover;
@@ -226,7 +226,7 @@ final class ClusterParts implements Closeable {
   }
 
   /** Their keys, for the nodes in this process. */
-  KeysHere keys() {
+  LocalKeys keys() {
     return keys;
   }
 
@@ -279,7 +279,7 @@ final class ClusterParts implements Closeable {
         keeper.vote().orElse(null),
         keeper.reports(mover::destinations),
         NodeVersion.text(),
-        disk.look().with(corrupt(own), hasFailed(own)).with(spaceUse(own)),
+        disk.poll().with(corrupt(own), hasFailed(own)).with(spaceUse(own)),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null));
   }

@@ -37,7 +37,7 @@ final class DiskWatch {
   }
 
   /** Measures the disk now. */
-  DiskSpace look() {
+  DiskSpace poll() {
     long now = free.getAsLong();
     int factor = nearlyFull ? 3 : 2;
     long room = now - minFree - backlog.getAsLong();

@@ -3,9 +3,9 @@ package io.kittenfs.worker;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.Target;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.client.StreamedBody;
 import io.kittenfs.client.Timeouts;
-import io.kittenfs.client.Upload;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogPosition;
@@ -116,14 +116,14 @@ final class HttpBlobPeers implements BlobPeers {
 
   private void upload(
       NodeAddress member, BlobContent blob, Source file, Runnable moved, CancellableCalls running) {
-    Target target =
+    RequestTarget target =
         target(blob.id()).with("size", blob.size()).with("sha256", blob.digest().toString());
     Request request =
         http.request(member, "PUT", target)
             // Lets the member refuse before the file is sent; its answer could be lost during the
             // upload.
             .headers(fields -> fields.put(HttpHeader.EXPECT, "100-continue"))
-            .body(new Upload(blob.size(), out -> write(file, out, moved)));
+            .body(new StreamedBody(blob.size(), out -> write(file, out, moved)));
     byte[] unused = http.call(request, Timeouts.idle(limits.silence(blob.size())), running);
   }
 
@@ -143,7 +143,7 @@ final class HttpBlobPeers implements BlobPeers {
     others.get().copies().forEach(member -> deleteSoon(member, target(id)));
   }
 
-  private void deleteSoon(NodeAddress member, Target target) {
+  private void deleteSoon(NodeAddress member, RequestTarget target) {
     try {
       executor.execute(() -> delete(member, target));
     } catch (RejectedExecutionException e) {
@@ -151,7 +151,7 @@ final class HttpBlobPeers implements BlobPeers {
     }
   }
 
-  private void delete(NodeAddress member, Target target) {
+  private void delete(NodeAddress member, RequestTarget target) {
     try {
       byte[] unused = http.call(http.request(member, "DELETE", target), QUESTION);
     } catch (KittenException e) {
@@ -194,7 +194,7 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   private boolean isDropped(NodeAddress member, BlobId id, LogPosition named) {
-    Target target = target(id).with("term", named.term()).with("index", named.index());
+    RequestTarget target = target(id).with("term", named.term()).with("index", named.index());
     try (NodeStream response = ask(member, target)) {
       return response.status() == ErrorCode.GONE.status();
     } catch (IOException e) {
@@ -202,7 +202,7 @@ final class HttpBlobPeers implements BlobPeers {
     }
   }
 
-  private NodeStream ask(NodeAddress member, Target target) throws IOException {
+  private NodeStream ask(NodeAddress member, RequestTarget target) throws IOException {
     try {
       NodeStream response = http.send(http.request(member, "GET", target), STREAM);
       silent.remove(member);
@@ -217,7 +217,7 @@ final class HttpBlobPeers implements BlobPeers {
   public void fetchRows(Receiver receiver) throws IOException {
     NodeAddress member =
         leader.get().orElseThrow(() -> new IOException("the leader of the group is not known"));
-    Request request = http.request(member, "GET", Target.ofGroup(group, "copy"));
+    Request request = http.request(member, "GET", RequestTarget.ofGroup(group, "copy"));
     try (NodeStream response = http.send(request, STREAM)) {
       if (response.status() != 200) {
         throw new IOException(member + " answered " + response.status());
@@ -240,7 +240,7 @@ final class HttpBlobPeers implements BlobPeers {
 
   private CompletableFuture<Long> commandsAt(NodeAddress member) {
     return http.ask(
-            http.request(member, "GET", Target.ofGroup(group, "commands")),
+            http.request(member, "GET", RequestTarget.ofGroup(group, "commands")),
             QUESTION,
             CommandCount.class)
         .thenApply(CommandCount::commands);
@@ -251,10 +251,11 @@ final class HttpBlobPeers implements BlobPeers {
     leader
         .get()
         .ifPresent(
-            member -> deleteSoon(member, Target.ofGroup(group, "kept").with("up_to", upToMillis)));
+            member ->
+                deleteSoon(member, RequestTarget.ofGroup(group, "kept").with("up_to", upToMillis)));
   }
 
-  private Target target(BlobId id) {
-    return Target.ofGroup(group, "blobs/" + id.hex());
+  private RequestTarget target(BlobId id) {
+    return RequestTarget.ofGroup(group, "blobs/" + id.hex());
   }
 }

@@ -3,7 +3,7 @@ package io.kittenfs.worker;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.KeyOperations;
-import io.kittenfs.kv.KeysHere;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param requests counts the requests for keys
  */
 record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
-    implements KeysHere {
+    implements LocalKeys {
   @Override
   public boolean answersFor(int slot) {
     return copies.answerFor(slot);

@@ -10,8 +10,8 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.KeyRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ListQuery;
@@ -67,13 +67,13 @@ final class PeerRoutes {
     routes
         .getValue(
             "/local/kv",
-            (exchange, key, none) -> QuickRoute.result(getNow(exchange, key)),
+            (exchange, key, none) -> NonBlockingRoute.result(tryGet(exchange, key)),
             answering(this::get))
-        .readValue("/local/kv", this::getNow)
+        .readValue("/local/kv", this::tryGet)
         .getList("/local/kv", exchange -> answer(exchange, this::list))
         .putKey(
             "/local/kv",
-            this::putNow,
+            this::tryPut,
             answering(this::put),
             "ttl",
             KvProtocol.MODIFIED_AT,
@@ -147,21 +147,21 @@ final class PeerRoutes {
     return address.worker().map(id -> named.with(who + "_uuid", id)).orElse(named);
   }
 
-  private boolean getNow(Exchange exchange, Key key) throws IOException {
+  private boolean tryGet(Exchange exchange, Key key) throws IOException {
     if (ReadConsistency.of(exchange).maxStale().isPresent()) {
       return false;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).getNow(exchange, key);
+    return values(key).tryGet(exchange, key);
   }
 
-  private CompletableFuture<Boolean> putNow(Exchange exchange, Key key, byte[] body)
+  private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body)
       throws IOException {
     if (exchange.query().flag(KvProtocol.JOINED)) {
-      return QuickRoute.NEEDS_THREAD;
+      return NonBlockingRoute.NEEDS_THREAD;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).putNow(exchange, key, PutHead.of(exchange), body);
+    return values(key).tryPut(exchange, key, PutHead.of(exchange), body);
   }
 
   private void get(Exchange exchange, Key key) throws IOException {

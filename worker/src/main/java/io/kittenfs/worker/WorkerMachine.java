@@ -1,7 +1,7 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cluster.LocalWorkers;
-import io.kittenfs.kv.KeysHere;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.worker.groups.storage.ConsensusLibrary;
@@ -21,9 +21,9 @@ record WorkerMachine(
     ConsensusLibrary consensus,
     ToLongFunction<Path> usableBytes,
     MoveObserver observer,
-    LocalWorkers<KeysHere> local) {
+    LocalWorkers<LocalKeys> local) {
   /** The real machine. */
-  static WorkerMachine ofSystem(MoveObserver observer, LocalWorkers<KeysHere> local) {
+  static WorkerMachine ofSystem(MoveObserver observer, LocalWorkers<LocalKeys> local) {
     return new WorkerMachine(
         new SystemMachine(),
         ConsensusLibrary.RATIS,

@@ -6,7 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
@@ -69,14 +69,14 @@ final class WorkerRoutes {
         .openTo(Access.PER_KEY)
         .putKey(
             "/put",
-            values::putNow,
+            values::tryPut,
             values::put,
             "ttl",
             KvProtocol.MODIFIED_AT,
             KvProtocol.EXPIRES_AT)
         .getValue(
             "/get",
-            (exchange, key, none) -> QuickRoute.result(values.getNow(exchange, key)),
+            (exchange, key, none) -> NonBlockingRoute.result(values.tryGet(exchange, key)),
             values::get)
         .deleteKey("/delete", values::delete);
     routes

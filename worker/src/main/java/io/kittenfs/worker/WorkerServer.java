@@ -10,7 +10,7 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
-import io.kittenfs.kv.KeysHere;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;
@@ -76,7 +76,7 @@ public final class WorkerServer implements Closeable {
       WorkerSettings settings,
       InstantSource clock,
       Consumer<String> mustStop,
-      LocalWorkers<KeysHere> local)
+      LocalWorkers<LocalKeys> local)
       throws IOException {
     return start(settings, clock, mustStop, WorkerMachine.ofSystem(MoveObserver.NONE, local));
   }

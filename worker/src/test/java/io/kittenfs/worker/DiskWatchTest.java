@@ -12,14 +12,14 @@ class DiskWatchTest {
 
   private boolean isNearlyFull(DiskWatch disk, long now) {
     free.set(now);
-    return disk.look().nearlyFull();
+    return disk.poll().nearlyFull();
   }
 
   @Test
   void itIsNearlyFullBelowTwiceMinFreeUntilThreeTimesThatIsFree() {
     DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 200)).isFalse();
-    assertThat(disk.look()).isEqualTo(Samples.diskSpace(200, 9000, false));
+    assertThat(disk.poll()).isEqualTo(Samples.diskSpace(200, 9000, false));
     assertThat(isNearlyFull(disk, 199)).isTrue();
     assertThat(isNearlyFull(disk, 299)).isTrue();
     assertThat(isNearlyFull(disk, 300)).isFalse();
@@ -30,9 +30,9 @@ class DiskWatchTest {
   void itIsFullBelowMinFree() {
     DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     free.set(100);
-    assertThat(disk.look().full()).isFalse();
+    assertThat(disk.poll().full()).isFalse();
     free.set(99);
-    assertThat(disk.look().full()).isTrue();
+    assertThat(disk.poll().full()).isTrue();
   }
 
   @Test
@@ -53,7 +53,7 @@ class DiskWatchTest {
   @Test
   void itIsFullWhileACompactionNeedsTheRest() {
     free.set(1000);
-    assertThat(new DiskWatch(free::get, () -> 0, () -> 901, () -> 9000, 100).look().full())
+    assertThat(new DiskWatch(free::get, () -> 0, () -> 901, () -> 9000, 100).poll().full())
         .isTrue();
   }
 }

@@ -3,7 +3,7 @@ package io.kittenfs.app.background;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
@@ -35,21 +35,21 @@ public final class Background {
   private static final int LAST_LINES = 20;
 
   private final Home home;
-  private final Duration patience;
+  private final Duration timeout;
   private final Map<String, String> environment;
   private final PrintWriter out;
 
   /**
    * Creates the directories of the home that are missing.
    *
-   * @param patience how long a node may take to start or stop
+   * @param timeout how long a node may take to start or stop
    * @param environment of this process and its nodes
    * @param out reports what happens
    */
-  Background(Home home, Duration patience, Map<String, String> environment, PrintWriter out)
+  Background(Home home, Duration timeout, Map<String, String> environment, PrintWriter out)
       throws IOException {
     this.home = home;
-    this.patience = patience;
+    this.timeout = timeout;
     this.environment = environment;
     this.out = out;
     for (Path directory : List.of(home.run(), home.logs(), home.imports(), home.data())) {
@@ -61,8 +61,8 @@ public final class Background {
     return home;
   }
 
-  Duration patience() {
-    return patience;
+  Duration timeout() {
+    return timeout;
   }
 
   public PrintWriter out() {
@@ -111,7 +111,7 @@ public final class Background {
   /** Fails if nodes run: they could not communicate with new nodes that have this protection. */
   void refuseRunningNodes(String protection) throws IOException {
     if (!running().isEmpty()) {
-      throw new Refusal(
+      throw new CommandFailure(
           "The nodes in %s run without %s. Stop them first: %s"
               .formatted(home.directory(), protection, command("down")));
     }
@@ -122,7 +122,7 @@ public final class Background {
     if (node.process().isPresent() || !node.isPortTaken()) {
       return;
     }
-    throw new Refusal(
+    throw new CommandFailure(
         """
         Port %d is in use by %s, so the %s was not started.
         Stop it, or choose another port (for kittenfs up: KITTEN_BASE_PORT=%d)."""
@@ -195,10 +195,10 @@ public final class Background {
       if (isGone(node)) {
         throw ended(node);
       }
-      if (waited.elapsed().compareTo(patience) >= 0) {
-        throw new Refusal(
+      if (waited.elapsed().compareTo(timeout) >= 0) {
+        throw new CommandFailure(
             "The %s was not ready after %d seconds.%s"
-                .formatted(node, patience.toSeconds(), lastLines(node)));
+                .formatted(node, timeout.toSeconds(), lastLines(node)));
       }
       Uninterruptibles.sleepUninterruptibly(LOOK);
     }
@@ -216,7 +216,7 @@ public final class Background {
     try {
       client.ask("/health");
       return !joins || client.ask("/getindex").isInt();
-    } catch (Refusal notYet) {
+    } catch (CommandFailure notYet) {
       return false;
     }
   }
@@ -230,9 +230,9 @@ public final class Background {
     return node.process().isEmpty();
   }
 
-  private static Refusal ended(BackgroundNode node) throws IOException {
+  private static CommandFailure ended(BackgroundNode node) throws IOException {
     Files.deleteIfExists(node.pidFile());
-    return new Refusal("The " + node + " ended before it was ready." + lastLines(node));
+    return new CommandFailure("The " + node + " ended before it was ready." + lastLines(node));
   }
 
   private static String lastLines(BackgroundNode node) {
@@ -299,7 +299,7 @@ public final class Background {
   /** Kills a node that takes too long. */
   private void awaitStop(BackgroundNode node, ProcessHandle process) throws IOException {
     if (!hasEnded(node)) {
-      out.printf("The %s did not stop in %d seconds: killing it%n", node, patience.toSeconds());
+      out.printf("The %s did not stop in %d seconds: killing it%n", node, timeout.toSeconds());
       process.destroyForcibly();
       hasEnded(node);
     }
@@ -311,7 +311,7 @@ public final class Background {
     RemoteKeys client = client(url(node.port()));
     try {
       client.ask("POST", client.url("/close"));
-    } catch (Refusal killedAnyway) {
+    } catch (CommandFailure killedAnyway) {
       out.printf("The %s could not close its store: %s%n", node, killedAnyway.getMessage());
     }
   }
@@ -322,7 +322,7 @@ public final class Background {
    */
   private boolean hasEnded(BackgroundNode node) throws IOException {
     Stopwatch waited = Stopwatch.createStarted();
-    while (node.process().isPresent() && waited.elapsed().compareTo(patience) < 0) {
+    while (node.process().isPresent() && waited.elapsed().compareTo(timeout) < 0) {
       Uninterruptibles.sleepUninterruptibly(LOOK);
     }
     return node.process().isEmpty();

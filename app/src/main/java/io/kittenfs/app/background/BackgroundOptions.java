@@ -36,7 +36,7 @@ public final class BackgroundOptions {
       paramLabel = "SECONDS",
       defaultValue = "60",
       description = "How long a node may take to start or stop: 60 by default. [KITTEN_PATIENCE]")
-  private int patience;
+  private int timeout;
 
   /** Refuses a number of copies that no cluster keeps; null leaves it to the master. */
   public void checkReplicas(Integer replicas) {
@@ -55,6 +55,6 @@ public final class BackgroundOptions {
             .toRealPath();
     Home home = secret == null ? new Home(path) : new Home(path, secret.toAbsolutePath());
     return new Background(
-        home, Duration.ofSeconds(patience), environment, command.commandLine().getOut());
+        home, Duration.ofSeconds(timeout), environment, command.commandLine().getOut());
   }
 }

@@ -3,7 +3,7 @@ package io.kittenfs.app.background;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,12 +85,12 @@ final class LocalCluster {
    * missing.
    */
   void awaitKeys() throws IOException {
-    Duration patience = background.patience();
+    Duration timeout = background.timeout();
     Stopwatch waited = Stopwatch.createStarted();
     Duration report = REPORT;
     for (Optional<String> problem = problem(); problem.isPresent(); problem = problem()) {
       Duration elapsed = waited.elapsed();
-      if (elapsed.compareTo(patience.dividedBy(3)) >= 0 && lacksWorkers()) {
+      if (elapsed.compareTo(timeout.dividedBy(3)) >= 0 && lacksWorkers()) {
         background
             .out()
             .printf(
@@ -98,10 +98,10 @@ final class LocalCluster {
                 problem.get(), master);
         return;
       }
-      if (elapsed.compareTo(patience) >= 0) {
-        throw new Refusal(
+      if (elapsed.compareTo(timeout) >= 0) {
+        throw new CommandFailure(
             "Some keys of the cluster are still unavailable after "
-                + patience.toSeconds()
+                + timeout.toSeconds()
                 + " seconds: "
                 + problem.get());
       }
@@ -111,7 +111,7 @@ final class LocalCluster {
             .out()
             .printf(
                 "waiting, %d of at most %d seconds: %s%n",
-                elapsed.toSeconds(), patience.toSeconds(), problem.get());
+                elapsed.toSeconds(), timeout.toSeconds(), problem.get());
       }
       Uninterruptibles.sleepUninterruptibly(Background.LOOK);
     }
@@ -122,7 +122,7 @@ final class LocalCluster {
     try {
       cluster.ask("/ready");
       return Optional.empty();
-    } catch (Refusal notReady) {
+    } catch (CommandFailure notReady) {
       return Optional.of(notReady.getMessage());
     }
   }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.MoreFiles;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.app.client.StandardOutput;
@@ -104,7 +104,7 @@ final class Archive {
    * Reads the list of a backup.
    *
    * @param name of a file or a pipe; a dash for standard input
-   * @throws Refusal if it has no list, because it was cut off or is something else
+   * @throws CommandFailure if it has no list, because it was cut off or is something else
    */
   static Archive read(Path name) throws IOException {
     Path file =
@@ -119,9 +119,9 @@ final class Archive {
     } catch (FileSystemException e) {
       throw e;
     } catch (IOException e) {
-      why = Refusal.of(e).getMessage();
+      why = CommandFailure.of(e).getMessage();
     }
-    throw new Refusal(name + " is not a complete backup, plain or packed with gzip: " + why);
+    throw new CommandFailure(name + " is not a complete backup, plain or packed with gzip: " + why);
   }
 
   private static TarArchiveInputStream open(Path file) throws IOException {
@@ -212,7 +212,7 @@ final class Archive {
           | JsonProcessingException
           | DateTimeParseException
           | KittenException e) {
-        throw new Refusal("The list of keys in " + name + " is damaged.");
+        throw new CommandFailure("The list of keys in " + name + " is damaged.");
       }
     }
 

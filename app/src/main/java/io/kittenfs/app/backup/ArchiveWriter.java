@@ -2,7 +2,7 @@ package io.kittenfs.app.backup;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.io.CountingOutputStream;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.model.RepresentationFields;
@@ -39,12 +39,12 @@ final class ArchiveWriter implements Closeable {
   /**
    * Adds the value in a response.
    *
-   * @throws Refusal when it does not arrive whole; further values can be added
+   * @throws CommandFailure when it does not arrive whole; further values can be added
    */
   void add(String key, Response value) throws IOException {
     long size = value.body().contentLength();
     if (size < 0 || value.header("ETag") == null || value.header("Repr-Digest") == null) {
-      throw new Refusal(
+      throw new CommandFailure(
           "a proxy has removed its length, ETag or digest. Set KITTEN_URL to a node.");
     }
     TarArchiveEntry entry = new TarArchiveEntry(name(key));
@@ -64,7 +64,7 @@ final class ArchiveWriter implements Closeable {
     CountingOutputStream written = new CountingOutputStream(tar);
     try {
       RemoteKeys.copy(value, written);
-    } catch (Refusal e) {
+    } catch (CommandFailure e) {
       endEntry(size - written.getCount());
       throw e;
     }

@@ -1,8 +1,8 @@
 package io.kittenfs.app.backup;
 
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
-import io.kittenfs.app.client.Refusal;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StandardOutput;
 import io.kittenfs.error.ErrorCode;
@@ -87,7 +87,7 @@ public final class Backup extends ClientCommand {
       Files.move(part, file);
       Directories.sync(directory);
     } catch (FileAlreadyExistsException e) {
-      throw new Refusal(file + " was created by another program meanwhile.");
+      throw new CommandFailure(file + " was created by another program meanwhile.");
     } finally {
       Files.deleteIfExists(part);
     }
@@ -122,7 +122,7 @@ public final class Backup extends ClientCommand {
       archive.list(listed.etag().equals(value.header("ETag")) ? listed : line(key, value));
       copied++;
       bytes += value.body().contentLength();
-    } catch (Refusal e) {
+    } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
         throw e;
       }

@@ -6,8 +6,8 @@ import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
-import io.kittenfs.app.client.Refusal;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,10 +80,10 @@ public final class Restore extends ClientCommand {
     return count == 0 ? "" : ", %,d %s".formatted(count, what);
   }
 
-  private static void refuseWrongOrder(List<Archive> chain) throws Refusal {
+  private static void refuseWrongOrder(List<Archive> chain) throws CommandFailure {
     for (int number = 1; number < chain.size(); number++) {
       if (chain.get(number).isOlderThan(chain.get(number - 1))) {
-        throw new Refusal(
+        throw new CommandFailure(
             ("%s is older than %s. Nothing was restored. Name the backups from the oldest to the"
                     + " newest.")
                 .formatted(chain.get(number), chain.get(number - 1)));
@@ -104,7 +104,7 @@ public final class Restore extends ClientCommand {
           }
         });
     if (missing.get() > 0) {
-      throw new Refusal(
+      throw new CommandFailure(
           ("%s needs earlier backups for %,d of its %,d keys. Nothing was restored. Name them"
                   + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
               .formatted(Iterables.getLast(chain), missing.get(), all.get()));
@@ -150,7 +150,7 @@ public final class Restore extends ClientCommand {
               SavedValue value = source.orElseThrow(Restore::unsaved).read(line);
               room.acquireUninterruptibly();
               threads.execute(() -> store(keys, value, failures, room));
-            } catch (Refusal e) {
+            } catch (CommandFailure e) {
               failures.add("kv:" + line.key().text(), e);
             }
           });
@@ -160,8 +160,9 @@ public final class Restore extends ClientCommand {
     }
   }
 
-  private static Refusal unsaved() {
-    return new Refusal("the backup could not read it. Restore an earlier one with --missing.");
+  private static CommandFailure unsaved() {
+    return new CommandFailure(
+        "the backup could not read it. Restore an earlier one with --missing.");
   }
 
   private void store(RemoteKeys keys, SavedValue value, FailureLog failures, Semaphore room) {
@@ -172,7 +173,7 @@ public final class Restore extends ClientCommand {
     } catch (IOException | RuntimeException | Error e) {
       // Errors, too: the key must not be missing unnoticed.
       failures.add("kv:" + value.key(), e);
-      if (Refusal.of(e).concernsAllKeys()) {
+      if (CommandFailure.of(e).concernsAllKeys()) {
         isStopped = true;
       }
     } finally {

@@ -2,7 +2,7 @@ package io.kittenfs.app.backup;
 
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.error.ErrorCode;
@@ -53,7 +53,7 @@ record SavedValue(
   /**
    * Reads the content of an entry.
    *
-   * @throws Refusal when it is damaged
+   * @throws CommandFailure when it is damaged
    */
   static SavedValue read(Archive.Line line, TarArchiveEntry entry, InputStream content)
       throws IOException {
@@ -78,7 +78,7 @@ record SavedValue(
     SavedValue value = new SavedValue(line.key().text(), fields, times, body, spool);
     if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
       value.close();
-      throw new Refusal("its value is damaged in the backup");
+      throw new CommandFailure("its value is damaged in the backup");
     }
     return value;
   }
@@ -110,7 +110,7 @@ record SavedValue(
     try {
       keys.put(key, body, headers, parameters);
       return Outcome.RESTORED;
-    } catch (Refusal e) {
+    } catch (CommandFailure e) {
       if (e.is(ErrorCode.GONE)) {
         return Outcome.EXPIRED;
       }
@@ -133,7 +133,7 @@ record SavedValue(
         RemoteKeys.copy(present, OutputStream.nullOutputStream());
       }
       return isSame;
-    } catch (Refusal e) {
+    } catch (CommandFailure e) {
       return false;
     }
   }

@@ -51,7 +51,7 @@ public abstract class ClientCommand implements Callable<Integer> {
       StandardOutput.check();
       return exitCode;
     } catch (IOException | UncheckedIOException e) {
-      Refusal refusal = Refusal.of(e);
+      CommandFailure refusal = CommandFailure.of(e);
       messages().println(refusal.getMessage());
       return refusal.exitCode();
     }

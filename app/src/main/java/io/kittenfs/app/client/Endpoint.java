@@ -47,8 +47,8 @@ final class Endpoint {
     String text = EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(DEFAULT_URL);
     HttpUrl url = HttpUrl.parse(text);
     if (url == null) {
-      throw new Refusal(
-          "KITTEN_URL is not a URL such as " + DEFAULT_URL + ": " + text, Refusal.USAGE);
+      throw new CommandFailure(
+          "KITTEN_URL is not a URL such as " + DEFAULT_URL + ": " + text, CommandFailure.USAGE);
     }
     node =
         url.newBuilder()
@@ -61,7 +61,8 @@ final class Endpoint {
     credentials = credentials(EnvironmentDefaults.read(environment, "KITTEN_TOKEN"), url);
   }
 
-  private static Optional<String> credentials(Optional<String> token, HttpUrl url) throws Refusal {
+  private static Optional<String> credentials(Optional<String> token, HttpUrl url)
+      throws CommandFailure {
     if (token.isEmpty()) {
       return url.password().isEmpty()
           ? Optional.empty()
@@ -69,10 +70,10 @@ final class Endpoint {
     }
     int odd = CharMatcher.inRange(' ', '~').negate().indexIn(token.get());
     if (odd >= 0) {
-      throw new Refusal(
+      throw new CommandFailure(
           "KITTEN_TOKEN has the character U+%04X, which no token has. Copy the token again."
               .formatted(token.get().codePointAt(odd)),
-          Refusal.USAGE);
+          CommandFailure.USAGE);
     }
     return Optional.of("Bearer " + token.get());
   }
@@ -89,7 +90,7 @@ final class Endpoint {
       try (NodeTls tls = new NodeTls(new TlsFiles(Optional.empty(), authorities))) {
         client.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted());
       } catch (KittenException e) {
-        throw new Refusal("KITTEN_TLS_CA: " + e.getMessage(), Refusal.USAGE);
+        throw new CommandFailure("KITTEN_TLS_CA: " + e.getMessage(), CommandFailure.USAGE);
       }
     }
     return client.build();
@@ -107,7 +108,7 @@ final class Endpoint {
   /**
    * Returns a successful response, which the caller closes.
    *
-   * @throws Refusal for any other, and if there is none
+   * @throws CommandFailure for any other, and if there is none
    */
   Response send(Request request) throws IOException {
     // Without this field OkHttp unpacks values that are stored with Content-Encoding: gzip.
@@ -123,7 +124,7 @@ final class Endpoint {
       return answer;
     }
     try (answer) {
-      throw Refusal.ofStatus(message(answer), answer.code());
+      throw CommandFailure.ofStatus(message(answer), answer.code());
     }
   }
 
@@ -165,25 +166,25 @@ final class Endpoint {
     try {
       return http.newCall(request).execute();
     } catch (ConnectException e) {
-      throw Refusal.unreachable(
+      throw CommandFailure.unreachable(
           silence
               + "nothing runs there. Start a cluster with kittenfs serve, or set KITTEN_URL to the"
               + " URL of one.");
     } catch (SSLHandshakeException e) {
-      throw Refusal.unreachable(
+      throw CommandFailure.unreachable(
           silence
               + "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the cluster.");
     } catch (UnknownHostException | NoRouteToHostException e) {
-      throw Refusal.unreachable(silence + e.getMessage() + ". Check KITTEN_URL.");
+      throw CommandFailure.unreachable(silence + e.getMessage() + ". Check KITTEN_URL.");
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandFailure(
           silence
               + e.getMessage()
               + (isWrite(request) ? ". The change may or may not have been made." : ".")
               + (node.isHttps()
                   ? ""
                   : " If the cluster uses TLS, set KITTEN_URL to a URL with https://."),
-          isWrite(request) ? Refusal.UNKNOWN : Refusal.UNAVAILABLE);
+          isWrite(request) ? CommandFailure.UNKNOWN : CommandFailure.UNAVAILABLE);
     }
   }
 

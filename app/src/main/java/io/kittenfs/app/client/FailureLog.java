@@ -16,13 +16,13 @@ public final class FailureLog {
 
   /** Reports something that is left out, and why. */
   public void add(String name, String why) {
-    add(name, new Refusal(why));
+    add(name, new CommandFailure(why));
   }
 
   public synchronized void add(String name, Throwable failure) {
-    Refusal refusal = Refusal.of(failure);
+    CommandFailure refusal = CommandFailure.of(failure);
     count++;
-    if (exitCode == ExitCode.OK || refusal.exitCode() == Refusal.UNKNOWN) {
+    if (exitCode == ExitCode.OK || refusal.exitCode() == CommandFailure.UNKNOWN) {
       exitCode = refusal.exitCode();
     }
     String line =

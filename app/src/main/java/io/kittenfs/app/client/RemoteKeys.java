@@ -133,10 +133,10 @@ public final class RemoteKeys {
             .addQueryParameter("limit", Integer.toString(PAGE));
     after.ifPresent(key -> url.addQueryParameter("after", key));
     parameters.forEach(url::addQueryParameter);
-    try (Response answer = sendPatiently(request("GET", url))) {
+    try (Response answer = sendWithRetries(request("GET", url))) {
       JsonNode page = JSON.readTree(answer.body().byteStream());
       if (!page.path("keys").isArray()) {
-        throw new Refusal(
+        throw new CommandFailure(
             node.url("/") + " does not answer with a list of keys. Check KITTEN_URL.");
       }
       return page;
@@ -155,12 +155,12 @@ public final class RemoteKeys {
     parameters.forEach(url::addQueryParameter);
     Request.Builder request = new Request.Builder().url(url.build()).put(body);
     headers.forEach(request::header);
-    sendPatiently(request.build()).close();
+    sendWithRetries(request.build()).close();
   }
 
   /** Sends a request about one key. The caller closes the response. */
   public Response send(String method, String key) throws IOException {
-    return sendPatiently(request(method, url("/kv").addQueryParameter("key", key)));
+    return sendWithRetries(request(method, url("/kv").addQueryParameter("key", key)));
   }
 
   /** Copies the value in a response, and compares its digest at the end. */
@@ -172,16 +172,16 @@ public final class RemoteKeys {
       hashing.write(buffer, 0, count);
     }
     if (!Metadata.reprDigestOf(hashing.hash()).equals(value.header("Repr-Digest"))) {
-      throw new Refusal("damaged in transit; try again");
+      throw new CommandFailure("damaged in transit; try again");
     }
   }
 
-  /** A failure of the node is a {@link Refusal}, unlike one of the receiver. */
-  private static int read(InputStream value, byte[] buffer) throws Refusal {
+  /** A failure of the node is a {@link CommandFailure}, unlike one of the receiver. */
+  private static int read(InputStream value, byte[] buffer) throws CommandFailure {
     try {
       return value.read(buffer);
     } catch (IOException e) {
-      throw new Refusal(
+      throw new CommandFailure(
           "the value broke off ("
               + e.getMessage()
               + "). kittenfs status shows whether it is damaged.");
@@ -243,21 +243,21 @@ public final class RemoteKeys {
   }
 
   /** The failure after some keys were changed, by the last line that arrived. */
-  private static Refusal failure(JsonNode last) {
+  private static CommandFailure failure(JsonNode last) {
     boolean isKnown =
         last.has("detail") && last.path("status").asInt() != ErrorCode.OUTCOME_UNKNOWN.status();
-    return new Refusal(
+    return new CommandFailure(
         last.path("detail")
             .asText("The answer broke off. Repeat the command for the remaining keys."),
-        isKnown ? Refusal.FAILED : Refusal.UNKNOWN);
+        isKnown ? CommandFailure.FAILED : CommandFailure.UNKNOWN);
   }
 
-  private Response sendPatiently(Request request) throws IOException {
+  private Response sendWithRetries(Request request) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
         return node.send(request);
-      } catch (Refusal e) {
-        if (e.exitCode() != Refusal.UNAVAILABLE || e.is(ErrorCode.DISK_FULL)) {
+      } catch (CommandFailure e) {
+        if (e.exitCode() != CommandFailure.UNAVAILABLE || e.is(ErrorCode.DISK_FULL)) {
           throw e;
         }
         if (hasGivenUp || attempt == ATTEMPTS) {

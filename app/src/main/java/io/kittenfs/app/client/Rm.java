@@ -38,11 +38,11 @@ public final class Rm extends ClientCommand {
     if (!key.endsWith("/")) {
       try {
         keys.send("DELETE", key).close();
-      } catch (Refusal refusal) {
-        throw refusal.exitCode() == Refusal.NOT_FOUND
-            ? new Refusal(
+      } catch (CommandFailure refusal) {
+        throw refusal.exitCode() == CommandFailure.NOT_FOUND
+            ? new CommandFailure(
                 refusal.getMessage() + " To delete all keys below it: kv:" + key + "/",
-                Refusal.NOT_FOUND)
+                CommandFailure.NOT_FOUND)
             : refusal;
       }
       return ExitCode.OK;
@@ -51,11 +51,11 @@ public final class Rm extends ClientCommand {
 
     JsonNode found = keys.ask("DELETE", below.newBuilder().addQueryParameter("dry_run", "true"));
     if (found.path("keys").asLong() == 0) {
-      throw new Refusal("There is nothing below kv:" + key + ".", Refusal.NOT_FOUND);
+      throw new CommandFailure("There is nothing below kv:" + key + ".", CommandFailure.NOT_FOUND);
     }
     if (!isSure && !isConfirmed(found, key)) {
       messages().println("Nothing was deleted.");
-      return Refusal.FAILED;
+      return CommandFailure.FAILED;
     }
     keys.changeMany("DELETE", below.newBuilder(), "deleted");
     return ExitCode.OK;

@@ -42,7 +42,7 @@ public final class Status extends ClientCommand {
     }
     ObjectNode now = read(keys);
     print(keys, now);
-    return isReady(now) ? ExitCode.OK : Refusal.UNAVAILABLE;
+    return isReady(now) ? ExitCode.OK : CommandFailure.UNAVAILABLE;
   }
 
   private static ObjectNode read(RemoteKeys keys) throws IOException {

@@ -45,9 +45,9 @@ public final class Undo extends ClientCommand {
     }
     long restored = keys.changeMany("POST", url, "restored");
     if (restored == 0) {
-      throw new Refusal(
+      throw new CommandFailure(
           "No deleted keys are kept below kv:" + key + ". Name a replaced key itself to undo it.",
-          Refusal.NOT_FOUND);
+          CommandFailure.NOT_FOUND);
     }
     messages().printf("Restored %,d %s.%n", restored, restored == 1 ? "key" : "keys");
     return ExitCode.OK;

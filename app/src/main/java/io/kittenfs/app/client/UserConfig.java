@@ -33,7 +33,7 @@ public final class UserConfig {
    * The variables of the environment and those of the file.
    *
    * @param warn receives a message about each unknown variable in the file
-   * @throws Refusal if a line of the file is not a variable
+   * @throws CommandFailure if a line of the file is not a variable
    */
   public static Map<String, String> with(Map<String, String> environment, Consumer<String> warn)
       throws IOException {
@@ -69,9 +69,9 @@ public final class UserConfig {
       }
       Matcher variable = LINE.matcher(line);
       if (!variable.matches()) {
-        throw new Refusal(
+        throw new CommandFailure(
             file + ", line " + number + ": write a variable such as KITTEN_URL=https://host:3000",
-            Refusal.USAGE);
+            CommandFailure.USAGE);
       }
       variables.put(
           variable.group(1),

@@ -2,7 +2,7 @@ package io.kittenfs.app.cp;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -76,7 +76,7 @@ record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> root, Pa
       existing = existing.getParent();
     }
     if (!existing.toRealPath().startsWith(folder.toRealPath())) {
-      throw new Refusal("a link leads out of " + folder + "; skipped");
+      throw new CommandFailure("a link leads out of " + folder + "; skipped");
     }
   }
 

@@ -1,8 +1,8 @@
 package io.kittenfs.app.cp;
 
 import com.google.common.base.Splitter;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
-import io.kittenfs.app.client.Refusal;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import java.io.File;
@@ -25,7 +25,8 @@ record DownloadPlan(RemoteKeys keys, FailureLog failures) {
   List<Download> of(String source, String to) throws IOException {
     List<RemoteKeys.Entry> found = list(source);
     if (found.isEmpty()) {
-      throw new Refusal("There is nothing under kv:" + source + ".", Refusal.NOT_FOUND);
+      throw new CommandFailure(
+          "There is nothing under kv:" + source + ".", CommandFailure.NOT_FOUND);
     }
     Path target = Path.of(to);
     // A key can have a value and also be the folder of other keys.
@@ -64,7 +65,7 @@ record DownloadPlan(RemoteKeys keys, FailureLog failures) {
             }
           });
       return found;
-    } catch (Refusal e) {
+    } catch (CommandFailure e) {
       if (!e.is(ErrorCode.FORBIDDEN) || folder.equals(source)) {
         throw e;
       }

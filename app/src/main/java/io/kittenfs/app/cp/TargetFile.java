@@ -1,6 +1,6 @@
 package io.kittenfs.app.cp;
 
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.Spool;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,7 +36,7 @@ final class TargetFile {
   static void write(Path file, Content content) throws IOException {
     if (!Files.exists(file)) {
       if (Files.isSymbolicLink(file)) {
-        throw new Refusal("not writing through the dangling link " + file);
+        throw new CommandFailure("not writing through the dangling link " + file);
       }
       create(file, content);
     } else if (!Files.isRegularFile(file)) {

@@ -5,7 +5,7 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.error.ErrorCode;
@@ -56,7 +56,7 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     Map<String, String> headers = Map.of("Repr-Digest", Metadata.reprDigestOf(digest));
     try {
       keys.put(key, body(source, length), headers, Map.of());
-    } catch (Refusal e) {
+    } catch (CommandFailure e) {
       throw e.is(ErrorCode.INVALID_REQUEST) && !stamp(source).equals(before) ? changed() : e;
     }
     if (!stamp(source).equals(before)) {
@@ -71,8 +71,8 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     return List.of(now.size(), now.lastModifiedTime());
   }
 
-  private static Refusal changed() {
-    return new Refusal("changed while it was read; copy it again");
+  private static CommandFailure changed() {
+    return new CommandFailure("changed while it was read; copy it again");
   }
 
   /** The first bytes of a file. */

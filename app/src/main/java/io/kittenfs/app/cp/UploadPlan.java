@@ -1,8 +1,8 @@
 package io.kittenfs.app.cp;
 
 import com.google.common.io.MoreFiles;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
-import io.kittenfs.app.client.Refusal;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class UploadPlan {
   /** Adds what the user has named. That may be a link, a pipe or a device, too. */
   void add(Path source, String target) throws IOException {
     if (!Files.exists(source)) {
-      throw new Refusal(source + " does not exist.", Refusal.NOT_FOUND);
+      throw new CommandFailure(source + " does not exist.", CommandFailure.NOT_FOUND);
     }
     if (Files.isDirectory(source)) {
       list(Cp.folder(target));
@@ -50,7 +50,7 @@ final class UploadPlan {
   private void list(String prefix) throws IOException {
     try {
       keys.list(prefix, entry -> there.put(entry.key(), entry));
-    } catch (Refusal e) {
+    } catch (CommandFailure e) {
       // A token that may only write uploads without comparing.
       if (!e.is(ErrorCode.FORBIDDEN)) {
         throw e;

@@ -2,7 +2,7 @@ package io.kittenfs.app.serve;
 
 import com.google.common.io.Closer;
 import io.kittenfs.cluster.LocalWorkers;
-import io.kittenfs.kv.KeysHere;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.worker.WorkerServer;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** The nodes that run in this process. Each uses the stores of all its workers directly. */
 public final class ProcessNodes implements Closeable {
   private final InstantSource clock;
-  private final LocalWorkers<KeysHere> local;
+  private final LocalWorkers<LocalKeys> local;
 
   /** Closed first: the workers report their stop, and then the master finishes its requests. */
   private final Closer front = Closer.create();
@@ -26,7 +26,7 @@ public final class ProcessNodes implements Closeable {
   /**
    * @param local gets the workers while they run
    */
-  public ProcessNodes(InstantSource clock, LocalWorkers<KeysHere> local) {
+  public ProcessNodes(InstantSource clock, LocalWorkers<LocalKeys> local) {
     this.clock = clock;
     this.local = local;
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
 import io.kittenfs.app.OneMachine;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
@@ -70,7 +70,7 @@ class BackupOnABadDayTest {
     replace(backup, "precious", "previous");
     cluster.clear();
 
-    assertThat(cluster.run("restore", backup.toString())).isEqualTo(Refusal.FAILED);
+    assertThat(cluster.run("restore", backup.toString())).isEqualTo(CommandFailure.FAILED);
     assertThat(cluster.messages())
         .contains("kv:a: its value is damaged", "1 keys restored, 1 failed");
     assertThat(keys()).containsExactly("b");
@@ -94,7 +94,7 @@ class BackupOnABadDayTest {
     assertThat(cluster.get("a").equals(LARGE)).as("repaired").isTrue();
 
     cluster.clear();
-    assertThat(cluster.run("restore", partial)).isEqualTo(Refusal.FAILED);
+    assertThat(cluster.run("restore", partial)).isEqualTo(CommandFailure.FAILED);
     assertThat(cluster.messages()).contains("kv:a: the backup could not read it");
     assertThat(keys()).containsExactly("b");
   }
@@ -166,7 +166,7 @@ class BackupOnABadDayTest {
     assertThat(
             cluster.run(
                 "backup", "--since", "nope.tar", directory.resolve("backup.tar").toString()))
-        .isEqualTo(Refusal.FAILED);
+        .isEqualTo(CommandFailure.FAILED);
     assertThat(cluster.messages()).contains("nope.tar: no such file");
     assertThat(directory).isEmptyDirectory();
 
@@ -192,10 +192,10 @@ class BackupOnABadDayTest {
     String backup = directory.resolve("salvaged.tar").toString();
 
     try (OneMachine damaged = new OneMachine(store)) {
-      assertThat(damaged.run("backup", backup)).isEqualTo(Refusal.FAILED);
+      assertThat(damaged.run("backup", backup)).isEqualTo(CommandFailure.FAILED);
       assertThat(damaged.messages()).contains("kv:key3: ", "9 keys saved");
     }
-    assertThat(cluster.run("restore", backup)).isEqualTo(Refusal.FAILED);
+    assertThat(cluster.run("restore", backup)).isEqualTo(CommandFailure.FAILED);
     assertThat(keys()).hasSize(9).doesNotContain("key3");
   }
 }

@@ -3,7 +3,7 @@ package io.kittenfs.app.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.app.OneMachine;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.http.Reply;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class BackupTest {
     assertThat(first.run("backup", "--since", full.toString(), later.toString())).isZero();
     assertThat(Files.size(later)).isLessThan(Files.size(full) / 10);
 
-    assertThat(second.run("restore", later.toString())).isEqualTo(Refusal.FAILED);
+    assertThat(second.run("restore", later.toString())).isEqualTo(CommandFailure.FAILED);
     assertThat(second.messages()).contains("later.tar needs earlier backups for ");
     assertThat(second.client().send("GET", "/kv/new").status()).isEqualTo(404);
 
@@ -111,8 +111,8 @@ class BackupTest {
     byte[] bytes = Files.readAllBytes(whole);
     Files.write(part, Arrays.copyOf(bytes, bytes.length / 2));
 
-    assertThat(second.run("restore", part.toString())).isEqualTo(Refusal.FAILED);
+    assertThat(second.run("restore", part.toString())).isEqualTo(CommandFailure.FAILED);
     assertThat(second.messages()).contains("part.tar");
-    assertThat(second.run("backup", whole.toString())).isEqualTo(Refusal.USAGE);
+    assertThat(second.run("backup", whole.toString())).isEqualTo(CommandFailure.USAGE);
   }
 }

@@ -78,7 +78,7 @@ class BehindAProxyTest {
     keys.send("GET", "a").close();
     assertThatThrownBy(() -> keys.send(method, "lost"))
         .isInstanceOfSatisfying(
-            Refusal.class, e -> assertThat(e.exitCode()).isEqualTo(Refusal.UNKNOWN));
+            CommandFailure.class, e -> assertThat(e.exitCode()).isEqualTo(CommandFailure.UNKNOWN));
     assertThat(requests).hasSize(2);
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
 import io.kittenfs.app.OneMachine;
-import io.kittenfs.app.client.Refusal;
+import io.kittenfs.app.client.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ class CpLikeGnuTest {
     assertThat(cp("kv:one", Files.createSymbolicLink(directory.resolve("a"), soft))).isZero();
     assertThat(cp("kv:one", Files.createLink(directory.resolve("b"), hard))).isZero();
     assertThat(cp("kv:one", Files.createSymbolicLink(directory.resolve("c"), Path.of("none"))))
-        .isEqualTo(Refusal.FAILED);
+        .isEqualTo(CommandFailure.FAILED);
     assertThat(soft).hasContent("1");
     assertThat(hard).hasContent("1");
     assertThat(directory).isDirectoryNotContaining(TargetFile::isUnfinished);
@@ -89,20 +89,20 @@ class CpLikeGnuTest {
   @Test
   void theSecondOfTwoWithOneNameIsRefused() throws IOException {
     assertThat(cp(write("a/r", "first"), write("b/r", "second"), "kv:twice/"))
-        .isEqualTo(Refusal.FAILED);
+        .isEqualTo(CommandFailure.FAILED);
     assertThat(cluster.messages()).contains("will not overwrite kv:twice/r");
     assertThat(cluster.get("twice/r")).isEqualTo("first");
 
     cluster.put("same", "first");
     cluster.put("same/same", "second");
-    assertThat(cp("kv:same", directory)).isEqualTo(Refusal.FAILED);
+    assertThat(cp("kv:same", directory)).isEqualTo(CommandFailure.FAILED);
     assertThat(directory.resolve("same")).hasContent("first");
   }
 
   @Test
   void anEmptyArgumentIsNotTheCurrentFolder() {
-    assertThat(cp("", "kv:empty")).isEqualTo(Refusal.USAGE);
-    assertThat(cp("kv:one", "")).isEqualTo(Refusal.USAGE);
+    assertThat(cp("", "kv:empty")).isEqualTo(CommandFailure.USAGE);
+    assertThat(cp("kv:one", "")).isEqualTo(CommandFailure.USAGE);
   }
 
   @Test
@@ -142,7 +142,7 @@ class CpLikeGnuTest {
                       file,
                       out -> {
                         out.write('x');
-                        throw new Refusal("broke off");
+                        throw new CommandFailure("broke off");
                       }))
           .hasMessage("broke off");
     }

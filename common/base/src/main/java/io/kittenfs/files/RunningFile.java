@@ -34,7 +34,7 @@ public final class RunningFile {
   }
 
   /** Whether the power may have been lost while this was last open. */
-  public boolean tellsOfPowerLoss() throws IOException {
+  public boolean indicatesPowerLoss() throws IOException {
     try {
       String content = Files.readString(file, StandardCharsets.ISO_8859_1);
       return bootId.isEmpty() || !content.equals(bootId.get());

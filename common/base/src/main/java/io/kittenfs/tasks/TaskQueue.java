@@ -90,10 +90,10 @@ public final class TaskQueue implements AutoCloseable {
   }
 
   /** The same, but waits no longer than this. */
-  public void close(Duration patience) {
+  public void close(Duration timeout) {
     stop();
-    if (!scheduler.awaitUninterruptibly(ended, patience)) {
-      LOGGER.warn("Task {} did not end within {} s; closing anyway", name, patience.toSeconds());
+    if (!scheduler.awaitUninterruptibly(ended, timeout)) {
+      LOGGER.warn("Task {} did not end within {} s; closing anyway", name, timeout.toSeconds());
     }
   }
 }

@@ -44,7 +44,7 @@ public final class NodeTls implements Closeable {
     this.trusted = trusted(files.authorities());
     this.watcher = new TaskQueue(scheduler, "tls-files");
     if (!watched.isEmpty()) {
-      watcher.every(files.lookEvery(), () -> watched.forEach(WatchedFiles::look));
+      watcher.every(files.lookEvery(), () -> watched.forEach(WatchedFiles::poll));
     }
   }
 

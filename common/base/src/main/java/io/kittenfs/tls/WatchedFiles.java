@@ -53,7 +53,7 @@ final class WatchedFiles {
   }
 
   /** Reads the files if they have changed. Logs each problem once. */
-  void look() {
+  void poll() {
     try {
       if (takeIfChanged()) {
         lastProblem = "";

@@ -27,7 +27,7 @@ public final class KvProtocol {
   public static final String STALENESS = "Kitten-Staleness-Ms";
 
   /** Header field of a write by which a repeated request is recognised. */
-  public static final String ONCE = "Idempotency-Key";
+  public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
   /** Parameter of a PUT between nodes whose body is a list of {@link ValuePart}s. */
   public static final String JOINED = "joined";

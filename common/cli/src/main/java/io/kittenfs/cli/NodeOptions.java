@@ -156,25 +156,25 @@ public final class NodeOptions {
         .setDefaultValueProvider(defaults)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(new UsageErrors(defaults))
-        .setExecutionExceptionHandler((failure, line, parsed) -> tell(failure, line));
+        .setExecutionExceptionHandler((failure, line, parsed) -> report(failure, line));
   }
 
   /**
    * Prints one line about a failure that the operator can fix. Throws everything else, which is a
    * defect.
    */
-  private static int tell(Exception failure, CommandLine line) throws Exception {
+  private static int report(Exception failure, CommandLine line) throws Exception {
     if (failure instanceof FileSystemException refusal) {
-      say(line, refusal.getFile() + " cannot be used: " + Directories.why(refusal) + OWNER);
+      print(line, refusal.getFile() + " cannot be used: " + Directories.why(refusal) + OWNER);
     } else if (failure instanceof KittenException || failure instanceof IOException) {
-      say(line, failure.getMessage());
+      print(line, failure.getMessage());
     } else {
       throw failure;
     }
     return isSetup(failure) ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
   }
 
-  private static void say(CommandLine line, String what) {
+  private static void print(CommandLine line, String what) {
     line.getErr().println(line.getCommandName() + ": " + what);
   }
 

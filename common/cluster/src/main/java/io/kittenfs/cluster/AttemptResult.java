@@ -20,7 +20,7 @@ sealed interface AttemptResult {
   record Answered(NodeStream answer) implements AttemptResult {}
 
   /** The worker is this node, which answered from its own store. */
-  record AnsweredHere() implements AttemptResult {}
+  record AnsweredLocally() implements AttemptResult {}
 
   /**
    * The worker does not own the slot; nothing happened.

@@ -16,11 +16,11 @@ final class Backoff {
   private final long end;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
 
-  Backoff(Patience patience) {
-    this.jitter = patience.jitter();
-    this.scheduler = patience.scheduler();
+  Backoff(RetryPolicy retries) {
+    this.jitter = retries.jitter();
+    this.scheduler = retries.scheduler();
     this.start = scheduler.nanoTime();
-    this.end = start + patience.length().toNanos();
+    this.end = start + retries.length().toNanos();
   }
 
   boolean isOver() {

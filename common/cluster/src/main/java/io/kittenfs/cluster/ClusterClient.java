@@ -34,7 +34,7 @@ public final class ClusterClient {
   private final FirstAttempt first;
   private final NodeClient client;
   private final LeaderSearch search;
-  private final Patience patience;
+  private final RetryPolicy retries;
 
   /**
    * A client of one cluster.
@@ -63,9 +63,9 @@ public final class ClusterClient {
       LocalWorkers<?> local,
       UnreachableWorkers down,
       Jitter jitter,
-      Duration patience) {
+      Duration timeout) {
     this.client = client;
-    this.patience = new Patience(patience, jitter, client.http().scheduler());
+    this.retries = new RetryPolicy(timeout, jitter, client.http().scheduler());
     this.search = new LeaderSearch(scheduler());
     this.known = new KnownCluster(maps, client, others, local, down, jitter);
     this.calls = new OwnerClient(client.http());
@@ -74,7 +74,7 @@ public final class ClusterClient {
 
   /** Answers a request from the store of a worker in this process. */
   @FunctionalInterface
-  public interface Here {
+  public interface LocalHandler {
     /**
      * Answers the request for the worker with this index.
      *
@@ -114,7 +114,7 @@ public final class ClusterClient {
 
   /** The scheduler through which callers wait for other nodes. */
   public Scheduler scheduler() {
-    return patience.scheduler();
+    return retries.scheduler();
   }
 
   LocalWorkers<?> localWorkers() {
@@ -129,23 +129,23 @@ public final class ClusterClient {
   /**
    * Sends a request to the owner of its key, or answers it here.
    *
-   * @param here answers it when the owner is in this process
+   * @param handler answers it when the owner is in this process
    * @return the owner's response, with any status, which the caller closes; empty when the request
    *     was answered here
    * @throws KittenException UNAVAILABLE naming the worker when the owner cannot be reached, is
    *     known to be down or takes no requests, and nothing was stored; OUTCOME_UNKNOWN when a write
-   *     may have been stored; what the body and {@code here} throw
-   * @throws IOException what {@code here} throws
+   *     may have been stored; what the body and {@code handler} throw
+   * @throws IOException what {@code handler} throws
    */
-  public Optional<NodeStream> send(KvRequest request, Here here) throws IOException {
-    return new RoutedCall(known, calls, search, request, here, new Backoff(patience)).run();
+  public Optional<NodeStream> send(KvRequest request, LocalHandler handler) throws IOException {
+    return new RoutedCall(known, calls, search, request, handler, new Backoff(retries)).run();
   }
 
   /** Reads what the copy of a worker in this process has of a key. */
   @FunctionalInterface
-  public interface OwnCopy {
+  public interface LocalReplica {
     /** Reads that of the worker with this index. */
-    KeyReplica look(int worker) throws IOException;
+    KeyReplica inspect(int worker) throws IOException;
   }
 
   /**
@@ -153,24 +153,24 @@ public final class ClusterClient {
    * seconds at most.
    *
    * @param group the id of the group
-   * @param here reads the copies in this process
+   * @param handler reads the copies in this process
    * @return the answers, by the index of the worker; for a worker that cannot be asked, a failure
    *     whose message gives the reason
    */
   public SortedMap<Integer, CompletableFuture<KeyReplica>> copies(
-      int group, Key key, OwnCopy here) {
+      int group, Key key, LocalReplica handler) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> copies = new TreeMap<>();
     for (GroupMember member : known.maps().members(group)) {
       copies.put(
           member.worker(),
           known.local().contains(member.worker())
-              ? look(here, member.worker())
-              : look(member, group, key));
+              ? inspect(handler, member.worker())
+              : inspect(member, group, key));
     }
     return copies;
   }
 
-  private CompletableFuture<KeyReplica> look(GroupMember member, int group, Key key) {
+  private CompletableFuture<KeyReplica> inspect(GroupMember member, int group, Key key) {
     return known
         .downSince(member.worker(), member.address())
         .map(since -> new WorkerDownException(member.text(), since))
@@ -178,9 +178,9 @@ public final class ClusterClient {
         .orElseGet(() -> client.explain(member.address(), group, key, LOOK_DEADLINE));
   }
 
-  private static CompletableFuture<KeyReplica> look(OwnCopy here, int worker) {
+  private static CompletableFuture<KeyReplica> inspect(LocalReplica handler, int worker) {
     try {
-      return CompletableFuture.completedFuture(here.look(worker));
+      return CompletableFuture.completedFuture(handler.inspect(worker));
     } catch (KittenException | IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -194,6 +194,6 @@ public final class ClusterClient {
    * @param atMost roughly how many keys are wanted, so that no more are fetched
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
-    return new ClusterListing(new GroupPages(client, known, scope, atMost), after, patience);
+    return new ClusterListing(new GroupPages(client, known, scope, atMost), after, retries);
   }
 }

@@ -30,15 +30,15 @@ public final class ClusterListing implements KeyListing {
   private static final int NOBODY = -1;
 
   private final PageSource source;
-  private final Patience patience;
+  private final RetryPolicy retries;
   private PriorityQueue<GroupKeys> groups;
   private Optional<Key> last;
 
   /** Where to continue after the keys that are being merged; empty when they go to the end. */
   private Optional<Key> rest = Optional.empty();
 
-  ClusterListing(PageSource source, Optional<Key> after, Patience patience) {
-    this.patience = patience;
+  ClusterListing(PageSource source, Optional<Key> after, RetryPolicy retries) {
+    this.retries = retries;
     this.source = source;
     this.last = after;
   }
@@ -81,7 +81,7 @@ public final class ClusterListing implements KeyListing {
   }
 
   private void fetchAll() {
-    Backoff deadline = new Backoff(patience);
+    Backoff deadline = new Backoff(retries);
     OverlappingPages rounds = new OverlappingPages();
     rest = Optional.empty();
     while (true) {
@@ -186,7 +186,7 @@ public final class ClusterListing implements KeyListing {
    */
   private ListingPage await(CompletableFuture<ListingPage> page) {
     try {
-      return patience.scheduler().join(page);
+      return retries.scheduler().join(page);
     } catch (CompletionException e) {
       if (e.getCause() instanceof KittenException known) {
         throw known;

@@ -75,7 +75,7 @@ final class KnownCluster {
    */
   Optional<Instant> downSince(int worker, NodeAddress address) {
     Optional<Instant> since = down.downSince(worker, address);
-    if (since.isEmpty() || !down.mayLook(worker)) {
+    if (since.isEmpty() || !down.mayProbe(worker)) {
       return since;
     }
     if (answers(worker, address)) {

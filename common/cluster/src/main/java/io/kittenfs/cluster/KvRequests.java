@@ -111,7 +111,7 @@ final class KvRequests {
     } else if (options.condition() instanceof Precondition.Matches matches) {
       headers.put("If-Match", String.join(", ", matches.etags()));
     }
-    options.idempotencyKey().ifPresent(key -> headers.put(KvProtocol.ONCE, key.text()));
+    options.idempotencyKey().ifPresent(key -> headers.put(KvProtocol.IDEMPOTENCY_KEY, key.text()));
     options
         .idempotencyKey()
         .flatMap(IdempotencyKey::fingerprint)

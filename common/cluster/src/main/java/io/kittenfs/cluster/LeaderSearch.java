@@ -48,7 +48,7 @@ final class LeaderSearch {
    * Whether this request, which no member answered, should go on asking. Otherwise another one
    * does, and this one should {@link #await} the result.
    */
-  synchronized boolean isUpTo(Object request, int group) {
+  synchronized boolean tryBecomeSearcher(Object request, int group) {
     Search search = searches.computeIfAbsent(group, none -> new Search(request));
     if (search.request != request) {
       return false;

@@ -17,7 +17,7 @@ public interface LocalWorker {
   /** Whether it answers for a slot, as far as it knows without waiting. */
   boolean answersFor(int slot);
 
-  /** The keys of a slot in its store. They throw as a {@link ClusterClient.Here} does. */
+  /** The keys of a slot in its store. They throw as a {@link ClusterClient.LocalHandler} does. */
   KeyOperations keys(int slot);
 
   /**

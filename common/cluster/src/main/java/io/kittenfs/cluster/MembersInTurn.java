@@ -45,21 +45,21 @@ final class MembersInTurn {
         .min(Comparator.comparing(this::reluctance));
   }
 
-  private Reluctance reluctance(GroupMember member) {
+  private Rank reluctance(GroupMember member) {
     if (known.isSilent(member.worker(), member.address())) {
-      return Reluctance.SILENT;
+      return Rank.SILENT;
     }
     if (member.leads() && !takesAnyCopy) {
-      return Reluctance.LEADER;
+      return Rank.LEADER;
     }
     if (known.local().contains(member.worker())) {
-      return Reluctance.THIS_NODE;
+      return Rank.THIS_NODE;
     }
-    return member.leads() ? Reluctance.SPARED : Reluctance.OTHER;
+    return member.leads() ? Rank.SPARED : Rank.OTHER;
   }
 
   /** In the order in which members are asked. */
-  private enum Reluctance {
+  private enum Rank {
     LEADER,
     /** Costs nothing, and it may know the leader. */
     THIS_NODE,

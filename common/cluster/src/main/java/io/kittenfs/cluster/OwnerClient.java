@@ -3,9 +3,9 @@ package io.kittenfs.cluster;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.NodeUnreachableException;
-import io.kittenfs.client.Target;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.client.StreamedBody;
 import io.kittenfs.client.Timeouts;
-import io.kittenfs.client.Upload;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ReplayableBody;
@@ -90,7 +90,7 @@ public final class OwnerClient {
   private AttemptResult attempt(NodeAddress worker, KvRequest request, Timeouts timeouts) {
     Request sent = request(worker, request);
     try {
-      return judge(http.send(sent, timeouts));
+      return classify(http.send(sent, timeouts));
     } catch (IOException e) {
       return new AttemptResult.Failed(
           NodeHttp.sent(sent, e),
@@ -112,7 +112,7 @@ public final class OwnerClient {
 
   /** A request for a worker, which can be sent once. */
   Request request(NodeAddress worker, KvRequest request) {
-    Target target = Target.of(request.route()).with("key", request.key().text());
+    RequestTarget target = RequestTarget.of(request.route()).with("key", request.key().text());
     request.parameters().forEach(target::with);
     Request sent =
         http.request(worker, request.method(), target)
@@ -127,11 +127,11 @@ public final class OwnerClient {
 
   private static Request.Content content(ReplayableBody body, boolean onlyWhenAsked) {
     return onlyWhenAsked
-        ? new Upload(body.contentLength(), body::writeTo)
+        ? new StreamedBody(body.contentLength(), body::writeTo)
         : new BytesRequestContent((String) null, body.bytes());
   }
 
-  private AttemptResult judge(NodeStream response) throws IOException {
+  private AttemptResult classify(NodeStream response) throws IOException {
     int status = response.status();
     if (status == MISDIRECTED_REQUEST || status == ErrorCode.UNAVAILABLE.status()) {
       try (response) {

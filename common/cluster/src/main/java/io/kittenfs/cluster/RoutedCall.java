@@ -29,7 +29,7 @@ final class RoutedCall {
   private final OwnerClient calls;
   private final LeaderSearch search;
   private final KvRequest request;
-  private final ClusterClient.Here here;
+  private final ClusterClient.LocalHandler handler;
   private final int slot;
   private final Backoff deadline;
   private final MembersInTurn members;
@@ -52,13 +52,13 @@ final class RoutedCall {
       OwnerClient calls,
       LeaderSearch search,
       KvRequest request,
-      ClusterClient.Here here,
+      ClusterClient.LocalHandler handler,
       Backoff deadline) {
     this.known = known;
     this.calls = calls;
     this.search = search;
     this.request = request;
-    this.here = here;
+    this.handler = handler;
     this.deadline = deadline;
     this.slot = request.slot();
     this.members = new MembersInTurn(known, request.takesAnyCopy());
@@ -73,13 +73,13 @@ final class RoutedCall {
           nobodyAnswered();
         } else {
           AttemptResult attempt = attempt(member.get());
-          if (attempt instanceof AttemptResult.AnsweredHere) {
+          if (attempt instanceof AttemptResult.AnsweredLocally) {
             return Optional.empty();
           }
           if (attempt instanceof AttemptResult.Answered answered) {
             return Optional.of(answered.answer());
           }
-          judge(member.get(), attempt);
+          handleFailure(member.get(), attempt);
         }
       }
     } finally {
@@ -93,7 +93,7 @@ final class RoutedCall {
       stopWaiting();
     }
     if (known.local().contains(member.worker())) {
-      return attemptHere(member);
+      return attemptLocally(member);
     }
     Optional<Instant> since = known.downSince(member.worker(), member.address());
     if (since.isPresent()) {
@@ -120,10 +120,10 @@ final class RoutedCall {
         : calls.attempt(member.address(), request);
   }
 
-  private AttemptResult attemptHere(GroupMember member) throws IOException {
+  private AttemptResult attemptLocally(GroupMember member) throws IOException {
     try {
-      here.answer(member.worker());
-      return new AttemptResult.AnsweredHere();
+      handler.answer(member.worker());
+      return new AttemptResult.AnsweredLocally();
     } catch (NotOwnerException e) {
       return new AttemptResult.NotOwner(successor(e));
     } catch (NotLeaderException e) {
@@ -149,7 +149,7 @@ final class RoutedCall {
         : known.maps().routeTo(refusal.successor().getAsInt(), refusal.epoch());
   }
 
-  private void judge(GroupMember member, AttemptResult attempt) {
+  private void handleFailure(GroupMember member, AttemptResult attempt) {
     if (attempt instanceof AttemptResult.NotOwner refusal) {
       afterNotOwner(member, refusal);
     } else if (attempt instanceof AttemptResult.NotLeader refusal) {
@@ -301,7 +301,7 @@ final class RoutedCall {
     stopWaiting();
     boolean isForItself = request.takesAnyCopy() || isBetweenGroups;
     isBetweenGroups = false;
-    if (isForItself || search.isUpTo(this, known.maps().group(slot))) {
+    if (isForItself || search.tryBecomeSearcher(this, known.maps().group(slot))) {
       tryAgainOr(why);
     } else {
       awaitSearchOr(why);

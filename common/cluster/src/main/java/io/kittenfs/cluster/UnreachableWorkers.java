@@ -74,7 +74,7 @@ public final class UnreachableWorkers {
   }
 
   /** Whether it is this caller's turn to check whether a worker is back. */
-  boolean mayLook(int worker) {
+  boolean mayProbe(int worker) {
     Instant now = clock.instant();
     Instant last = looks.putIfAbsent(worker, now);
     return last == null

@@ -58,8 +58,8 @@ abstract class ClusterClientFixture {
    */
   final ClusterClient impatient = clientWith(Duration.ofMillis(400));
 
-  ClusterClient clientWith(Duration patience) {
-    return client(new LocalWorkers<>(), patience);
+  ClusterClient clientWith(Duration timeout) {
+    return client(new LocalWorkers<>(), timeout);
   }
 
   /** The client of a node that is a worker itself. */
@@ -69,9 +69,9 @@ abstract class ClusterClientFixture {
     return client(local, GenerousWaits.PATIENCE);
   }
 
-  private ClusterClient client(LocalWorkers<?> local, Duration patience) {
+  private ClusterClient client(LocalWorkers<?> local, Duration timeout) {
     return new ClusterClient(
-        nodes, maps, List.of(), local, down, new Jitter(new Random(1)), patience);
+        nodes, maps, List.of(), local, down, new Jitter(new Random(1)), timeout);
   }
 
   @AfterEach

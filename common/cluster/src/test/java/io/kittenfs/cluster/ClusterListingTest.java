@@ -170,15 +170,15 @@ class ClusterListingTest {
 
   /** A list that gives up soon. */
   private static ClusterListing listing(MovingSlots source) {
-    return new ClusterListing(source, Optional.empty(), patience(Duration.ofMillis(100)));
+    return new ClusterListing(source, Optional.empty(), timeout(Duration.ofMillis(100)));
   }
 
-  private static Patience patience(Duration length) {
-    return new Patience(length, new Jitter(new Random(1)), new VirtualScheduler());
+  private static RetryPolicy timeout(Duration length) {
+    return new RetryPolicy(length, new Jitter(new Random(1)), new VirtualScheduler());
   }
 
   private static void check(MovingSlots source, Optional<Key> after, List<String> expected) {
-    assertThat(listed(new ClusterListing(source, after, patience(ClusterClient.TIMEOUT))))
+    assertThat(listed(new ClusterListing(source, after, timeout(ClusterClient.TIMEOUT))))
         .isEqualTo(expected);
   }
 

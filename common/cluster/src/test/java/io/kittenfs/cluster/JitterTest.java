@@ -14,7 +14,7 @@ class JitterTest {
   private static List<Duration> pauses(long seed) {
     Backoff deadline =
         new Backoff(
-            new Patience(
+            new RetryPolicy(
                 Duration.ofSeconds(5), new Jitter(new Random(seed)), new VirtualScheduler()));
     return IntStream.range(0, 20).mapToObj(i -> deadline.nextPause()).toList();
   }

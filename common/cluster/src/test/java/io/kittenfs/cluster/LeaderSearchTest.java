@@ -29,32 +29,32 @@ class LeaderSearchTest {
 
   @Test
   void oneSearchesForEachGroup() {
-    assertThat(search.isUpTo("first", GROUP)).isTrue();
-    assertThat(search.isUpTo("second", GROUP)).isFalse();
-    assertThat(search.isUpTo("second", GROUP + 1)).isTrue();
-    assertThat(search.isUpTo("first", GROUP)).isTrue();
+    assertThat(search.tryBecomeSearcher("first", GROUP)).isTrue();
+    assertThat(search.tryBecomeSearcher("second", GROUP)).isFalse();
+    assertThat(search.tryBecomeSearcher("second", GROUP + 1)).isTrue();
+    assertThat(search.tryBecomeSearcher("first", GROUP)).isTrue();
   }
 
   @Test
   void whoIsSilentIsReplaced() {
-    assertThat(search.isUpTo("silent", GROUP)).isTrue();
+    assertThat(search.tryBecomeSearcher("silent", GROUP)).isTrue();
     await("second").join();
-    assertThat(search.isUpTo("silent", GROUP)).isFalse();
-    assertThat(search.isUpTo("second", GROUP)).isTrue();
+    assertThat(search.tryBecomeSearcher("silent", GROUP)).isFalse();
+    assertThat(search.tryBecomeSearcher("second", GROUP)).isTrue();
   }
 
   @Test
   void oneGoesOnInPlaceOfWhoGaveUp() {
-    assertThat(search.isUpTo("first", GROUP)).isTrue();
+    assertThat(search.tryBecomeSearcher("first", GROUP)).isTrue();
     CompletableFuture<Void> second = await("second");
     search.end("first", true);
     second.join();
-    assertThat(search.isUpTo("second", GROUP)).isTrue();
+    assertThat(search.tryBecomeSearcher("second", GROUP)).isTrue();
   }
 
   @Test
   void allAskWhenOneWasAnswered() {
-    assertThat(search.isUpTo("first", GROUP)).isTrue();
+    assertThat(search.tryBecomeSearcher("first", GROUP)).isTrue();
     CompletableFuture<Void> others = CompletableFuture.allOf(await("second"), await("third"));
     search.end("first", false);
     others.join();

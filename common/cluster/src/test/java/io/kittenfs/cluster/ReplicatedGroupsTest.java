@@ -399,7 +399,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
   @WaitingTest
   void thisNodeKnowsWhoLeadsAGroupOfWhichItHasACopy() throws IOException {
     learn(nobody(), null);
-    ClusterClient.Here here =
+    ClusterClient.LocalHandler here =
         worker -> {
           throw new NotLeaderException(GROUP, 8, OptionalInt.of(2));
         };

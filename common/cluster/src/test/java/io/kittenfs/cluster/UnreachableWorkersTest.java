@@ -90,9 +90,9 @@ class UnreachableWorkersTest {
 
   @Test
   void oneRequestASecondLooksWhetherAWorkerIsBack() {
-    assertThat(IntStream.range(0, 100).filter(i -> down.mayLook(3)).count()).isEqualTo(1);
-    assertThat(down.mayLook(4)).isTrue();
+    assertThat(IntStream.range(0, 100).filter(i -> down.mayProbe(3)).count()).isEqualTo(1);
+    assertThat(down.mayProbe(4)).isTrue();
     clock.advance(Duration.ofSeconds(1));
-    assertThat(IntStream.range(0, 100).filter(i -> down.mayLook(3)).count()).isEqualTo(1);
+    assertThat(IntStream.range(0, 100).filter(i -> down.mayProbe(3)).count()).isEqualTo(1);
   }
 }

@@ -139,7 +139,7 @@ public final class JettyConnections implements Connections {
   private static final class Accepted extends ContinueProtocolHandler {
     @Override
     protected Runnable onContinue(Request request) {
-      if (request.getBody() instanceof Upload body) {
+      if (request.getBody() instanceof StreamedBody body) {
         body.want();
       }
       return null;

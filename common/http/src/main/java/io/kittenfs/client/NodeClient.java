@@ -64,19 +64,20 @@ public final class NodeClient implements Closeable {
    */
   public HeartbeatReply heartbeat(
       NodeAddress master, Heartbeat heartbeat, Duration deadline, CancellableCalls running) {
-    Request request = request(master, "POST", Target.of("/heartbeat")).body(http.body(heartbeat));
+    Request request =
+        request(master, "POST", RequestTarget.of("/heartbeat")).body(http.body(heartbeat));
     return http.read(
         request, http.call(request, Timeouts.within(deadline), running), HeartbeatReply.class);
   }
 
   /** The statistics of a worker, {@code GET /stats}, as unparsed JSON. */
   public byte[] stats(NodeAddress worker, Duration deadline) {
-    return http.call(get(worker, Target.of("/stats")), deadline);
+    return http.call(get(worker, RequestTarget.of("/stats")), deadline);
   }
 
   /** The map of workers and slots, as a node knows it: {@code GET /map}. */
   public ClusterMap map(NodeAddress node, Duration deadline) {
-    return http.call(get(node, Target.of("/map")), deadline, ClusterMap.class);
+    return http.call(get(node, RequestTarget.of("/map")), deadline, ClusterMap.class);
   }
 
   /**
@@ -96,7 +97,7 @@ public final class NodeClient implements Closeable {
       int limit,
       long bytes,
       Duration deadline) {
-    Target url = Target.of("/local/kv").with("prefix", scope.prefix());
+    RequestTarget url = RequestTarget.of("/local/kv").with("prefix", scope.prefix());
     if (!scope.delimiter().isEmpty()) {
       url.with("delimiter", scope.delimiter());
     }
@@ -122,8 +123,8 @@ public final class NodeClient implements Closeable {
    */
   public CompletableFuture<KeyReplica> explain(
       NodeAddress worker, int group, Key key, Duration deadline) {
-    Target url =
-        Target.of(KvProtocol.EXPLAIN).with("key", key.text()).with(KvProtocol.GROUP, group);
+    RequestTarget url =
+        RequestTarget.of(KvProtocol.EXPLAIN).with("key", key.text()).with(KvProtocol.GROUP, group);
     return http.ask(get(worker, url), deadline, KeyReplica.class);
   }
 
@@ -134,30 +135,31 @@ public final class NodeClient implements Closeable {
 
   /** Which node answers at this address: {@code GET /health}. */
   public NodeHealth health(NodeAddress node, Duration deadline) {
-    return http.call(get(node, Target.of("/health")), deadline, NodeHealth.class);
+    return http.call(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
   }
 
   /** The same without a waiting thread. Failures complete the future. */
   public CompletableFuture<NodeHealth> askHealth(NodeAddress node, Duration deadline) {
-    return http.ask(get(node, Target.of("/health")), deadline, NodeHealth.class);
+    return http.ask(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
   }
 
   /**
    * One member that a master knows: {@code GET /workers/{index}}; refused with 404 when unknown.
    */
   public WorkerStatus worker(NodeAddress master, int index, Duration deadline) {
-    return http.call(get(master, Target.of("/workers/" + index)), deadline, WorkerStatus.class);
+    return http.call(
+        get(master, RequestTarget.of("/workers/" + index)), deadline, WorkerStatus.class);
   }
 
   /** A master's whole metadata, as unparsed JSON: {@code GET /gets}. */
   public byte[] gets(NodeAddress master, int limit, Duration deadline) {
-    Target url = Target.of("/gets").with("limit", limit);
+    RequestTarget url = RequestTarget.of("/gets").with("limit", limit);
     return http.call(get(master, url), deadline);
   }
 
   /** The first node-local keys of a worker: {@code GET /entries}. */
   public EntriesPage entries(NodeAddress worker, int limit, Duration deadline) {
-    Target url = Target.of("/entries").with("limit", limit);
+    RequestTarget url = RequestTarget.of("/entries").with("limit", limit);
     return http.call(get(worker, url), deadline, EntriesPage.class);
   }
 
@@ -166,7 +168,7 @@ public final class NodeClient implements Closeable {
    * key.
    */
   public boolean deleteKey(NodeAddress worker, String key, Duration deadline) {
-    return delete(worker, Target.of("/delete").with("key", key), deadline);
+    return delete(worker, RequestTarget.of("/delete").with("key", key), deadline);
   }
 
   /**
@@ -176,7 +178,7 @@ public final class NodeClient implements Closeable {
    * @param hash 64 lower-case hex digits
    */
   public boolean deleteHash(NodeAddress worker, String hash, Duration deadline) {
-    return delete(worker, Target.of("/entries/" + hash), deadline);
+    return delete(worker, RequestTarget.of("/entries/" + hash), deadline);
   }
 
   /**
@@ -186,7 +188,7 @@ public final class NodeClient implements Closeable {
    * @param idle the longest time without a byte
    */
   public NodeStream open(NodeAddress node, String path, Duration idle) {
-    return http.open(http.request(node, "GET", Target.of(path)), Timeouts.idle(idle));
+    return http.open(http.request(node, "GET", RequestTarget.of(path)), Timeouts.idle(idle));
   }
 
   /**
@@ -195,7 +197,7 @@ public final class NodeClient implements Closeable {
    * @param group the id of the group
    */
   public List<SlotFigures> slots(NodeAddress leader, int group, Duration deadline) {
-    Target url = Target.of("/local/slots").with(KvProtocol.GROUP, group);
+    RequestTarget url = RequestTarget.of("/local/slots").with(KvProtocol.GROUP, group);
     return List.of(http.call(get(leader, url), deadline, SlotFigures[].class));
   }
 
@@ -212,7 +214,7 @@ public final class NodeClient implements Closeable {
    * /local/groups/{group}/scrub}.
    */
   public void scrub(NodeAddress leader, int group, Duration deadline) {
-    Target url = Target.ofGroup(group, "scrub").with("verify", "true");
+    RequestTarget url = RequestTarget.ofGroup(group, "scrub").with("verify", "true");
     byte[] unused = http.call(http.command(leader, url), deadline);
   }
 
@@ -221,7 +223,7 @@ public final class NodeClient implements Closeable {
    * /local/groups/{group}/contents}.
    */
   public CopyContents contents(NodeAddress worker, int group, Duration deadline) {
-    Target url = Target.ofGroup(group, "contents");
+    RequestTarget url = RequestTarget.ofGroup(group, "contents");
     return http.call(get(worker, url), deadline, CopyContents.class);
   }
 
@@ -237,10 +239,10 @@ public final class NodeClient implements Closeable {
   }
 
   private Request command(NodeAddress worker, String path) {
-    return http.command(worker, Target.of(path));
+    return http.command(worker, RequestTarget.of(path));
   }
 
-  private boolean delete(NodeAddress worker, Target url, Duration deadline) {
+  private boolean delete(NodeAddress worker, RequestTarget url, Duration deadline) {
     try {
       byte[] unused = http.call(request(worker, "DELETE", url), deadline);
       return true;
@@ -252,11 +254,11 @@ public final class NodeClient implements Closeable {
     }
   }
 
-  private Request get(NodeAddress node, Target url) {
+  private Request get(NodeAddress node, RequestTarget url) {
     return request(node, "GET", url);
   }
 
-  private Request request(NodeAddress node, String method, Target url) {
+  private Request request(NodeAddress node, String method, RequestTarget url) {
     return http.request(node, method, url)
         .headers(fields -> fields.put(HttpHeader.ACCEPT, "application/json"));
   }

@@ -67,7 +67,7 @@ public final class NodeHttp implements Closeable {
   }
 
   /** A request that names its recipient and its sender. */
-  public Request request(NodeAddress node, String method, Target target) {
+  public Request request(NodeAddress node, String method, RequestTarget target) {
     return connections
         .newRequest(node.url())
         .method(method)
@@ -82,7 +82,7 @@ public final class NodeHttp implements Closeable {
   }
 
   /** A command without a body. */
-  public Request command(NodeAddress node, Target target) {
+  public Request command(NodeAddress node, RequestTarget target) {
     return request(node, "POST", target).body(new BytesRequestContent((String) null, new byte[0]));
   }
 
@@ -111,7 +111,9 @@ public final class NodeHttp implements Closeable {
     if (request.getConnection() == null || NodeUnreachableException.isUntrusted(cause)) {
       return Sent.NOTHING;
     }
-    return request.getBody() instanceof Upload body && !body.isWanted() ? Sent.HEAD : Sent.ALL;
+    return request.getBody() instanceof StreamedBody body && !body.isWanted()
+        ? Sent.HEAD
+        : Sent.ALL;
   }
 
   /** Sends a request and its body, and waits for the response to begin, with any status. */
@@ -127,7 +129,7 @@ public final class NodeHttp implements Closeable {
       throws IOException {
     AwaitedResponse response = new AwaitedResponse();
     try {
-      Upload body = request.getBody() instanceof Upload upload ? upload : null;
+      StreamedBody body = request.getBody() instanceof StreamedBody upload ? upload : null;
       if (body != null) {
         body.watch(request);
       }
@@ -143,7 +145,7 @@ public final class NodeHttp implements Closeable {
     }
   }
 
-  private void write(Request request, Upload body, Timeouts timeouts) {
+  private void write(Request request, StreamedBody body, Timeouts timeouts) {
     try {
       body.write(scheduler, timeouts.head());
     } catch (IOException e) {

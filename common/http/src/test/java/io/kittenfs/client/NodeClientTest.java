@@ -392,7 +392,7 @@ class NodeClientTest {
   @Test
   void aHostMayHaveAnUnderscore() {
     NodeAddress address = NodeAddress.ofMaster(new NodeUrl("kitten_master", 3000));
-    Request request = client.http().request(address, "GET", Target.of("/map"));
+    Request request = client.http().request(address, "GET", RequestTarget.of("/map"));
     assertThat(request.getURI()).hasToString("http://kitten_master:3000/map");
   }
 
@@ -411,9 +411,9 @@ class NodeClientTest {
     Request request =
         client
             .http()
-            .command(node, Target.of("/"))
+            .command(node, RequestTarget.of("/"))
             .body(
-                new Upload(
+                new StreamedBody(
                     -1,
                     out -> {
                       throw outOfMemory;

@@ -43,7 +43,7 @@ class NodesShowTheirCredentialsTest {
             Optional.of(GuardedRoutes.CLUSTER),
             new JettyConnections(UnaryOperator.identity(), new NodeTls(TlsFiles.NONE)),
             new SystemScheduler())) {
-      Request request = client.http().request(node, "GET", Target.of("/"));
+      Request request = client.http().request(node, "GET", RequestTarget.of("/"));
       assertThat(client.http().call(request, Duration.ofMinutes(1))).isEmpty();
     } finally {
       server.stop(0);

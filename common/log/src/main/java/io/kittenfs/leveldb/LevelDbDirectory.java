@@ -42,7 +42,7 @@ final class LevelDbDirectory implements EngineDatabase {
     this.directory = directory;
     this.size = new DiskSize(directory);
     this.running = new RunningFile(directory, bootId);
-    this.afterPowerLoss = running.tellsOfPowerLoss();
+    this.afterPowerLoss = running.indicatesPowerLoss();
     new LogRecovery(directory, running).run();
     this.db = openDb(opener);
     try {

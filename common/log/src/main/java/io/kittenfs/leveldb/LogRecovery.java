@@ -179,7 +179,7 @@ final class LogRecovery {
     }
     boolean isDamaged =
         usable.hasMore()
-            ? !running.tellsOfPowerLoss()
+            ? !running.indicatesPowerLoss()
             : running.wasClosed() && !isBlank(log, usable.length());
     if (isDamaged) {
       throw new DamagedDatabaseException(

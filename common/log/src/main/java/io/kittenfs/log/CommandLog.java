@@ -84,7 +84,7 @@ public interface CommandLog extends Closeable {
    *
    * @param reading may run twice
    */
-  default <T> Optional<T> readNow(Supplier<T> reading) {
+  default <T> Optional<T> tryRead(Supplier<T> reading) {
     CompletableFuture<Void> allowed = readable();
     return allowed.isDone() && !allowed.isCompletedExceptionally()
         ? Optional.of(reading.get())

@@ -91,15 +91,15 @@ public final class Store implements Closeable {
    * As {@link #get}, without blocking. Also empty for a value that is large or on the disk, or if
    * another node must be asked. The result need not be closed.
    */
-  public Optional<OpenValue> getNow(Key key) {
-    return parts.reader.getNow(key.hash());
+  public Optional<OpenValue> tryGet(Key key) {
+    return parts.reader.tryGet(key.hash());
   }
 
   /**
    * As {@link #put}, without blocking, for a value of at most {@link #inlineMax} bytes. What
    * follows the result runs on the thread of the log, and must not block.
    */
-  public CompletableFuture<Stored> putNow(Key key, PutRequest request) {
+  public CompletableFuture<Stored> tryPut(Key key, PutRequest request) {
     return parts.writer.begin(key, request);
   }
 

@@ -235,7 +235,7 @@ final class StoreParts implements Closeable {
           databases.goOnWith(next, database);
           damage.forget();
           checkpoints.clear();
-          keeper.lookAgain();
+          keeper.rescan();
         });
   }
 

@@ -105,14 +105,14 @@ final class StoreReader {
         ErrorCode.INTERNAL, "This value's file cannot be read. See this node's log.", failure);
   }
 
-  /** As {@link Store#getNow}. */
-  Optional<OpenValue> getNow(KeyHash hash) {
+  /** As {@link Store#tryGet}. */
+  Optional<OpenValue> tryGet(KeyHash hash) {
     return quick.read(() -> inMemory(hash));
   }
 
   private Optional<OpenValue> inMemory(KeyHash hash) {
     Optional<StoredRecord> record =
-        damage.watch(() -> log.readNow(() -> stored(hash)).orElse(Optional.empty()));
+        damage.watch(() -> log.tryRead(() -> stored(hash)).orElse(Optional.empty()));
     if (record.isPresent()
         && record.get().value() instanceof InlineValue inline
         && inline.isWhole()

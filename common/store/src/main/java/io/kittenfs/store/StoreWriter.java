@@ -18,9 +18,9 @@ import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DeleteCommand;
+import io.kittenfs.store.command.IdempotentChange;
+import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.KeepingCommand;
-import io.kittenfs.store.command.OnceChangeCommand;
-import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.TouchCommand;
@@ -129,7 +129,7 @@ final class StoreWriter {
     }
   }
 
-  /** As {@link Store#putNow}. */
+  /** As {@link Store#tryPut}. */
   CompletableFuture<Stored> begin(Key key, PutRequest request) {
     checkWritable(key, request);
     space.check(0);
@@ -161,7 +161,7 @@ final class StoreWriter {
                     now)));
     // Without a time, other copies may not know the command yet.
     return request.once().isPresent() && keepDeleted.get().isPresent()
-        ? new OnceCommand(slot, request.once().get().id(hash), request.digest(), now, put)
+        ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
         : put;
   }
 
@@ -268,7 +268,7 @@ final class StoreWriter {
     if (change.once().isEmpty() || keepDeleted.get().isEmpty() || !areAllUpgraded.getAsBoolean()) {
       return command;
     }
-    return new OnceChangeCommand(
+    return new IdempotentChange(
         change.hash().slot(slots),
         change.once().get().id(change.hash()),
         Hashing.sha256().hashUnencodedChars(change.content().toString()).asBytes(),

@@ -147,7 +147,7 @@ class MissingFileTest {
     copies.loseFiles(LATE);
     copies.cutOff.add(LATE);
     copies.open(LATE);
-    for (int look = 0; look < 100_000; look++) {
+    for (int poll = 0; poll < 100_000; poll++) {
       assertThat(copies.store(LATE).missingBlobs()).isNotZero();
     }
   }

@@ -19,13 +19,13 @@ import io.kittenfs.store.command.DissolveCommand;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.FormatCommand;
+import io.kittenfs.store.command.IdempotentChange;
+import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
-import io.kittenfs.store.command.OnceChangeCommand;
-import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.command.StoreCommand;
@@ -65,12 +65,12 @@ public final class RandomCommands {
         () -> new TouchCommand(anyInt(), hash(), condition(), ttl(), anyLong()));
     add(KeepingCommand.class, () -> new KeepingCommand<>(put()));
     add(
-        OnceCommand.class,
-        () -> new OnceCommand(anyInt(), key(), choices.bytes(32), anyLong(), put()));
+        IdempotentPut.class,
+        () -> new IdempotentPut(anyInt(), key(), choices.bytes(32), anyLong(), put()));
     add(
-        OnceChangeCommand.class,
+        IdempotentChange.class,
         () ->
-            new OnceChangeCommand(
+            new IdempotentChange(
                 anyInt(),
                 key(),
                 choices.bytes(32),

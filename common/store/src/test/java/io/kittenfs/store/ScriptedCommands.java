@@ -17,13 +17,13 @@ import io.kittenfs.store.command.DeleteCommand;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.FormatCommand;
+import io.kittenfs.store.command.IdempotentChange;
+import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
-import io.kittenfs.store.command.OnceChangeCommand;
-import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.command.StoreCommand;
@@ -189,7 +189,7 @@ final class ScriptedCommands {
       case 36, 37, 38, 39, 40 -> new UndoCommand(slotOf(key), hash(key), condition(), now);
       case 41 -> new ForgetCommand(slotOf(key), Layer.KEPT, List.of(hash(key)), now - 1_000);
       case 42 ->
-          new OnceChangeCommand(
+          new IdempotentChange(
               slotOf(key),
               Key.of("change" + random.nextInt(3)),
               new byte[32],
@@ -200,7 +200,7 @@ final class ScriptedCommands {
       case 47, 48, 49, 50, 51, 52 -> new KeepingCommand<>(put(key));
       case 53, 54, 55, 56, 57 -> {
         Key request = Key.of("request" + random.nextInt(3));
-        yield new OnceCommand(slotOf(key), request, new byte[32], now, put(key));
+        yield new IdempotentPut(slotOf(key), request, new byte[32], now, put(key));
       }
       case 58 -> new DatedPutCommand(now - 5_000, now + 5_000, put(key));
       default -> put(key);

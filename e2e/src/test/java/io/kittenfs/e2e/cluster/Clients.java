@@ -110,9 +110,9 @@ public final class Clients implements AutoCloseable {
   }
 
   /** Lets the clients work until a condition holds. */
-  void until(String what, Duration patience, Callable<Boolean> condition) {
+  void until(String what, Duration timeout, Callable<Boolean> condition) {
     await(what)
-        .atMost(patience)
+        .atMost(timeout)
         .pollInterval(Duration.ofMillis(200))
         .failFast(this::check)
         .until(condition);

@@ -27,17 +27,17 @@ final class KeyClient implements KeySender, AutoCloseable {
 
   /**
    * @param routes the paths of the keys
-   * @param patience maximum time for a response
+   * @param timeout maximum time for a response
    */
-  KeyClient(KeyRoutes routes, Duration patience) {
+  KeyClient(KeyRoutes routes, Duration timeout) {
     this.routes = routes;
     this.http =
         new OkHttpClient.Builder()
             .retryOnConnectionFailure(false)
             .followRedirects(false)
             .proxy(Proxy.NO_PROXY)
-            .callTimeout(patience)
-            .readTimeout(patience)
+            .callTimeout(timeout)
+            .readTimeout(timeout)
             .connectionPool(new ConnectionPool(64, 10, TimeUnit.SECONDS))
             .build();
   }

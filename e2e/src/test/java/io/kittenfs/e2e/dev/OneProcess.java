@@ -11,7 +11,7 @@ import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.fixture.GenerousWaits;
-import io.kittenfs.kv.KeysHere;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.model.NodeAddress;
@@ -28,7 +28,7 @@ import java.util.Random;
 
 /** A master and a worker as {@code kittenfs serve} runs them, and clients of their keys. */
 public final class OneProcess implements Closeable {
-  private final LocalWorkers<KeysHere> local = new LocalWorkers<>();
+  private final LocalWorkers<LocalKeys> local = new LocalWorkers<>();
   private final ProcessNodes nodes = new ProcessNodes(InstantSource.system(), local);
   private final NodeClient connections = TestClients.of(Optional::empty);
   private final ClusterMap map;
@@ -58,7 +58,7 @@ public final class OneProcess implements Closeable {
   }
 
   /** Has the worker. */
-  public LocalWorkers<KeysHere> local() {
+  public LocalWorkers<LocalKeys> local() {
     return local;
   }
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.Target;
+import io.kittenfs.client.RequestTarget;
 import io.kittenfs.client.Timeouts;
 import io.kittenfs.e2e.cluster.KeyProtocol;
 import io.kittenfs.e2e.cluster.KeySender;
@@ -96,7 +96,7 @@ final class SimulatedClient implements KeySender {
   }
 
   private org.eclipse.jetty.client.Request request(NodeUrl node, String method, String target) {
-    return http.request(new NodeAddress(node, Optional.empty()), method, Target.of(target));
+    return http.request(new NodeAddress(node, Optional.empty()), method, RequestTarget.of(target));
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.kittenfs.e2e.simulation;
 
+import io.kittenfs.client.StreamedBody;
 import io.kittenfs.client.Timeouts;
-import io.kittenfs.client.Upload;
 import io.kittenfs.http.server.ExchangeInMemory;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
@@ -174,7 +174,7 @@ final class SimulatedRequest extends HttpRequest {
 
     @Override
     public byte[] awaitBody() throws IOException {
-      if (getBody() instanceof Upload upload) {
+      if (getBody() instanceof StreamedBody upload) {
         toClient(0, upload::want);
       }
       if (!receiver.awaitUninterruptibly(arrived, SERVER_IDLE_TIMEOUT)) {

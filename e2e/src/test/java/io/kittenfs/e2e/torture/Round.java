@@ -164,7 +164,7 @@ final class Round {
       problems.add(describe(explained(cluster, e)));
     }
     try {
-      traffic.until("the cluster has recovered", RECOVERY, () -> isWell(cluster, machines));
+      traffic.until("the cluster has recovered", RECOVERY, () -> recordSuccess(cluster, machines));
     } catch (ConditionTimeoutException e) {
       throw explained(cluster, e);
     }
@@ -204,7 +204,8 @@ final class Round {
   }
 
   /** Whether every key can be reached, and no slot or member is moving. */
-  private static boolean isWell(Cluster cluster, Machines machines) throws InterruptedException {
+  private static boolean recordSuccess(Cluster cluster, Machines machines)
+      throws InterruptedException {
     try {
       return isReady(cluster, machines) && cluster.isAtRest();
     } catch (IOException | RuntimeException e) {

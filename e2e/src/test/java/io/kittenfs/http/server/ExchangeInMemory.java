@@ -179,7 +179,7 @@ public final class ExchangeInMemory implements ServedExchange {
   }
 
   @Override
-  public void mayBeRepeated() {}
+  public void enableFastPath() {}
 
   int status() {
     return status;

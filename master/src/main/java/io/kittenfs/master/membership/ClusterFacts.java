@@ -153,7 +153,7 @@ public record ClusterFacts(
    * that reports its slots, since another group may have them.
    */
   public List<SlotRange> outdated(int group, List<SlotRange> claims) {
-    return groups().stream().allMatch(this::isSpokenFor)
+    return groups().stream().allMatch(this::hasReportingLeader)
         ? snapshot.slots().outdated(group, claims)
         : List.of();
   }
@@ -189,7 +189,7 @@ public record ClusterFacts(
 
   /** The groups that can take slots now. */
   public SortedSet<Integer> available() {
-    return isReplicated() ? replicated(this::isSpokenFor) : groups(MemberFacts::takesSlots);
+    return isReplicated() ? replicated(this::hasReportingLeader) : groups(MemberFacts::takesSlots);
   }
 
   /**
@@ -209,13 +209,13 @@ public record ClusterFacts(
   }
 
   /** Whether this group has a leader that is not down and reports the group's slots. */
-  public boolean isSpokenFor(Group group) {
+  public boolean hasReportingLeader(Group group) {
     return leader(group.id()).filter(worker -> worker.speaksFor(group.id())).isPresent();
   }
 
   /** Whether the keys of this group can be reached: its leader is up and reports its slots. */
   public boolean isReached(Group group) {
-    return isSpokenFor(group)
+    return hasReportingLeader(group)
         && leader(group.id()).filter(it -> it.state() == MemberState.UP).isPresent();
   }
 

@@ -52,16 +52,16 @@ public record MemberFacts(
 
   /** The progress of its moves; empty when it has no orders, or is down. */
   public Optional<MoveProgress> moves() {
-    return state == MemberState.DOWN ? Optional.empty() : told(Heartbeat::moves);
+    return state == MemberState.DOWN ? Optional.empty() : reported(Heartbeat::moves);
   }
 
-  private <T> Optional<T> told(Function<Heartbeat, T> field) {
+  private <T> Optional<T> reported(Function<Heartbeat, T> field) {
     return Optional.ofNullable(last).map(Liveness.Heard::heartbeat).map(field);
   }
 
   /** Its last report on its copy of this replicated group; empty before the first. */
   public Optional<GroupReport> reportOf(int group) {
-    return told(Heartbeat::groups).stream()
+    return reported(Heartbeat::groups).stream()
         .flatMap(List::stream)
         .filter(report -> report.group() == group)
         .findAny();
@@ -156,12 +156,12 @@ public record MemberFacts(
 
   /** The last reported state of its disk; null when none was reported. */
   public DiskSpace disk() {
-    return told(Heartbeat::disk).orElse(null);
+    return reported(Heartbeat::disk).orElse(null);
   }
 
   /** Whether it refuses writes for lack of space. */
   public boolean isFull() {
-    return told(Heartbeat::disk).filter(DiskSpace::full).isPresent();
+    return reported(Heartbeat::disk).filter(DiskSpace::full).isPresent();
   }
 
   /**
@@ -185,22 +185,22 @@ public record MemberFacts(
 
   /** The newest format that it reads; 0 before its first heartbeat to this master. */
   int format() {
-    return last == null ? 0 : told(Heartbeat::format).orElse(1);
+    return last == null ? 0 : reported(Heartbeat::format).orElse(1);
   }
 
   /** When its certificate ends, if that is soon; else empty. */
   public Optional<Instant> certificateEndsAt() {
-    return told(Heartbeat::certificateEndsAt);
+    return reported(Heartbeat::certificateEndsAt);
   }
 
   /** The version of its program; empty while unknown. */
   public Optional<String> version() {
-    return told(Heartbeat::version);
+    return reported(Heartbeat::version);
   }
 
   /** Its copies of replicated groups that stopped because of a fault in the copy itself. */
   public List<GroupReport> stoppedCopies() {
-    return told(Heartbeat::groups).stream()
+    return reported(Heartbeat::groups).stream()
         .flatMap(List::stream)
         .filter(copy -> copy.failed() && !copy.hasStalled())
         .toList();
@@ -208,7 +208,7 @@ public record MemberFacts(
 
   /** The replicated groups whose copy on this worker stays behind the leader without progress. */
   public List<Integer> stalledCopies() {
-    return told(Heartbeat::groups).stream()
+    return reported(Heartbeat::groups).stream()
         .flatMap(List::stream)
         .filter(GroupReport::hasStalled)
         .map(GroupReport::group)
@@ -219,7 +219,7 @@ public record MemberFacts(
    * Whether its stores can keep deleted values, as far as is known; not asked of one that is down.
    */
   boolean keepsDeleted() {
-    return state == MemberState.DOWN || told(Heartbeat::keepsDeleted).orElse(false);
+    return state == MemberState.DOWN || reported(Heartbeat::keepsDeleted).orElse(false);
   }
 
   /**
@@ -227,7 +227,7 @@ public record MemberFacts(
    * unknown.
    */
   Optional<Long> clockOffset() {
-    return told(Heartbeat::clockOffsetMs);
+    return reported(Heartbeat::clockOffsetMs);
   }
 
   /**

@@ -15,5 +15,5 @@ public interface ProcessProbe {
   }
 
   /** Asks at this address for this process of this worker. May take a second. */
-  Sign look(String url, UUID worker, String process);
+  Sign poll(String url, UUID worker, String process);
 }

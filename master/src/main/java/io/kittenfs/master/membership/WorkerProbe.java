@@ -21,7 +21,7 @@ public final class WorkerProbe implements ProcessProbe {
   }
 
   @Override
-  public Sign look(String url, UUID worker, String process) {
+  public Sign poll(String url, UUID worker, String process) {
     try {
       NodeHealth health = client.health(NodeAddress.of(NodeUrl.parse(url), worker), DEADLINE);
       boolean same = worker.equals(health.uuid()) && process.equals(health.process());

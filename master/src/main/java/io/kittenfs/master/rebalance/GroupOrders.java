@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * @param copies returns the last report of a worker on its copy of a group, given worker and group
  *     id; empty when the worker is not up, or has no copy
  * @param clocks the clocks of all workers
- * @param isWhole whether the staying members of a group have all its data; until then a leaving
- *     member stays, and a former one keeps its copy
+ * @param remainingMembersAreCaughtUp whether the staying members of a group have all its data;
+ *     until then a leaving member stays, and a former one keeps its copy
  * @param outdated returns the outdated claims, as {@link ClusterFacts#outdated} does, given the id
  *     of a group and its claims
  * @param isFull whether a worker refuses writes for lack of space, or did a moment ago
@@ -40,7 +40,7 @@ public record GroupOrders(
     Heartbeat heartbeat,
     BiFunction<Integer, Integer, Optional<GroupReport>> copies,
     Clocks clocks,
-    Predicate<Group> isWhole,
+    Predicate<Group> remainingMembersAreCaughtUp,
     BiFunction<Integer, List<SlotRange>, List<SlotRange>> outdated,
     IntPredicate isFull) {
 
@@ -57,7 +57,8 @@ public record GroupOrders(
         orders.add(GroupOrder.ofMembers(group));
       } else if (isMember(group)) {
         toMember(row, reports.get(group.id())).ifPresent(orders::add);
-      } else if (hasCopy(group) && (group.isDissolved() || isWhole.test(group))) {
+      } else if (hasCopy(group)
+          && (group.isDissolved() || remainingMembersAreCaughtUp.test(group))) {
         orders.add(GroupOrder.leave(group, agreedTerm(group)));
       }
     }
@@ -142,7 +143,8 @@ public record GroupOrders(
     boolean isReady = group.joining().filter(joiner -> !isThere(joiner, group)).isEmpty();
     boolean mayGo =
         group.leaving().isEmpty()
-            || (group.leaving().get().worker() != worker && isWhole.test(group));
+            || (group.leaving().get().worker() != worker
+                && remainingMembersAreCaughtUp.test(group));
     return group.change() != null && isReady && mayGo;
   }
 

@@ -76,8 +76,8 @@ public final class MemberPlan {
    * staying members that are not lost, and at least a majority, have all data up to the last change
    * of the members, large values included.
    */
-  public boolean isWhole(ClusterFacts facts, Group group) {
-    return new Decision(facts).isWhole(group);
+  public boolean remainingMembersAreCaughtUp(ClusterFacts facts, Group group) {
+    return new Decision(facts).remainingMembersAreCaughtUp(group);
   }
 
   /** The decision for the facts of one time. */
@@ -120,7 +120,7 @@ public final class MemberPlan {
 
     private Group.Change after(Group group) {
       Group.Change before = group.change();
-      return facts.isSpokenFor(group) && !isBeingMade(group) ? next(group) : before;
+      return facts.hasReportingLeader(group) && !isBeingMade(group) ? next(group) : before;
     }
 
     /**
@@ -169,7 +169,7 @@ public final class MemberPlan {
       boolean isQuiet =
           automatic
               && !facts.snapshot().rebalance().isRunning()
-              && isWhole(group)
+              && remainingMembersAreCaughtUp(group)
               && facts.snapshot().view().groups().stream()
                   .allMatch(other -> other.id() == group.id() || other.change() == null);
       if (!isQuiet) {
@@ -306,7 +306,7 @@ public final class MemberPlan {
           .isPresent();
     }
 
-    boolean isWhole(Group group) {
+    boolean remainingMembersAreCaughtUp(Group group) {
       List<PeerId> staying = group.staying();
       List<PeerId> whole = staying.stream().filter(peer -> hasAll(group, peer)).toList();
       return whole.size() > staying.size() / 2

@@ -187,7 +187,7 @@ sealed interface NextStep {
   private static boolean areNewGroupsThere(ClusterFacts facts) {
     return facts.replicatedGroups().stream()
         .filter(group -> facts.table().count(group.id()) == 0 && facts.hasMajority(group))
-        .allMatch(facts::isSpokenFor);
+        .allMatch(facts::hasReportingLeader);
   }
 
   /**

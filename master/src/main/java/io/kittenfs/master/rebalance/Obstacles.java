@@ -59,7 +59,7 @@ public final class Obstacles {
   private static String toFirstMapWithCopies(ClusterFacts facts) {
     List<Integer> silent =
         facts.replicatedGroups().stream()
-            .filter(group -> !facts.isSpokenFor(group))
+            .filter(group -> !facts.hasReportingLeader(group))
             .map(Group::id)
             .toList();
     if (facts.isReplicated()) {

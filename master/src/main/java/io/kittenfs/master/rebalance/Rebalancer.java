@@ -121,7 +121,7 @@ public final class Rebalancer {
     if (next instanceof NextStep.Bootstrap bootstrap) {
       boolean given = registry.change(new BootstrapMap(bootstrap.groups()));
       if (given && facts.isReplicated()) {
-        tellLeaders(facts, bootstrap.groups());
+        notifyLeaders(facts, bootstrap.groups());
       }
     } else if (next instanceof NextStep.Found found) {
       found(facts, found);
@@ -134,8 +134,9 @@ public final class Rebalancer {
   private void take(ClusterFacts facts, MemberPlan.Step step) {
     Group.Change after = step.after();
     if (registry.change(new ChangeMembers(step.group(), step.before(), after)) && after != null) {
-      tell(facts.leader(step.group()));
-      Optional.ofNullable(after.add()).ifPresent(joiner -> tell(facts.member(joiner.worker())));
+      notifyWorker(facts.leader(step.group()));
+      Optional.ofNullable(after.add())
+          .ifPresent(joiner -> notifyWorker(facts.member(joiner.worker())));
     }
   }
 
@@ -157,7 +158,7 @@ public final class Rebalancer {
     } else if (change(
         rebalance,
         rebalance.planned(facts.active(), moves, facts.table(), settings.clock().instant()))) {
-      tellLeaders(facts, moves.stream().map(Move::from).collect(Collectors.toSet()));
+      notifyLeaders(facts, moves.stream().map(Move::from).collect(Collectors.toSet()));
     }
   }
 
@@ -165,18 +166,18 @@ public final class Rebalancer {
     List<UUID> names = Stream.generate(settings.newUuid()).limit(found.leaders().size()).toList();
     int before = facts.snapshot().view().groups().size();
     if (registry.change(new CreateGroups(before, found.leaders(), found.workers(), names))) {
-      found.workers().forEach(worker -> tell(facts.member(worker)));
+      found.workers().forEach(worker -> notifyWorker(facts.member(worker)));
     }
   }
 
   /**
    * Asks the leaders for a heartbeat, so that they get their orders now and not within a second.
    */
-  private void tellLeaders(ClusterFacts facts, Set<Integer> groups) {
-    groups.forEach(group -> tell(facts.leader(group)));
+  private void notifyLeaders(ClusterFacts facts, Set<Integer> groups) {
+    groups.forEach(group -> notifyWorker(facts.leader(group)));
   }
 
-  private void tell(Optional<MemberFacts> worker) {
+  private void notifyWorker(Optional<MemberFacts> worker) {
     worker.ifPresent(known -> settings.requestHeartbeat().accept(known.member().address()));
   }
 
@@ -218,7 +219,7 @@ public final class Rebalancer {
 
   private void acceptLoss() {
     ClusterFacts facts = directory.facts();
-    SeemingLoss loss = SeemingLoss.of(facts);
+    UnclaimedSlots loss = UnclaimedSlots.of(facts);
     if (!loss.holders().isEmpty()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
@@ -250,7 +251,7 @@ public final class Rebalancer {
           refuseIf(Obstacles.toCopies(directory.facts(), copies));
           registry.change(new ChangeReplicas(copies, settings.clock().instant()));
           step();
-          directory.facts().members().values().forEach(worker -> tell(Optional.of(worker)));
+          directory.facts().members().values().forEach(worker -> notifyWorker(Optional.of(worker)));
         });
   }
 
@@ -293,8 +294,8 @@ public final class Rebalancer {
       refuseIf(LeaderPlacement.objection(facts, group, worker));
     }
     registry.change(new PreferLeader(group, worker));
-    tell(facts.leader(group));
-    tell(facts.member(worker));
+    notifyWorker(facts.leader(group));
+    notifyWorker(facts.member(worker));
   }
 
   /**
@@ -322,7 +323,7 @@ public final class Rebalancer {
     MemberFacts survivor = facts.member(worker).orElseThrow();
     registry.change(
         new RecoverGroup(before, survivor.vote().orElseThrow(), settings.newUuid().get()));
-    tell(Optional.of(survivor));
+    notifyWorker(Optional.of(survivor));
     return recovery.done();
   }
 

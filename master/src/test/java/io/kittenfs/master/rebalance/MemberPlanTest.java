@@ -99,8 +99,8 @@ class MemberPlanTest {
     return cluster.snapshot().view().group(SECOND).orElseThrow();
   }
 
-  private boolean isWhole() {
-    return plan().isWhole(cluster.facts(), second());
+  private boolean remainingMembersAreCaughtUp() {
+    return plan().remainingMembersAreCaughtUp(cluster.facts(), second());
   }
 
   private Group.Change change(int group) {
@@ -357,17 +357,17 @@ class MemberPlanTest {
     assertThat(second().leaving()).contains(vote(0));
 
     hasAll(2, agreed);
-    assertThat(isWhole()).isFalse();
+    assertThat(remainingMembersAreCaughtUp()).isFalse();
     cluster.report(3, Samples.withAgreed(copy(SECOND, false, 20, 1), agreed));
-    assertThat(isWhole()).isFalse();
+    assertThat(remainingMembersAreCaughtUp()).isFalse();
     hasAll(3, configuration(29, 0, 1, 2));
-    assertThat(isWhole()).isFalse();
+    assertThat(remainingMembersAreCaughtUp()).isFalse();
     hasAll(3, agreed);
-    assertThat(isWhole()).isTrue();
+    assertThat(remainingMembersAreCaughtUp()).isTrue();
 
     agree(configuration(31, 1, 2, 3));
     assertThat(change(1)).isNull();
-    assertThat(isWhole()).isFalse();
+    assertThat(remainingMembersAreCaughtUp()).isFalse();
   }
 
   @Test
@@ -377,7 +377,7 @@ class MemberPlanTest {
     spare();
     spare();
     IntStream.rangeClosed(1, 3).forEach(this::drain);
-    assertThat(isWhole()).isFalse();
+    assertThat(remainingMembersAreCaughtUp()).isFalse();
   }
 
   @Test
@@ -387,10 +387,10 @@ class MemberPlanTest {
     agree(agreed);
     cluster.down(2);
     cluster.down(3);
-    assertThat(isWhole()).isFalse();
+    assertThat(remainingMembersAreCaughtUp()).isFalse();
     cluster.up(2);
     hasAll(2, agreed);
-    assertThat(isWhole()).isTrue();
+    assertThat(remainingMembersAreCaughtUp()).isTrue();
   }
 
   @Test
@@ -402,7 +402,7 @@ class MemberPlanTest {
     assertThat(second().leaving()).contains(vote(0));
     agree(configuration(30, 0, 1, 2));
     hasAll(1, configuration(30, 0, 1, 2));
-    assertThat(isWhole()).isFalse();
+    assertThat(remainingMembersAreCaughtUp()).isFalse();
   }
 
   @Test

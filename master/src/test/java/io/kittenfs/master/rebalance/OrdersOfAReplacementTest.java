@@ -24,7 +24,7 @@ class OrdersOfAReplacementTest {
   private static final Group.Change GOING = Group.Change.removing(vote(0));
 
   private final ClusterFactsFixture cluster = ClusterFactsFixture.withThreeCopies();
-  private boolean isWhole;
+  private boolean remainingMembersAreCaughtUp;
 
   @BeforeEach
   void begin() {
@@ -53,7 +53,7 @@ class OrdersOfAReplacementTest {
             cluster.heartbeat(worker),
             facts::reportOf,
             facts.clocks(),
-            group -> isWhole,
+            group -> remainingMembersAreCaughtUp,
             facts::outdated,
             member -> false)
         .all();
@@ -108,7 +108,7 @@ class OrdersOfAReplacementTest {
     agree(30, 0, 1, 2, 3);
     change(null, GOING);
     assertThat(orders(1)).isEmpty();
-    isWhole = true;
+    remainingMembersAreCaughtUp = true;
     assertThat(orders(1)).containsExactly(GroupOrder.ofMembers(group()));
     assertThat(orders(0)).isEmpty();
   }
@@ -118,7 +118,7 @@ class OrdersOfAReplacementTest {
     agree(30, 0, 1, 2, 3);
     agree(31, 1, 2, 3);
     assertThat(orders(0)).isEmpty();
-    isWhole = true;
+    remainingMembersAreCaughtUp = true;
     assertThat(orders(0)).containsExactly(GroupOrder.leave(group(), 20));
     cluster.giveUp(0, GROUP);
     assertThat(orders(0)).isEmpty();
@@ -127,7 +127,7 @@ class OrdersOfAReplacementTest {
   @Test
   void aLeaderThatIsToGoHandsOverFirst() {
     change(COMING, Group.Change.removing(vote(1)));
-    isWhole = true;
+    remainingMembersAreCaughtUp = true;
     GroupOrder order = orders(1).get(0);
     assertThat(order.lead()).isZero();
     assertThat(order.group().change()).isNull();
@@ -136,7 +136,7 @@ class OrdersOfAReplacementTest {
   @Test
   void oneThatIsLostGoesWhenAnotherHasBegun() {
     change(COMING, new Group.Change(vote(3), vote(0)));
-    isWhole = true;
+    remainingMembersAreCaughtUp = true;
     assertThat(orders(1)).isEmpty();
     assertThat(orders(3)).containsExactly(GroupOrder.ofMembers(group()));
     cluster.report(3, copy(GROUP, false, 0, 0));
@@ -149,7 +149,7 @@ class OrdersOfAReplacementTest {
     change(COMING, null);
     cluster.vote(2, "0000000b");
     assertThat(orders(2)).isEmpty();
-    isWhole = true;
+    remainingMembersAreCaughtUp = true;
     assertThat(orders(2)).contains(GroupOrder.leave(group(), 0));
   }
 }

@@ -20,7 +20,7 @@ class SeemingLossTest {
 
   @Test
   void whatAnOpenStoreDoesNotClaimIsLost() {
-    SeemingLoss loss = SeemingLoss.of(cluster.facts());
+    UnclaimedSlots loss = UnclaimedSlots.of(cluster.facts());
     assertThat(loss.lost()).hasSize(512).contains(512, 1023);
     assertThat(loss.holders()).isEmpty();
   }
@@ -28,7 +28,7 @@ class SeemingLossTest {
   @Test
   void aClosedStoreMayHaveIt() {
     cluster.closed(1);
-    SeemingLoss loss = SeemingLoss.of(cluster.facts());
+    UnclaimedSlots loss = UnclaimedSlots.of(cluster.facts());
     assertThat(loss.lost()).isEmpty();
     assertThat(loss.holders()).containsExactly(1);
   }
@@ -36,14 +36,14 @@ class SeemingLossTest {
   @Test
   void aClosedStoreMayHaveWhatWasLastKnownOfAnother() {
     cluster.closed(0);
-    assertThat(SeemingLoss.of(cluster.facts()).holders()).containsExactly(0);
+    assertThat(UnclaimedSlots.of(cluster.facts()).holders()).containsExactly(0);
   }
 
   @Test
   void aWorkerThatIsDownIsNotWaitedFor() {
     cluster.closed(1);
     cluster.down(1);
-    SeemingLoss loss = SeemingLoss.of(cluster.facts());
+    UnclaimedSlots loss = UnclaimedSlots.of(cluster.facts());
     assertThat(loss.lost()).hasSize(512);
     assertThat(loss.holders()).isEmpty();
   }
@@ -51,14 +51,14 @@ class SeemingLossTest {
   @Test
   void aWorkerThatWasNotHeardYetMayHaveAnything() {
     cluster.pending(0);
-    assertThat(SeemingLoss.of(cluster.facts()).holders()).containsExactly(0);
+    assertThat(UnclaimedSlots.of(cluster.facts()).holders()).containsExactly(0);
   }
 
   @Test
   void whatWasJustGivenIsNeitherLostNorHeld() {
     ClusterFactsFixture fresh = new ClusterFactsFixture(2);
     fresh.bootstrap(0, 1);
-    SeemingLoss loss = SeemingLoss.of(fresh.facts());
+    UnclaimedSlots loss = UnclaimedSlots.of(fresh.facts());
     assertThat(loss.lost()).isEmpty();
     assertThat(loss.holders()).isEmpty();
   }

@@ -50,7 +50,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     this.groups = groups;
     this.addresses = addresses;
     this.queue = new TaskQueue(scheduler, "ended-leaders");
-    this.looks = queue.job(PAUSE, this::look);
+    this.looks = queue.job(PAUSE, this::poll);
     looks.start(Job.UNTIL_WOKEN);
   }
 
@@ -62,7 +62,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     }
   }
 
-  private Duration look() {
+  private Duration poll() {
     if (looksLeft.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
       return Job.UNTIL_WOKEN;
     }

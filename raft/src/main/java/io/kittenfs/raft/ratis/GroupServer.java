@@ -208,7 +208,7 @@ final class GroupServer {
                   if (isFirst) {
                     coming.set(null);
                   }
-                  tell(wanted, reply, failure);
+                  report(wanted, reply, failure);
                 });
   }
 
@@ -238,7 +238,7 @@ final class GroupServer {
     }
   }
 
-  private void tell(Set<RaftPeer> peers, RaftClientReply reply, Throwable failure) {
+  private void report(Set<RaftPeer> peers, RaftClientReply reply, Throwable failure) {
     Set<RaftPeer> others = coming.get();
     if (failure == null && reply.isSuccess()) {
       LOG.info("The members of group {} are now {}", group, peers);

@@ -82,7 +82,7 @@ final class GroupStateMachine extends BaseStateMachine {
       throws IOException {
     division = server.getDivision(group);
     super.initialize(server, group, storage);
-    getLifeCycle().startAndTransition(this::lookAtPosition);
+    getLifeCycle().startAndTransition(this::checkPosition);
   }
 
   /**
@@ -95,7 +95,7 @@ final class GroupStateMachine extends BaseStateMachine {
     }
   }
 
-  private void lookAtPosition() {
+  private void checkPosition() {
     delivered = events.position();
     setLastAppliedTermIndex(Positions.termIndex(delivered));
   }
@@ -110,7 +110,7 @@ final class GroupStateMachine extends BaseStateMachine {
   /** Continues after the database was replaced. */
   @Override
   public void reinitialize() throws IOException {
-    getLifeCycle().startAndTransition(this::lookAtPosition);
+    getLifeCycle().startAndTransition(this::checkPosition);
   }
 
   @Override

@@ -31,8 +31,8 @@ final class LeadershipNotices {
   }
 
   /** Checks soon whether the leadership has changed. Returns at once. */
-  void look() {
-    queue.execute(this::tell);
+  void poll() {
+    queue.execute(this::publish);
   }
 
   /** Runs a task between the notices; ignored after the end. */
@@ -40,7 +40,7 @@ final class LeadershipNotices {
     queue.execute(task);
   }
 
-  private void tell() {
+  private void publish() {
     OptionalLong now = ledTerm.get();
     if (now.equals(told)) {
       return;
@@ -57,7 +57,7 @@ final class LeadershipNotices {
 
   /** Reports the final state, and nothing more after this returns. Idempotent. */
   void close() {
-    look();
+    poll();
     queue.close();
   }
 }

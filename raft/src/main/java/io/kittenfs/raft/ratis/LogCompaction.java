@@ -21,7 +21,7 @@ final class LogCompaction {
 
   private final RatisSettings.Compaction settings;
   private final BooleanSupplier isDiskFull;
-  private final LogFiles files;
+  private final SegmentFiles files;
   private final Events events;
   private final Supplier<Map<String, Long>> commits;
   private final LongConsumer purge;
@@ -37,7 +37,7 @@ final class LogCompaction {
   LogCompaction(
       RatisSettings.Compaction settings,
       BooleanSupplier isDiskFull,
-      LogFiles files,
+      SegmentFiles files,
       Events events,
       Supplier<Map<String, Long>> commits,
       LongConsumer purge)
@@ -66,7 +66,7 @@ final class LogCompaction {
    */
   void compact(LogPosition applied) {
     try {
-      List<LogFiles.Segment> segments = files.segments();
+      List<SegmentFiles.Segment> segments = files.segments();
       long wanted = removable(segments, Positions.ratisIndex(applied));
       if (wanted > purged && bytesUpTo(segments, wanted) >= settings.segmentBytes() / 2) {
         // A complete copy may have arrived, while Ratis still applies older entries. So either
@@ -80,10 +80,10 @@ final class LogCompaction {
     }
   }
 
-  private static long bytesUpTo(List<LogFiles.Segment> segments, long index) {
+  private static long bytesUpTo(List<SegmentFiles.Segment> segments, long index) {
     return segments.stream()
         .filter(segment -> segment.end().orElse(Long.MAX_VALUE) <= index)
-        .mapToLong(LogFiles.Segment::bytes)
+        .mapToLong(SegmentFiles.Segment::bytes)
         .sum();
   }
 
@@ -91,7 +91,7 @@ final class LogCompaction {
    * Keeps one more entry, because a request of a leader begins with the position before its
    * entries.
    */
-  private long removable(List<LogFiles.Segment> segments, long applied) {
+  private long removable(List<SegmentFiles.Segment> segments, long applied) {
     long needed = applied;
     for (long commit : commits.get().values()) {
       needed = Math.min(needed, commit);
@@ -103,14 +103,14 @@ final class LogCompaction {
    * The index up to which entries are removed even if a member lacks them; negative when there is
    * room.
    */
-  private long tooOld(List<LogFiles.Segment> segments) {
+  private long tooOld(List<SegmentFiles.Segment> segments) {
     long limit =
         isDiskFull.getAsBoolean()
             ? Math.min(settings.keptBytes(), SEGMENTS_ON_FULL_DISK * settings.segmentBytes())
             : settings.keptBytes();
     long kept = 0;
     for (int i = segments.size() - 1; i >= 0; i--) {
-      LogFiles.Segment segment = segments.get(i);
+      SegmentFiles.Segment segment = segments.get(i);
       kept += segment.bytes();
       if (kept > limit && !segment.isOpen()) {
         return segment.end().getAsLong();

@@ -97,34 +97,34 @@ final class PeerNames extends NameResolverProvider {
     @Override
     public void start(Listener2 target) {
       listener = target;
-      tell(addresses.find(peer));
-      lookLater();
+      publish(addresses.find(peer));
+      schedulePoll();
     }
 
-    private void look() {
+    private void poll() {
       Optional<InetSocketAddress> found = addresses.find(peer);
       if (!found.equals(told)) {
-        tell(found);
+        publish(found);
       }
-      lookLater();
+      schedulePoll();
     }
 
     /** Also checks while the address is unknown, because there is no connection that could fail. */
-    private void lookLater() {
+    private void schedulePoll() {
       boolean isPending = next != null && next.isPending();
       if (!isPending && (looksLeft > 0 || told.isEmpty())) {
         looksLeft = Math.max(0, looksLeft - 1);
         next =
             args.getSynchronizationContext()
                 .schedule(
-                    this::look,
+                    this::poll,
                     LOOK_EVERY_MILLIS,
                     TimeUnit.MILLISECONDS,
                     args.getScheduledExecutorService());
       }
     }
 
-    private void tell(Optional<InetSocketAddress> found) {
+    private void publish(Optional<InetSocketAddress> found) {
       told = found;
       StatusOr<List<EquivalentAddressGroup>> answer =
           found
@@ -153,7 +153,7 @@ final class PeerNames extends NameResolverProvider {
     @Override
     public void refresh() {
       looksLeft = LOOKS;
-      look();
+      poll();
     }
 
     /** May be called before the start, for a connection that was never used. */

@@ -32,7 +32,7 @@ final class RatisGroup implements Consensus {
   private final GroupServer server;
   private final Path directory;
   private final Runnable led;
-  private final LogFiles files;
+  private final SegmentFiles files;
   private final RunningFile running;
   private final TaskQueue compactions;
   private final LoggedMembers members = new LoggedMembers(RatisGroup::ledTerm);
@@ -56,7 +56,7 @@ final class RatisGroup implements Consensus {
     this.directory = node.directoryOf(group.uuid());
     this.led = led;
     this.compactions = node.queue("log-compaction-" + group.id());
-    this.files = new LogFiles(directory);
+    this.files = new SegmentFiles(directory);
     this.running = new RunningFile(directory, BootId.read());
   }
 
@@ -75,7 +75,7 @@ final class RatisGroup implements Consensus {
               + " group.");
     }
     node.enter(group.uuid(), this);
-    boolean afterPowerLoss = running.tellsOfPowerLoss();
+    boolean afterPowerLoss = running.indicatesPowerLoss();
     try {
       long next = new TornTail(files).repair(afterPowerLoss);
       requireNoGapBehind(events.position());
@@ -109,7 +109,7 @@ final class RatisGroup implements Consensus {
   }
 
   private void requireNoGapBehind(LogPosition position) throws IOException {
-    List<LogFiles.Segment> segments = files.segments();
+    List<SegmentFiles.Segment> segments = files.segments();
     long next = position.index() + 1;
     if (!segments.isEmpty() && Positions.ours(segments.get(0).start()) > next) {
       throw new IOException(
@@ -156,7 +156,7 @@ final class RatisGroup implements Consensus {
     notices = told;
     machine =
         new GroupStateMachine(
-            events, compaction, told::look, () -> told.execute(this::leaveAfterFailure));
+            events, compaction, told::poll, () -> told.execute(this::leaveAfterFailure));
     node.open(group, machine, server);
     // Ratis closes the log of a member as soon as it hears from the others that it is none any
     // more.

@@ -190,13 +190,13 @@ public final class RatisNode implements ConsensusNode {
    * @param directory the directory of the node, which need not have been started
    */
   public static boolean hasDamagedVote(Path directory, UUID group) {
-    LogFiles log = new LogFiles(directory.resolve(group.toString()));
+    SegmentFiles log = new SegmentFiles(directory.resolve(group.toString()));
     VoteFile vote = new VoteFile(log.metadata());
     return log.isThere() && !vote.isWhole() && !vote.isEmptied();
   }
 
-  private LogFiles logOf(UUID group) {
-    return new LogFiles(directoryOf(group));
+  private SegmentFiles logOf(UUID group) {
+    return new SegmentFiles(directoryOf(group));
   }
 
   TaskQueue queue(String name) {
@@ -207,7 +207,7 @@ public final class RatisNode implements ConsensusNode {
     return settings.compaction().every();
   }
 
-  LogCompaction compaction(LogFiles files, Consensus.Events events, GroupServer part)
+  LogCompaction compaction(SegmentFiles files, Consensus.Events events, GroupServer part)
       throws IOException {
     return new LogCompaction(
         settings.compaction(), settings.isDiskFull(), files, events, part::commits, part::purge);

@@ -27,7 +27,7 @@ final class SegmentScan {
   private record Entry(int end, long index) {}
 
   /** Reads this file. */
-  SegmentScan(LogFiles.Segment segment) throws IOException {
+  SegmentScan(SegmentFiles.Segment segment) throws IOException {
     this.bytes = Files.readAllBytes(segment.file());
     this.next = segment.start();
     read();

@@ -47,7 +47,7 @@ final class SilentPeers implements Closeable {
       Set<RaftGroupId> before = Set.copyOf(leaderless);
       leaderless.clear();
       for (RaftGroupId group : server.getGroupIds()) {
-        look(server.getDivision(group), before, silent, heard);
+        poll(server.getDivision(group), before, silent, heard);
       }
       silent.removeAll(heard);
       silent.forEach(peer -> server.getServerRpc().handleException(peer, null, true));
@@ -57,7 +57,7 @@ final class SilentPeers implements Closeable {
     }
   }
 
-  private void look(
+  private void poll(
       RaftServer.Division group,
       Set<RaftGroupId> leaderlessBefore,
       Set<RaftPeerId> silent,

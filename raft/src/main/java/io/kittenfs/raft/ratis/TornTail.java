@@ -18,9 +18,9 @@ final class TornTail {
   /** The unit in which a file reaches the disk. */
   private static final int PAGE = 4096;
 
-  private final LogFiles files;
+  private final SegmentFiles files;
 
-  TornTail(LogFiles files) {
+  TornTail(SegmentFiles files) {
     this.files = files;
   }
 
@@ -33,7 +33,7 @@ final class TornTail {
    */
   long repair(boolean afterPowerLoss) throws IOException {
     long next = -1;
-    for (LogFiles.Segment segment : files.segments()) {
+    for (SegmentFiles.Segment segment : files.segments()) {
       if (next >= 0 && segment.start() != next) {
         throw new IOException("entries " + next + " to " + (segment.start() - 1) + " are missing");
       }

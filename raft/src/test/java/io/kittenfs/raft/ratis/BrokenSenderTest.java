@@ -54,7 +54,8 @@ class BrokenSenderTest {
       members.lead(group, 0);
       members.commitLarge(group, 0, 60);
       await()
-          .until(() -> new LogFiles(members.directoryOf(0, group)).segments().get(0).start() > 3);
+          .until(
+              () -> new SegmentFiles(members.directoryOf(0, group)).segments().get(0).start() > 3);
       AtomicBoolean isBroken = new AtomicBoolean();
       CodeInjectionForTesting.put(
           SENDING,

@@ -54,7 +54,8 @@ class CallsWhileStartingTest {
       members.close(GROUP, 2);
       members.commitLarge(GROUP, 0, 60);
       await()
-          .until(() -> new LogFiles(members.directoryOf(0, GROUP)).segments().get(0).start() > 3);
+          .until(
+              () -> new SegmentFiles(members.directoryOf(0, GROUP)).segments().get(0).start() > 3);
       LateCopy copy = new LateCopy();
       copy.catchesUpWith(() -> members.part(GROUP, members.awaitLeader(GROUP)).copy());
       CodeInjectionForTesting.put(

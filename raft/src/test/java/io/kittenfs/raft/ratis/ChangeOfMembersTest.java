@@ -102,7 +102,8 @@ class ChangeOfMembersTest {
     start(new RatisSettings.Compaction(100_000, 200_000, Duration.ofHours(1), 400_000));
     lose(2);
     members.commitLarge(group, 0, 60);
-    await().until(() -> new LogFiles(members.directoryOf(0, group)).segments().get(0).start() > 3);
+    await()
+        .until(() -> new SegmentFiles(members.directoryOf(0, group)).segments().get(0).start() > 3);
     CopyInMemory copy = members.part(group, Members.SPARE).copy();
     copy.catchesUpWith(() -> members.part(group, members.awaitLeader(group)).copy());
     join(Members.SPARE, 0, 1);

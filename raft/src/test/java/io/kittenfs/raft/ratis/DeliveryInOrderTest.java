@@ -29,7 +29,7 @@ class DeliveryInOrderTest {
         new LogCompaction(
             RatisSettings.Compaction.USUAL,
             () -> false,
-            new LogFiles(group),
+            new SegmentFiles(group),
             copy,
             Map::of,
             index -> {});

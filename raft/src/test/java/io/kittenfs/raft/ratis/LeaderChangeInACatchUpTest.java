@@ -42,7 +42,8 @@ class LeaderChangeInACatchUpTest {
     members.lead(GROUP, 0);
     members.stopNode(2);
     members.commitLarge(GROUP, 0, COUNT);
-    await().until(() -> new LogFiles(members.directoryOf(0, GROUP)).segments().get(0).start() > 3);
+    await()
+        .until(() -> new SegmentFiles(members.directoryOf(0, GROUP)).segments().get(0).start() > 3);
   }
 
   @AfterEach

@@ -42,15 +42,15 @@ class LogAfterFailedSyncTest {
   }
 
   private Path open() throws IOException {
-    return new LogFiles(members.directoryOf(1, GROUP))
-        .segments().stream().filter(LogFiles.Segment::isOpen).findFirst().orElseThrow().file();
+    return new SegmentFiles(members.directoryOf(1, GROUP))
+        .segments().stream().filter(SegmentFiles.Segment::isOpen).findFirst().orElseThrow().file();
   }
 
   @Test
   void theSameBytesAreInAnotherFile() throws IOException {
     byte[] bytes = Files.readAllBytes(open());
     Object before = key(open());
-    new LogFiles(members.directoryOf(1, GROUP)).renewOpenSegment();
+    new SegmentFiles(members.directoryOf(1, GROUP)).renewOpenSegment();
 
     assertThat(Files.readAllBytes(open())).isEqualTo(bytes);
     assertThat(key(open())).isNotEqualTo(before);
@@ -68,8 +68,8 @@ class LogAfterFailedSyncTest {
     members.commit(GROUP, "after");
     assertThat(members.part(GROUP, 1).copy().entries()).containsExactly("before", "after");
     assertThat(
-            new LogFiles(members.directoryOf(1, GROUP))
-                .segments().stream().map(LogFiles.Segment::file).map(this::key))
+            new SegmentFiles(members.directoryOf(1, GROUP))
+                .segments().stream().map(SegmentFiles.Segment::file).map(this::key))
         .doesNotContain(before);
   }
 

@@ -42,7 +42,7 @@ class LogCompactionTest {
 
   private LogCompaction compaction(RatisSettings.Compaction settings) throws IOException {
     return new LogCompaction(
-        settings, () -> isDiskFull, new LogFiles(group), copy, () -> commits, purged::add);
+        settings, () -> isDiskFull, new SegmentFiles(group), copy, () -> commits, purged::add);
   }
 
   @Test

@@ -38,8 +38,8 @@ class ShorterLogTest {
     members.close();
   }
 
-  private List<LogFiles.Segment> segments(int index) throws IOException {
-    return new LogFiles(members.directoryOf(index, GROUP)).segments();
+  private List<SegmentFiles.Segment> segments(int index) throws IOException {
+    return new SegmentFiles(members.directoryOf(index, GROUP)).segments();
   }
 
   private void commit(int from, int to) {

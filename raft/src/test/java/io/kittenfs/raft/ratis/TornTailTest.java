@@ -32,7 +32,7 @@ class TornTailTest {
   @TempDir private static Path directory;
   private static Members members;
   private static Path group;
-  private static LogFiles.Segment open;
+  private static SegmentFiles.Segment open;
   private static Path segment;
   private static byte[] whole;
 
@@ -49,7 +49,7 @@ class TornTailTest {
       members.commit(GROUP, i + "x".repeat(3 * PAGE));
     }
     group = members.directoryOf(1, GROUP);
-    List<LogFiles.Segment> segments = new LogFiles(group).segments();
+    List<SegmentFiles.Segment> segments = new SegmentFiles(group).segments();
     open = segments.get(segments.size() - 1);
     segment = open.file();
     whole = Files.readAllBytes(segment);
@@ -62,7 +62,7 @@ class TornTailTest {
   @BeforeEach
   void restore() throws IOException {
     members.stopNode(1);
-    for (LogFiles.Segment left : new LogFiles(group).segments()) {
+    for (SegmentFiles.Segment left : new SegmentFiles(group).segments()) {
       if (left.start() >= open.start()) {
         Files.delete(left.file());
       }
@@ -93,7 +93,7 @@ class TornTailTest {
 
   private static void repair(byte[] content, boolean afterPowerLoss) throws IOException {
     Files.write(segment, content);
-    new TornTail(new LogFiles(group)).repair(afterPowerLoss);
+    new TornTail(new SegmentFiles(group)).repair(afterPowerLoss);
   }
 
   private static byte[] zeroed(int from, int to) {
@@ -193,13 +193,13 @@ class TornTailTest {
 
     for (byte[] content : List.of(Arrays.copyOf(whole, end(0) - 1), flipped)) {
       Files.write(closed, content);
-      assertThatThrownBy(() -> new TornTail(new LogFiles(group)).repair(true))
+      assertThatThrownBy(() -> new TornTail(new SegmentFiles(group)).repair(true))
           .isInstanceOf(IOException.class);
     }
     Files.write(closed, Arrays.copyOf(whole, end(0)));
-    new TornTail(new LogFiles(group)).repair(false);
+    new TornTail(new SegmentFiles(group)).repair(false);
     Files.write(segment.resolveSibling("log_" + (last + 2) + "-" + (last + 3)), new byte[9]);
-    assertThatThrownBy(() -> new TornTail(new LogFiles(group)).repair(true))
+    assertThatThrownBy(() -> new TornTail(new SegmentFiles(group)).repair(true))
         .hasMessageContaining("entries " + (last + 1) + " to " + (last + 1) + " are missing");
   }
 

@@ -99,7 +99,7 @@ public final class Copy implements StoreAccess {
   }
 
   /** Updates the members and the leader of the group. */
-  public void know(Group changed) {
+  public void updateGroup(Group changed) {
     group = changed;
   }
 
@@ -116,7 +116,7 @@ public final class Copy implements StoreAccess {
   }
 
   /** Revokes {@link #leave}, unless the copy was given up already. */
-  public void stay() {
+  public void cancelRemoval() {
     isLeaving = false;
   }
 

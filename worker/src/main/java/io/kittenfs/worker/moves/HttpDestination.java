@@ -3,9 +3,9 @@ package io.kittenfs.worker.moves;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.Target;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.client.StreamedBody;
 import io.kittenfs.client.Timeouts;
-import io.kittenfs.client.Upload;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
@@ -112,11 +112,11 @@ public final class HttpDestination implements Destination {
 
   private Request stream(SlotArrival arrival, String step, Records records) {
     return http.command(address, target(arrival.slot() + "/" + step, parameters(arrival)))
-        .body(new Upload(-1, records::writeTo));
+        .body(new StreamedBody(-1, records::writeTo));
   }
 
-  private Target target(String path, Map<String, Long> parameters) {
-    Target target = Target.of("/local/slots/" + path).with(KvProtocol.GROUP, group);
+  private RequestTarget target(String path, Map<String, Long> parameters) {
+    RequestTarget target = RequestTarget.of("/local/slots/" + path).with(KvProtocol.GROUP, group);
     parameters.forEach(target::with);
     return target;
   }

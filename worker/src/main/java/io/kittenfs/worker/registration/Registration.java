@@ -62,10 +62,10 @@ public final class Registration implements Closeable {
    *
    * @param interval between heartbeats
    * @param deadline from sending a heartbeat to the last byte of its answer
-   * @param patience how long an operator waits for an attempt
+   * @param timeout how long an operator waits for an attempt
    * @param jitter of the pauses between heartbeats
    */
-  public record Pace(Duration interval, Duration deadline, Duration patience, Jitter jitter) {
+  public record Pace(Duration interval, Duration deadline, Duration timeout, Jitter jitter) {
     /** The usual times with this interval, which is one second except in tests. */
     public static Pace every(Duration interval, Jitter jitter) {
       return new Pace(interval, Duration.ofSeconds(4), Duration.ofSeconds(5), jitter);
@@ -120,7 +120,7 @@ public final class Registration implements Closeable {
    */
   public RegistrationStatus registerNow() {
     try {
-      boolean unused = scheduler.await(queue.submit(this::register), pace.patience());
+      boolean unused = scheduler.await(queue.submit(this::register), pace.timeout());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -246,7 +246,7 @@ public final class Registration implements Closeable {
   }
 
   /** Reports to a master that answered last time that this worker stops serving its slots. */
-  private void sayGoodbye() {
+  private void sendLastHeartbeat() {
     if (status.state() != State.REGISTERED || queue.isStopped()) {
       return;
     }
@@ -268,7 +268,7 @@ public final class Registration implements Closeable {
    */
   @Override
   public void close() {
-    sayGoodbye();
+    sendLastHeartbeat();
     queue.stop();
     calls.cancelAll();
     queue.close(CLOSE_TIMEOUT);

@@ -71,11 +71,11 @@ public final class WorkerClock implements InstantSource {
     toMaster = master;
     if (told.medianOffsetMs() != null) {
       toMedian = master + told.medianOffsetMs();
-      skew().ifPresent(this::tell);
+      skew().ifPresent(this::report);
     }
   }
 
-  private void tell(ClockSkew skew) {
+  private void report(ClockSkew skew) {
     boolean before = apart;
     apart = skew.isApart(before);
     if (apart && !before) {

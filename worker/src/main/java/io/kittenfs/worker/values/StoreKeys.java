@@ -86,7 +86,7 @@ final class StoreKeys implements KeyOperations {
 
   @Override
   public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
-    if (!(call(store -> store.getNow(key)).orElse(null) instanceof OpenInlineValue found)) {
+    if (!(call(store -> store.tryGet(key)).orElse(null) instanceof OpenInlineValue found)) {
       return CompletableFuture.completedFuture(false);
     }
     ValueInfo info = ValueInfo.of(found.metadata());
@@ -162,7 +162,7 @@ final class StoreKeys implements KeyOperations {
           try (ValueWriter writer = store.newValue()) {
             RepresentationFields fields = source.writeTo(store, writer);
             return store
-                .putNow(key, request(writer.finish(), fields, options))
+                .tryPut(key, request(writer.finish(), fields, options))
                 .thenApply(stored -> Optional.of(result(stored)));
           }
         });

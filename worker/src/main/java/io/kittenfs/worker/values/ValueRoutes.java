@@ -4,17 +4,17 @@ import com.google.common.math.LongMath;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.request.BodySource;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.kv.KvResponses;
 import io.kittenfs.kv.PutHead;
-import io.kittenfs.kv.RepeatedWrites;
 import io.kittenfs.kv.TimeToLive;
 import io.kittenfs.kv.Values;
+import io.kittenfs.kv.WriteHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.store.StaleView;
@@ -78,17 +78,17 @@ public final class ValueRoutes implements Values {
     KvResponses.written(exchange, key, keys.join(key, head, parts));
   }
 
-  /** Stores a small value that has arrived in full; see {@link QuickRoute}. */
-  public CompletableFuture<Boolean> putNow(Exchange exchange, Key key, byte[] body)
+  /** Stores a small value that has arrived in full; see {@link NonBlockingRoute}. */
+  public CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body)
       throws IOException {
-    return putNow(exchange, key, PutHead.of(exchange), body);
+    return tryPut(exchange, key, PutHead.of(exchange), body);
   }
 
   @Override
-  public CompletableFuture<Boolean> putNow(Exchange exchange, Key key, PutHead head, byte[] body)
+  public CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, PutHead head, byte[] body)
       throws IOException {
     if (!head.isRaw() && MediaTypes.isForm(head.options().fields().contentType().orElse(""))) {
-      return QuickRoute.NEEDS_THREAD;
+      return NonBlockingRoute.NEEDS_THREAD;
     }
     return keys.tryStore(
             key,
@@ -121,10 +121,10 @@ public final class ValueRoutes implements Values {
         });
   }
 
-  /** Answers GET and HEAD with a small value; see {@link QuickRoute}. */
+  /** Answers GET and HEAD with a small value; see {@link NonBlockingRoute}. */
   @Override
-  public boolean getNow(Exchange exchange, Key key) throws IOException {
-    Optional<OpenValue> found = stores.call(store -> store.getNow(key));
+  public boolean tryGet(Exchange exchange, Key key) throws IOException {
+    Optional<OpenValue> found = stores.call(store -> store.tryGet(key));
     if (found.isEmpty()) {
       return false;
     }
@@ -180,7 +180,7 @@ public final class ValueRoutes implements Values {
   @Override
   public void delete(Exchange exchange, Key key) throws IOException {
     if (!keys.delete(
-        key, RepeatedWrites.ofChange(exchange), exchange.query().flag(KvProtocol.FOREVER))) {
+        key, WriteHeaders.ofChange(exchange), exchange.query().flag(KvProtocol.FOREVER))) {
       throw KvResponses.missing();
     }
     exchange.status(204);
@@ -193,7 +193,7 @@ public final class ValueRoutes implements Values {
   @Override
   public void touch(Exchange exchange, Key key) throws IOException {
     Optional<WriteResult> touched =
-        keys.touch(key, RepeatedWrites.ofChange(exchange), TimeToLive.ofExisting(exchange));
+        keys.touch(key, WriteHeaders.ofChange(exchange), TimeToLive.ofExisting(exchange));
     KvResponses.written(exchange, key, touched.orElseThrow(KvResponses::missing));
   }
 
@@ -202,7 +202,7 @@ public final class ValueRoutes implements Values {
    * metadata, or 404 when none is kept.
    */
   public void undo(Exchange exchange, Key key) throws IOException {
-    Optional<WriteResult> restored = keys.undo(key, RepeatedWrites.ofPut(exchange));
+    Optional<WriteResult> restored = keys.undo(key, WriteHeaders.ofPut(exchange));
     KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
   }
 }

@@ -103,7 +103,7 @@ class FirstAnswerAfterARecoveryTest {
 
   @Test
   void oneThatIsNotAloneWasCheckedBefore() {
-    copy.know(copy.group().agreed(new Configuration(5, BEFORE.peers())));
+    copy.updateGroup(copy.group().agreed(new Configuration(5, BEFORE.peers())));
     assertThat(copy.answersFor(SLOT)).isTrue();
   }
 }

@@ -25,8 +25,8 @@ import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.keys.KeyOperations;
-import io.kittenfs.kv.KeysHere;
 import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -82,8 +82,8 @@ class KeysOfReplicatedGroupsTest {
     return worker;
   }
 
-  private RawClient nodeWith(KeysHere... workers) {
-    LocalWorkers<KeysHere> local = new LocalWorkers<>();
+  private RawClient nodeWith(LocalKeys... workers) {
+    LocalWorkers<LocalKeys> local = new LocalWorkers<>();
     List.of(workers).forEach(local::add);
     UnreachableWorkers down =
         new UnreachableWorkers(
@@ -205,7 +205,7 @@ class KeysOfReplicatedGroupsTest {
   }
 
   /** Worker 0 with this copy of every slot, which serves no stale reads and explains nothing. */
-  private record OneCopy(boolean answers, ValueRoutes copy) implements KeysHere {
+  private record OneCopy(boolean answers, ValueRoutes copy) implements LocalKeys {
     @Override
     public boolean hasIndex(int worker) {
       return worker == 0;
@@ -261,7 +261,7 @@ class KeysOfReplicatedGroupsTest {
               throw new NotLeaderException(GROUP, 8, OptionalInt.of(1));
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
-    KeysHere here = new OneCopy(true, following);
+    LocalKeys here = new OneCopy(true, following);
     RawClient client = nodeWith(here);
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
@@ -281,7 +281,7 @@ class KeysOfReplicatedGroupsTest {
               throw new KittenException(ErrorCode.UNAVAILABLE, "The log stopped.");
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
-    KeysHere here = new OneCopy(true, stopped);
+    LocalKeys here = new OneCopy(true, stopped);
     RawClient client = nodeWith(here);
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
@@ -296,7 +296,7 @@ class KeysOfReplicatedGroupsTest {
   void aNodeWhoseCopyIsClosedForwardsToAnotherMember() {
     StandInWorker leader = worker(StandInWorker.owner());
     learn(0, NOBODY, leader.address(), NOBODY);
-    KeysHere here = new OneCopy(false, null);
+    LocalKeys here = new OneCopy(false, null);
     RawClient client = nodeWith(here);
 
     assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");

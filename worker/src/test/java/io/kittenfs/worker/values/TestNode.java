@@ -1,6 +1,6 @@
 package io.kittenfs.worker.values;
 
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
@@ -58,10 +58,11 @@ public final class TestNode implements AutoCloseable {
             () -> NodeIdentity.ofMaster(Optional.empty()),
             routes -> {
               routes
-                  .putKey("/put", values::putNow, values::put, "ttl")
+                  .putKey("/put", values::tryPut, values::put, "ttl")
                   .getValue(
                       "/get",
-                      (exchange, key, none) -> QuickRoute.result(values.getNow(exchange, key)),
+                      (exchange, key, none) ->
+                          NonBlockingRoute.result(values.tryGet(exchange, key)),
                       values::get)
                   .deleteKey("/delete", values::delete)
                   .putKey("/waiting/put", values::put, "ttl")

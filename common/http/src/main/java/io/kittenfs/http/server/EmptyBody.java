@@ -27,14 +27,14 @@ final class EmptyBody {
     boolean isChunked = exchange.header("Transfer-Encoding").isPresent();
     long length = exchange.contentLength();
     boolean isRead = mayWait && (isChunked || (length > 0 && length <= NOTHING_BYTES));
-    if (isRead ? !saysNothing(exchange.body().readNBytes(NOTHING_BYTES + 1)) : length > 0) {
+    if (isRead ? !isEmptyDocument(exchange.body().readNBytes(NOTHING_BYTES + 1)) : length > 0) {
       throw invalid(
           "This route accepts no body. Put parameters into the query, such as ?name=value. Nothing"
               + " was changed.");
     }
   }
 
-  private static boolean saysNothing(byte[] body) {
+  private static boolean isEmptyDocument(byte[] body) {
     return NOTHING.contains(new String(body, StandardCharsets.ISO_8859_1).strip());
   }
 }

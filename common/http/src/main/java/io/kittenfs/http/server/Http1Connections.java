@@ -28,7 +28,9 @@ final class Http1Connections extends HttpConnectionFactory {
   @Override
   public Connection newConnection(Connector connector, EndPoint endPoint) {
     return configure(
-        new ReadByOne(getHttpConfiguration(), connector, endPoint), connector, endPoint);
+        new SingleReaderConnection(getHttpConfiguration(), connector, endPoint),
+        connector,
+        endPoint);
   }
 
   /**
@@ -37,7 +39,7 @@ final class Http1Connections extends HttpConnectionFactory {
    * buffer that belongs to another connection by now: responses would break off, or go to other
    * clients (compare jetty.project#12939).
    */
-  final class ReadByOne extends HttpConnection {
+  final class SingleReaderConnection extends HttpConnection {
     private final Object reading = new Object();
     private boolean isHandedOver;
     private boolean skipsRead;
@@ -59,9 +61,9 @@ final class Http1Connections extends HttpConnectionFactory {
             return InvocationType.NON_BLOCKING;
           }
         };
-    private final RepeatedReads reads = new RepeatedReads(keys, metrics, this);
+    private final GetFastPath reads = new GetFastPath(keys, metrics, this);
 
-    private ReadByOne(HttpConfiguration http, Connector connector, EndPoint endPoint) {
+    private SingleReaderConnection(HttpConfiguration http, Connector connector, EndPoint endPoint) {
       super(http, connector, endPoint);
     }
 
@@ -104,7 +106,7 @@ final class Http1Connections extends HttpConnectionFactory {
     }
 
     /** Answers some of its requests. */
-    RepeatedReads reads() {
+    GetFastPath reads() {
       return reads;
     }
 

@@ -154,11 +154,11 @@ final class JettyExchange implements ServedExchange {
   }
 
   @Override
-  public void mayBeRepeated() {
+  public void enableFastPath() {
     if (response.getStatus() == 200
         && request.getConnectionMetaData().getConnection()
-            instanceof Http1Connections.ReadByOne connection) {
-      connection.reads().mayRepeat(request.getHeaders());
+            instanceof Http1Connections.SingleReaderConnection connection) {
+      connection.reads().enableFor(request.getHeaders());
     }
   }
 

@@ -6,8 +6,8 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.MemoryRead;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Answers the routes whose path ends in a key. The server calls this on a thread that reads for
- * many connections. A {@link QuickRoute} answers there; everything else gets a thread that may
- * wait. Add routes before the server starts; from then on safe for many threads.
+ * many connections. A {@link NonBlockingRoute} answers there; everything else gets a thread that
+ * may wait. Add routes before the server starts; from then on safe for many threads.
  */
 final class KeyRouter {
   /**
@@ -35,7 +35,7 @@ final class KeyRouter {
   private final Map<String, Map<String, KeyRoute>> routes = new HashMap<>();
 
   /** The same for the routes that are tried first. */
-  private final Map<String, Map<String, QuickRoute>> quickRoutes = new HashMap<>();
+  private final Map<String, Map<String, NonBlockingRoute>> nonBlockingRoutes = new HashMap<>();
 
   /** Reads of values that are on this node, by the start of their path. */
   private final Map<String, MemoryRead> reads = new HashMap<>();
@@ -65,8 +65,8 @@ final class KeyRouter {
     routes.computeIfAbsent(path, wanted -> new TreeMap<>()).put(method, route);
   }
 
-  void addQuick(String method, String path, QuickRoute route) {
-    quickRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
+  void addNonBlocking(String method, String path, NonBlockingRoute route) {
+    nonBlockingRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
   }
 
   void addRead(String path, MemoryRead route) {
@@ -98,15 +98,19 @@ final class KeyRouter {
    * @param prefix as {@link #prefix} found it
    */
   void answer(ServedExchange exchange, String prefix) {
-    QuickRoute quick = quickRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
+    NonBlockingRoute nonBlocking =
+        nonBlockingRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
     Optional<byte[]> body = exchange.arrivedBody();
-    if (quick == null || body.isEmpty()) {
+    if (nonBlocking == null || body.isEmpty()) {
       answerOnThread(exchange, prefix);
     } else if (Thread.currentThread() instanceof RequestThread) {
-      answerQuickly(exchange, prefix, quick, body.get());
+      answerWithoutBlocking(exchange, prefix, nonBlocking, body.get());
     } else {
-      // A thread of others, such as that of a log, must not be held by a client that sends fast.
-      execute(threads, exchange, () -> answerQuickly(exchange, prefix, quick, body.get()));
+      // Do not run pipelined requests on the log's thread.
+      execute(
+          threads,
+          exchange,
+          () -> answerWithoutBlocking(exchange, prefix, nonBlocking, body.get()));
     }
   }
 
@@ -145,8 +149,8 @@ final class KeyRouter {
     return end < 0 ? path : path.substring(0, end);
   }
 
-  private void answerQuickly(
-      ServedExchange exchange, String prefix, QuickRoute quick, byte[] body) {
+  private void answerWithoutBlocking(
+      ServedExchange exchange, String prefix, NonBlockingRoute nonBlocking, byte[] body) {
     try {
       if (isList(exchange, prefix)) {
         answerOnThread(exchange, prefix);
@@ -154,14 +158,14 @@ final class KeyRouter {
       }
       guards.check(exchange, prefix);
       Future<?> unused =
-          quick
+          nonBlocking
               .answer(exchange, KeyPath.of(exchange, prefix), body)
               .whenComplete(
                   (isAnswered, failure) -> {
                     if (failure != null) {
                       refused(exchange, prefix, failure);
                     } else if (isAnswered) {
-                      exchange.mayBeRepeated();
+                      exchange.enableFastPath();
                       finish(exchange);
                     } else {
                       answerOnThread(exchange, prefix);

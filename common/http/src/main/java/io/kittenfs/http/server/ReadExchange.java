@@ -58,7 +58,7 @@ final class ReadExchange extends InternalExchange {
   }
 
   /** An upper bound for the bytes of the response. */
-  int longest() {
+  int maxBytes() {
     return LONGEST_HEAD + length();
   }
 

@@ -7,8 +7,8 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.MemoryRead;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
@@ -157,12 +157,14 @@ public final class Routes {
   }
 
   /** The same, where common requests need no waiting thread. */
-  public Routes getValue(String path, QuickRoute quick, KeyRoute route) {
-    QuickRoute withoutBody =
+  public Routes getValue(String path, NonBlockingRoute nonBlocking, KeyRoute route) {
+    NonBlockingRoute withoutBody =
         (exchange, key, body) ->
-            body.length == 0 ? quick.answer(exchange, key, body) : QuickRoute.NEEDS_THREAD;
-    addQuick("GET", path, withoutBody);
-    addQuick("HEAD", path, withoutBody);
+            body.length == 0
+                ? nonBlocking.answer(exchange, key, body)
+                : NonBlockingRoute.NEEDS_THREAD;
+    addNonBlocking("GET", path, withoutBody);
+    addNonBlocking("HEAD", path, withoutBody);
     return getValue(path, route);
   }
 
@@ -208,14 +210,15 @@ public final class Routes {
   }
 
   /** The same, where common requests need no waiting thread. */
-  public Routes putKey(String path, QuickRoute quick, KeyRoute route, String... parameters) {
+  public Routes putKey(
+      String path, NonBlockingRoute nonBlocking, KeyRoute route, String... parameters) {
     List<String> known = known(parameters);
-    addQuick(
+    addNonBlocking(
         "PUT",
         path,
         (exchange, key, body) -> {
           exchange.query().requireOnly(known);
-          return quick.answer(exchange, key, body);
+          return nonBlocking.answer(exchange, key, body);
         });
     return putKey(path, route, parameters);
   }
@@ -249,10 +252,10 @@ public final class Routes {
    * Adds the route for all requests that are signed as AWS does, whatever their path. It checks
    * everything itself.
    *
-   * @param quick answers common requests that need no waiting thread
+   * @param nonBlocking answers common requests that need no waiting thread
    */
-  public Routes aws(QuickRoute quick, Route route) {
-    List.of("GET", "HEAD", "PUT").forEach(method -> keys.addQuick(method, AWS, quick));
+  public Routes aws(NonBlockingRoute nonBlocking, Route route) {
+    List.of("GET", "HEAD", "PUT").forEach(method -> keys.addNonBlocking(method, AWS, nonBlocking));
     for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS")) {
       add(method, AWS, (exchange, key) -> route.handle(exchange));
       addList(method, AWS, route);
@@ -293,11 +296,11 @@ public final class Routes {
     };
   }
 
-  private void addQuick(String method, String path, QuickRoute route) {
-    keys.addQuick(method, path, checked(route));
+  private void addNonBlocking(String method, String path, NonBlockingRoute route) {
+    keys.addNonBlocking(method, path, checked(route));
   }
 
-  private QuickRoute checked(QuickRoute route) {
+  private NonBlockingRoute checked(NonBlockingRoute route) {
     return (exchange, key, body) -> {
       control.require(exchange, access, key.text());
       return route.answer(exchange, key, body);

@@ -22,7 +22,7 @@ interface ServedExchange extends AsyncExchange {
   boolean awaitBody(Runnable then);
 
   /** Lets the connection answer reads with the same header fields itself, once this one is over. */
-  void mayBeRepeated();
+  void enableFastPath();
 
   /**
    * Sends the rest of the response and ends the exchange, unless it was aborted. Does not wait when

@@ -8,7 +8,7 @@ import io.kittenfs.client.AdjustableClock;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
@@ -81,7 +81,7 @@ class SignedUrlsTest {
             "/kv",
             (exchange, key, none) -> {
               answer(exchange);
-              return QuickRoute.ANSWERED;
+              return NonBlockingRoute.ANSWERED;
             },
             (exchange, key) -> answer(exchange))
         .putKey("/kv", (exchange, key) -> answer(exchange), "ttl")

@@ -8,7 +8,7 @@ import io.kittenfs.client.AdjustableClock;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.QuickRoute;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
@@ -86,7 +86,7 @@ class WhoMayDoWhatTest {
             "/kv",
             (exchange, key, none) -> {
               answer(exchange);
-              return QuickRoute.ANSWERED;
+              return NonBlockingRoute.ANSWERED;
             },
             (exchange, key) -> answer(exchange))
         .getList("/kv", this::answer)

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
-import io.kittenfs.http.QuickRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.GuardedRoutes;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random requests on one connection get the same answers with {@link RepeatedReads} as without. */
+/** Random requests on one connection get the same answers with {@link GetFastPath} as without. */
 @Tag("seeds")
 class FastPathChangesNoAnswerTest {
   private static final String TOKEN = GuardedRoutes.bearer(GuardedRoutes.SECRET);
@@ -90,7 +90,7 @@ class FastPathChangesNoAnswerTest {
 
   private static CompletableFuture<Boolean> answer(Exchange exchange, Key key) throws IOException {
     echo(exchange, key);
-    return QuickRoute.ANSWERED;
+    return NonBlockingRoute.ANSWERED;
   }
 
   private static void echo(Exchange exchange, Key key) throws IOException {

@@ -121,7 +121,7 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /** Searches for missing files again after the records were replaced. Does not block. */
-  public void lookAgain() {
+  public void rescan() {
     scanAgain = true;
     task.wake();
   }

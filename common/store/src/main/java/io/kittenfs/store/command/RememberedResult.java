@@ -47,7 +47,7 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
         .view()
         .record(Layer.ANSWERS, slot, generation, request.hash())
         .filter(
-            it -> it.metadata().written().plus(OnceCommand.REMEMBERED).toEpochMilli() > nowMillis)
+            it -> it.metadata().written().plus(IdempotentPut.REMEMBERED).toEpochMilli() > nowMillis)
         .map(it -> (InlineValue) it.value())
         .map(result -> decode(ByteBuffer.wrap(result.array(), result.offset(), result.length())));
   }

@@ -12,9 +12,9 @@ import io.kittenfs.log.Leadership;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.command.FormatCommand;
+import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.MoveOutCommand;
-import io.kittenfs.store.command.OnceCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.database.ExportPins;
 import io.kittenfs.store.database.RowWalk;
@@ -220,7 +220,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     long now = clock.source().millis();
     if (Math.abs(now - forgotAt) >= FORGET_MILLIS) {
       sweep.forget(Layer.KEPT, now - keep.toMillis());
-      sweep.forget(Layer.ANSWERS, now - OnceCommand.REMEMBERED.toMillis());
+      sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
       forgotAt = now;
     }
     long upTo = unwantedUpTo.get();

@@ -103,10 +103,10 @@ final class SampleCommands {
     PutCommand put =
         new PutCommand(
             513, key, hash, inline, type, new Precondition.None(), Optional.empty(), now);
-    all.put("OnceCommand", new OnceCommand(513, Key.of("id"), DIGEST, now, put));
+    all.put("OnceCommand", new IdempotentPut(513, Key.of("id"), DIGEST, now, put));
     all.put(
         "OnceCommand.keeping",
-        new OnceCommand(513, Key.of("id"), DIGEST, now, new KeepingCommand<>(put)));
+        new IdempotentPut(513, Key.of("id"), DIGEST, now, new KeepingCommand<>(put)));
     all.put("UndoCommand", new UndoCommand(513, hash, new Precondition.Absent(), now));
     all.put("ForgetCommand", new ForgetCommand(513, Layer.ANSWERS, List.of(hash, other), now));
     all.put("ClearCommand", new ClearCommand(513));
@@ -147,7 +147,7 @@ final class SampleCommands {
     all.put("CheckpointCommand", new CheckpointCommand(move, true));
     all.put(
         "OnceChangeCommand",
-        new OnceChangeCommand(
+        new IdempotentChange(
             513,
             Key.of("id"),
             DIGEST,

@@ -205,7 +205,7 @@ public final class CopyKeeper implements Closeable {
     }
     if (reply.view() != null) {
       // All groups, also unchanged ones: a copy may have been closed when its group changed.
-      queue.execute(() -> identity.view().groups().forEach(this::know));
+      queue.execute(() -> identity.view().groups().forEach(this::updateGroup));
     }
     if (!reply.groups().isEmpty() || copies.all().stream().anyMatch(Copy::isLeaving)) {
       queue.execute(() -> follow(reply.groups()));
@@ -219,7 +219,7 @@ public final class CopyKeeper implements Closeable {
   }
 
   /** Updates the members of a group, if a copy of it is here. */
-  private void know(Group group) {
+  private void updateGroup(Group group) {
     Optional<Copy> copy = copies.find(group.id()).filter(it -> group.isReplicated());
     if (copy.isEmpty()) {
       return;
@@ -231,9 +231,9 @@ public final class CopyKeeper implements Closeable {
     if (group.isDissolved()) {
       return;
     }
-    copy.get().know(group);
+    copy.get().updateGroup(group);
     try {
-      files.know(group);
+      files.updateGroup(group);
     } catch (IOException e) {
       LOGGER.warn("The members of group {} could not be saved: {}", group.id(), e.toString());
     }
@@ -246,14 +246,14 @@ public final class CopyKeeper implements Closeable {
     try {
       VoteKeeper keeper = new VoteKeeper(stores.data(), identity, stores.random());
       if (node == null) {
-        found = keeper.look();
+        found = keeper.poll();
         node = nodes.start(found.peer(), keeper.logs(found.peer()), found.port());
       }
       Member.Vote begun = keeper.begin(found, node.port());
       if (upkeep == null) {
         prepare(begun);
       }
-      upkeep.look();
+      upkeep.poll();
       for (VoteKeeper.OnDisk copy : found.copies()) {
         Group group = copy.file().group();
         // An earlier attempt may have opened it.
@@ -267,7 +267,7 @@ public final class CopyKeeper implements Closeable {
             copy.file().group().id());
       }
       vote = begun;
-      queue.every(UPKEEP_INTERVAL, upkeep::look);
+      queue.every(UPKEEP_INTERVAL, upkeep::poll);
       Runnable removeFormer = () -> upkeep.removeFormer(CopyUpkeep.FORMER_KEPT);
       queue.execute(removeFormer);
       queue.every(Duration.ofHours(1), removeFormer);

@@ -40,7 +40,7 @@ public final class CopyOrders {
   private final Map<Integer, Copy> copies;
   private final Function<Group, Copy> opener;
   private final SpaceForCopies space;
-  private final GrowingPauses handOvers;
+  private final ReopenBackoff handOvers;
   private final Runnable tellMaster;
 
   /**
@@ -64,7 +64,7 @@ public final class CopyOrders {
     this.copies = copies;
     this.opener = opener;
     this.space = space;
-    this.handOvers = new GrowingPauses(LONGEST_PAUSE, nanoTime);
+    this.handOvers = new ReopenBackoff(LONGEST_PAUSE, nanoTime);
     this.tellMaster = tellMaster;
   }
 
@@ -80,7 +80,7 @@ public final class CopyOrders {
             .collect(Collectors.toSet());
     copies.values().stream()
         .filter(copy -> !leaving.contains(copy.group().id()) && !isReplaced(copy.group()))
-        .forEach(Copy::stay);
+        .forEach(Copy::cancelRemoval);
     // An order that fails does not stop the others.
     orders.forEach(order -> TaskFailures.logging(() -> follow(order)));
     copies.values().stream()
@@ -222,7 +222,7 @@ public final class CopyOrders {
             .orElse(group);
     try {
       if (files.isWanted(known) || !files.mayBeGivenUp(group, order.term())) {
-        copy.stay();
+        copy.cancelRemoval();
         return;
       }
       copy.leave();

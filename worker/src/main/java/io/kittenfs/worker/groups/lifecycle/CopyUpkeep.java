@@ -33,7 +33,7 @@ public final class CopyUpkeep {
   private final Collection<Copy> copies;
   private final LocalCopies files;
   private final SpaceForCopies space;
-  private final GrowingPauses reopenings;
+  private final ReopenBackoff reopenings;
   private final BooleanSupplier wanted;
   private final Runnable handOver;
   private final Runnable tellMaster;
@@ -55,7 +55,7 @@ public final class CopyUpkeep {
     this.copies = copies;
     this.files = files;
     this.space = space;
-    this.reopenings = new GrowingPauses(LONGEST_PAUSE, nanoTime);
+    this.reopenings = new ReopenBackoff(LONGEST_PAUSE, nanoTime);
     this.wanted = wanted;
     this.handOver = handOver;
     this.tellMaster = tellMaster;
@@ -77,8 +77,8 @@ public final class CopyUpkeep {
   }
 
   /** Opens or closes copies as the free space demands, and opens failed ones again. */
-  void look() {
-    if (space.look(() -> removeFormer(Duration.ZERO))) {
+  void poll() {
+    if (space.poll(() -> removeFormer(Duration.ZERO))) {
       space
           .problem()
           .ifPresentOrElse(
@@ -121,7 +121,7 @@ public final class CopyUpkeep {
           copy.closeSoon(Copy.LOG_STOPPED);
         }
       }
-      case CLOSED, OPEN, CLOSING, RENEWING, LEAVING, LEFT -> reopenings.isWell(group);
+      case CLOSED, OPEN, CLOSING, RENEWING, LEAVING, LEFT -> reopenings.recordSuccess(group);
     }
   }
 

@@ -37,7 +37,7 @@ public final class SpaceForCopies {
    * @param makeSpace deletes what is not needed, called only when writes would be refused
    *     otherwise; returns whether there was anything
    */
-  boolean look(BooleanSupplier makeSpace) {
+  boolean poll(BooleanSupplier makeSpace) {
     boolean wasEnough = isEnough;
     free = usableBytes.getAsLong();
     if (free < minFree && makeSpace.getAsBoolean()) {

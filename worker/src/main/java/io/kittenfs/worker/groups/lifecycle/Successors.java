@@ -18,19 +18,19 @@ final class Successors {
   private final Copies copies;
   private final WorkerIdentity identity;
   private final Scheduler scheduler;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** The workers that are down, according to the master. */
   private volatile Set<Integer> down = Set.of();
 
   /**
-   * @param patience how long to wait until other members lead
+   * @param timeout how long to wait until other members lead
    */
-  Successors(Copies copies, WorkerIdentity identity, Scheduler scheduler, Duration patience) {
+  Successors(Copies copies, WorkerIdentity identity, Scheduler scheduler, Duration timeout) {
     this.copies = copies;
     this.identity = identity;
     this.scheduler = scheduler;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   void setDown(Set<Integer> workers) {
@@ -54,7 +54,7 @@ final class Successors {
         led.add(copy);
       }
     }
-    long end = scheduler.nanoTime() + patience.toNanos();
+    long end = scheduler.nanoTime() + timeout.toNanos();
     while (led.stream().anyMatch(Copy::leads) && scheduler.nanoTime() - end < 0) {
       scheduler.sleepUninterruptibly(STEP);
     }

@@ -1,7 +1,7 @@
 package io.kittenfs.worker.groups.scrub;
 
 import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.Target;
+import io.kittenfs.client.RequestTarget;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.wire.CopyDigest;
 import java.time.Duration;
@@ -12,21 +12,21 @@ record ScrubRequests(NodeHttp http) {
 
   /** The digest of a member's copy at a checkpoint. */
   CopyDigest digest(NodeAddress member, int group, long checkpoint) {
-    Target digest = Target.ofGroup(group, "digest").with("checkpoint", checkpoint);
+    RequestTarget digest = RequestTarget.ofGroup(group, "digest").with("checkpoint", checkpoint);
     return http.call(http.request(member, "GET", digest), DEADLINE, CopyDigest.class);
   }
 
   /** Tells a member that its copy was wrong at a checkpoint. */
   void quarantine(NodeAddress member, int group, long checkpoint) {
-    command(member, Target.ofGroup(group, "quarantine").with("checkpoint", checkpoint));
+    command(member, RequestTarget.ofGroup(group, "quarantine").with("checkpoint", checkpoint));
   }
 
   /** Asks the leader to compare the copies. */
   void scrub(NodeAddress leader, int group) {
-    command(leader, Target.ofGroup(group, "scrub"));
+    command(leader, RequestTarget.ofGroup(group, "scrub"));
   }
 
-  private void command(NodeAddress member, Target target) {
+  private void command(NodeAddress member, RequestTarget target) {
     byte[] unused = http.call(http.command(member, target), DEADLINE);
   }
 }

@@ -82,7 +82,7 @@ public final class Scrubs implements Closeable {
     this.members = new ScrubRequests(http);
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
-    queue.every(LOOKS, () -> copies.replicated().forEach(this::tryToLook));
+    queue.every(LOOKS, () -> copies.replicated().forEach(this::tryToPoll));
   }
 
   /**
@@ -99,13 +99,13 @@ public final class Scrubs implements Closeable {
           ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
     }
     asked.merge(group, verify, Boolean::logicalOr);
-    queue.execute(() -> tryToLook(copy));
+    queue.execute(() -> tryToPoll(copy));
   }
 
-  private void tryToLook(Copy copy) {
+  private void tryToPoll(Copy copy) {
     try {
       if (!queue.isStopped()) {
-        look(copy);
+        poll(copy);
       }
     } catch (KittenException e) {
       // Leadership was lost, or no majority answers: the next check tries again.
@@ -115,7 +115,7 @@ public final class Scrubs implements Closeable {
     }
   }
 
-  private void look(Copy copy) {
+  private void poll(Copy copy) {
     int group = copy.group().id();
     if (copy.leads()) {
       Last last =
@@ -159,7 +159,7 @@ public final class Scrubs implements Closeable {
     Duration pace = !found.wrong().isEmpty() ? PACE_WHILE_WRONG : areAll ? PACE : PACE_WITHOUT_ALL;
     lasts.put(group, new Last(scheduler.nanoTime(), found.wrong(), pace));
     copy.setDivergentSlots(found.divergentSlots());
-    tell(group, wrongBefore, found.wrong(), answers.keySet());
+    report(group, wrongBefore, found.wrong(), answers.keySet());
     if (found.agreeing().isEmpty()) {
       return;
     }
@@ -207,7 +207,7 @@ public final class Scrubs implements Closeable {
   }
 
   /** Logs only what is new, so that a copy that is being replaced is not logged again and again. */
-  private static void tell(
+  private static void report(
       int group, Map<Integer, String> before, Map<Integer, String> now, Set<Integer> compared) {
     if (now.equals(before)) {
       return;

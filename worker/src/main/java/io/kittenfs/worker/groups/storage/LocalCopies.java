@@ -200,7 +200,7 @@ public final class LocalCopies {
   }
 
   /** Updates the members of a group, including the one that joins. */
-  public void know(Group group) throws IOException {
+  public void updateGroup(Group group) throws IOException {
     node.introduce(group.peers());
     group.joining().map(List::of).ifPresent(node::introduce);
     directories.noteMembers(group);

@@ -74,7 +74,7 @@ public final class VoteKeeper {
    *
    * @throws IOException when it cannot be read
    */
-  public Found look() throws IOException {
+  public Found poll() throws IOException {
     int worker = identity.index().orElseThrow();
     Optional<Member.Vote> kept = identity.vote();
     Optional<Member.Vote> beside = besideLogs();

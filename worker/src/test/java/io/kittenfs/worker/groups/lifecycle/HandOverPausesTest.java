@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Failed hand-overs, which stop writes, are repeated less and less often. */
 class HandOverPausesTest {
   private long now;
-  private final GrowingPauses pauses = new GrowingPauses(CopyOrders.LONGEST_PAUSE, () -> now);
+  private final ReopenBackoff pauses = new ReopenBackoff(CopyOrders.LONGEST_PAUSE, () -> now);
 
   @Test
   void eachPauseIsTwiceTheOneBeforeUpToTenMinutes() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** A failed copy is opened again, less and less often. */
 class ReopeningPausesTest {
   private long now = Long.MAX_VALUE - 5;
-  private final GrowingPauses pauses = new GrowingPauses(CopyUpkeep.LONGEST_PAUSE, () -> now);
+  private final ReopenBackoff pauses = new ReopenBackoff(CopyUpkeep.LONGEST_PAUSE, () -> now);
 
   private void pass(int seconds) {
     now += Duration.ofSeconds(seconds).toNanos();
@@ -34,7 +34,7 @@ class ReopeningPausesTest {
     pass(10);
     assertThat(pauses.isOver(7)).isTrue();
     pass(20);
-    pauses.isWell(7);
+    pauses.recordSuccess(7);
 
     assertThat(pauses.isOver(7)).isFalse();
     pass(9);
@@ -49,7 +49,7 @@ class ReopeningPausesTest {
     pass(10);
     assertThat(pauses.isOver(7)).isTrue();
     pass(19);
-    pauses.isWell(7);
+    pauses.recordSuccess(7);
 
     assertThat(pauses.isOver(7)).isFalse();
     pass(1);

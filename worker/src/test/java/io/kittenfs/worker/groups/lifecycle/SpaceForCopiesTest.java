@@ -15,14 +15,14 @@ class SpaceForCopiesTest {
   private void assertUnchangedAt(long bytes) {
     boolean before = space.isEnough();
     free.set(bytes);
-    assertThat(space.look(() -> false)).as("changed").isFalse();
+    assertThat(space.poll(() -> false)).as("changed").isFalse();
     assertThat(space.isEnough()).isEqualTo(before);
   }
 
   private void assertChangedAt(long bytes) {
     boolean before = space.isEnough();
     free.set(bytes);
-    assertThat(space.look(() -> false)).as("changed").isTrue();
+    assertThat(space.poll(() -> false)).as("changed").isTrue();
     assertThat(space.isEnough()).isNotEqualTo(before);
   }
 
@@ -55,14 +55,14 @@ class SpaceForCopiesTest {
   void whatNobodyNeedsGoesBeforeCopiesStop() {
     free.set(MIN_FREE);
     assertThat(
-            space.look(
+            space.poll(
                 () -> {
                   throw new AssertionError("there is enough");
                 }))
         .isFalse();
     free.set(0);
     assertThat(
-            space.look(
+            space.poll(
                 () -> {
                   free.set(MIN_FREE);
                   return true;
@@ -74,7 +74,7 @@ class SpaceForCopiesTest {
   @Test
   void withoutAFloorThereIsAlwaysEnough() {
     SpaceForCopies always = new SpaceForCopies(() -> 0, () -> 0, 0);
-    assertThat(always.look(() -> false)).isFalse();
+    assertThat(always.poll(() -> false)).isFalse();
     assertThat(always.isEnough()).isTrue();
   }
 
@@ -82,8 +82,8 @@ class SpaceForCopiesTest {
   void copiesWithDeadRowsStayOpenDownToAQuarter() {
     SpaceForCopies reclaiming = new SpaceForCopies(free::get, () -> MIN_FREE, MIN_FREE);
     free.set(MIN_FREE / 4);
-    assertThat(reclaiming.look(() -> false)).isFalse();
+    assertThat(reclaiming.poll(() -> false)).isFalse();
     free.decrementAndGet();
-    assertThat(reclaiming.look(() -> false)).isTrue();
+    assertThat(reclaiming.poll(() -> false)).isTrue();
   }
 }

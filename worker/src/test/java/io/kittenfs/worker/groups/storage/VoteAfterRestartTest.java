@@ -42,7 +42,7 @@ class VoteAfterRestartTest {
   @BeforeEach
   void vote() throws IOException {
     VoteKeeper keeper = start();
-    first = keeper.begin(keeper.look(), PORT);
+    first = keeper.begin(keeper.poll(), PORT);
     List<PeerId> peers =
         List.of(first.peer(), new PeerId(1, "0000000b"), new PeerId(2, "0000000c"));
     Group group = Group.replicated(GROUP, new UUID(0, 1), peers, 0);
@@ -52,7 +52,7 @@ class VoteAfterRestartTest {
 
   private VoteKeeper.Found restart() throws IOException {
     VoteKeeper keeper = start();
-    VoteKeeper.Found found = keeper.look();
+    VoteKeeper.Found found = keeper.poll();
     keeper.begin(found, PORT);
     return found;
   }
@@ -81,7 +81,7 @@ class VoteAfterRestartTest {
   void aStartThatEndedBeforeItVotedChangesNothing() throws IOException {
     restart();
     VoteKeeper keeper = start();
-    VoteKeeper.Found found = keeper.look();
+    VoteKeeper.Found found = keeper.poll();
     // The number of the start is written to the copies first, and then the process dies.
     for (VoteKeeper.OnDisk copy : found.copies()) {
       copy.file().startedAs(3).save(copy.directory());

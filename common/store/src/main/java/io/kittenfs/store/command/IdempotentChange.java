@@ -7,14 +7,14 @@ import io.kittenfs.store.record.Stored;
 import java.util.Optional;
 
 /**
- * As {@link OnceCommand}, for a deletion, an undo or a change of the time to live. A request that
+ * As {@link IdempotentPut}, for a deletion, an undo or a change of the time to live. A request that
  * finds nothing to change is not remembered.
  */
-public record OnceChangeCommand(
+public record IdempotentChange(
     int slot, Key request, byte[] digest, long nowMillis, StoreCommand<Optional<Metadata>> change)
     implements StoreCommand<Optional<Metadata>> {
   /** Checks what is read from a log. */
-  public OnceChangeCommand {
+  public IdempotentChange {
     StoreCommand<?> inner = change instanceof KeepingCommand<?> keeping ? keeping.change() : change;
     Preconditions.checkArgument(
         inner instanceof DeleteCommand

@@ -4,13 +4,13 @@ import io.kittenfs.error.KittenException;
 import java.util.concurrent.CompletableFuture;
 
 /** A caller that waits for the log: for the result of a command, or until a read is allowed. */
-class Caller<R> {
+class WaitingCaller<R> {
   final CompletableFuture<R> future = new CompletableFuture<>();
 
   /** When it has waited too long, by the clock of the log. */
   final long deadline;
 
-  Caller(long deadline) {
+  WaitingCaller(long deadline) {
     this.deadline = deadline;
   }
 

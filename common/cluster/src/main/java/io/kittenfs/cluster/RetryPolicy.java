@@ -9,4 +9,4 @@ import java.time.Duration;
  * @param length how long a request is tried again
  * @param jitter of the pauses between attempts
  */
-record Patience(Duration length, Jitter jitter, Scheduler scheduler) {}
+record RetryPolicy(Duration length, Jitter jitter, Scheduler scheduler) {}

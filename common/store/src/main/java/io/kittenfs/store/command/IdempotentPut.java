@@ -18,14 +18,14 @@ import java.util.stream.Stream;
  * @param nowMillis the leader's clock, in milliseconds since 1970
  * @param change stores the value
  */
-public record OnceCommand(
+public record IdempotentPut(
     int slot, Key request, byte[] digest, long nowMillis, StoreCommand<Stored> change)
     implements StoreCommand<Stored> {
   /** How long results are kept. */
   public static final Duration REMEMBERED = Duration.ofMinutes(10);
 
   /** Checks what is read from a log. */
-  public OnceCommand {
+  public IdempotentPut {
     StoreCommand<?> put = change instanceof KeepingCommand<?> keeping ? keeping.change() : change;
     Preconditions.checkArgument(
         put instanceof PutCommand || put instanceof DatedPutCommand, "only a put is remembered");

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
  * The cluster keys of a worker in this process, as {@code /kv} answers with them. Safe for use by
  * many threads.
  */
-public interface KeysHere extends LocalWorker {
+public interface LocalKeys extends LocalWorker {
 
   /** Whether the worker has a copy of a slot, as far as it knows without waiting. */
   boolean hasCopyOf(int slot);

@@ -4,8 +4,8 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 
 /** The exceptions for callers whose command the state machine did not answer. */
-final class Failures {
-  private Failures() {}
+final class RaftFailures {
+  private RaftFailures() {}
 
   static KittenException closed() {
     return new KittenException(

@@ -10,7 +10,7 @@ import java.time.Duration;
  * as there were before it, but no longer than that commit took. A single client never waits. Used
  * under the lock of its {@link Proposer}.
  */
-final class Gathering {
+final class BatchDelay {
   private int expected;
   private long end;
   private boolean isTimed;

@@ -8,7 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /** The failure of a command, with its exit code. */
-public final class Refusal extends IOException {
+public final class CommandFailure extends IOException {
   public static final int FAILED = 1;
   public static final int USAGE = 2;
   public static final int NOT_FOUND = 3;
@@ -28,47 +28,47 @@ public final class Refusal extends IOException {
   private final int exitCode;
   private final int status;
 
-  public Refusal(String message) {
+  public CommandFailure(String message) {
     this(message, FAILED);
   }
 
-  public Refusal(String message, int exitCode) {
+  public CommandFailure(String message, int exitCode) {
     this(message, exitCode, NO_STATUS);
   }
 
-  private Refusal(String message, int exitCode, int status) {
+  private CommandFailure(String message, int exitCode, int status) {
     super(message);
     this.exitCode = exitCode;
     this.status = status;
   }
 
   /** The refusal in a response with this status. */
-  static Refusal ofStatus(String message, int status) {
-    return new Refusal(message, exitCode(status), status);
+  static CommandFailure ofStatus(String message, int status) {
+    return new CommandFailure(message, exitCode(status), status);
   }
 
   /** The failure to connect to a node. */
-  static Refusal unreachable(String message) {
-    return new Refusal(message, UNAVAILABLE, UNREACHABLE);
+  static CommandFailure unreachable(String message) {
+    return new CommandFailure(message, UNAVAILABLE, UNREACHABLE);
   }
 
   /** Any failure, in words for users. */
-  public static Refusal of(Throwable failure) {
-    if (failure instanceof Refusal refusal) {
+  public static CommandFailure of(Throwable failure) {
+    if (failure instanceof CommandFailure refusal) {
       return refusal;
     }
     if (failure instanceof UncheckedIOException wrapper) {
       return of(wrapper.getCause());
     }
     if (failure instanceof FileSystemException file) {
-      return new Refusal(
+      return new CommandFailure(
           file.getFile()
               + ": "
               + (file instanceof NoSuchFileException
                   ? "no such file or folder"
                   : Directories.why(file)));
     }
-    return new Refusal(
+    return new CommandFailure(
         failure instanceof IOException && failure.getMessage() != null
             ? failure.getMessage()
             : failure.toString());

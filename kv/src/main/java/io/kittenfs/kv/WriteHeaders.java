@@ -9,8 +9,8 @@ import io.kittenfs.wire.KvProtocol;
 import java.util.Optional;
 
 /** Reads the condition of a write, and the key by which its repetition is recognised. */
-public final class RepeatedWrites {
-  private RepeatedWrites() {}
+public final class WriteHeaders {
+  private WriteHeaders() {}
 
   /**
    * The key of a request, if it has one.
@@ -18,7 +18,7 @@ public final class RepeatedWrites {
    * @throws KittenException INVALID_REQUEST when it is malformed
    */
   public static Optional<IdempotencyKey> key(Exchange exchange) {
-    return IdempotencyKey.parse(exchange.headers(KvProtocol.ONCE))
+    return IdempotencyKey.parse(exchange.headers(KvProtocol.IDEMPOTENCY_KEY))
         .map(key -> new IdempotencyKey(key.text(), exchange.header(KvProtocol.FINGERPRINT)));
   }
 

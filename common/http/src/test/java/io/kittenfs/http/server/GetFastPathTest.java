@@ -4,8 +4,8 @@ import static io.kittenfs.http.OneConnection.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
-import io.kittenfs.http.QuickRoute;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Which reads take the short way past Jetty: those whose header fields it has parsed on the same
  * connection. Here, the response names the way.
  */
-class RepeatedReadsTest {
+class GetFastPathTest {
 
   private static HttpService service;
   private OneConnection connection;
@@ -41,7 +41,7 @@ class RepeatedReadsTest {
                         "/kv",
                         (exchange, key, none) -> answer(exchange, "usual"),
                         (exchange, key) -> write(exchange, "usual"))
-                    .readValue("/kv", RepeatedReadsTest::read));
+                    .readValue("/kv", GetFastPathTest::read));
   }
 
   private static boolean read(Exchange exchange, Key key) throws IOException {
@@ -70,7 +70,7 @@ class RepeatedReadsTest {
   private static CompletableFuture<Boolean> answer(Exchange exchange, String way)
       throws IOException {
     write(exchange, way);
-    return QuickRoute.ANSWERED;
+    return NonBlockingRoute.ANSWERED;
   }
 
   private static void write(Exchange exchange, String way) throws IOException {

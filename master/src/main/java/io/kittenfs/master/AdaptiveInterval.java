@@ -7,28 +7,28 @@ import java.util.function.Predicate;
  * The pauses between the steps of a master: short while something is in progress and for a while
  * after the last change, longer when idle, to save CPU time. Used by one thread.
  */
-final class Rhythm {
+final class AdaptiveInterval {
   /** How many times longer the pause is when idle. A change ends the pause. */
   private static final int QUIET = 5;
 
   /** For how many steps after a change the pauses stay short: ten seconds, with the usual pause. */
   private static final int LOOKS = 50;
 
-  private final Duration lively;
+  private final Duration active;
   private Object lastSeen;
   private boolean busy;
-  private int looksSinceChange;
+  private int pollsSinceChange;
 
   /**
-   * @param lively the short pause
+   * @param active the short pause
    */
-  Rhythm(Duration lively) {
-    this.lively = lively;
+  AdaptiveInterval(Duration active) {
+    this.active = active;
   }
 
   /** The short pause. */
-  Duration lively() {
-    return lively;
+  Duration active() {
+    return active;
   }
 
   /**
@@ -42,10 +42,10 @@ final class Rhythm {
     if (state != lastSeen) {
       lastSeen = state;
       busy = isBusy.test(state);
-      looksSinceChange = 0;
+      pollsSinceChange = 0;
     } else if (!busy) {
-      looksSinceChange++;
+      pollsSinceChange++;
     }
-    return looksSinceChange < LOOKS ? lively : lively.multipliedBy(QUIET);
+    return pollsSinceChange < LOOKS ? active : active.multipliedBy(QUIET);
   }
 }

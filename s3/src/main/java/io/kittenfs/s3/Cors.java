@@ -10,8 +10,8 @@ import io.kittenfs.http.access.BrowserGuard;
  * signature gives the right, not the visitor's browser. Without one, any signature is accepted, so
  * they may not change anything or read a response.
  */
-final class OtherSites {
-  private OtherSites() {}
+final class Cors {
+  private Cors() {}
 
   /** Lets a page read the response, or refuses its request. */
   static void admit(Exchange exchange, AccessControl control) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a commit, the next entry waits briefly for the clients that have just been answered. */
-class GatheringTest {
+class BatchDelayTest {
   private static final Duration COMMIT = Duration.ofMillis(4);
 
   private ScriptedLog script;

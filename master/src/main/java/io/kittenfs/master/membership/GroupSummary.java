@@ -24,7 +24,7 @@ import java.util.UUID;
  *     omitted for a solo group, and before the first report
  * @param problem why its slots cannot be used now, human-readable; omitted when they can
  */
-public record GroupStatus(
+public record GroupSummary(
     int id,
     Group.Kind kind,
     @JsonInclude(JsonInclude.Include.NON_NULL) UUID uuid,
@@ -61,7 +61,7 @@ public record GroupStatus(
       int worker, MemberState state, Role role, Long applied, Long missingBlobs, String problem) {}
 
   /** The replicated groups, and those solo groups that own slots, by rising id. */
-  public static List<GroupStatus> all(ClusterFacts facts) {
+  public static List<GroupSummary> all(ClusterFacts facts) {
     return facts.groups().stream()
         .map(group -> of(facts, group))
         .filter(status -> status.kind() == Group.Kind.REPLICATED || status.slots() > 0)
@@ -69,8 +69,8 @@ public record GroupStatus(
   }
 
   /** The status of this group. */
-  public static GroupStatus of(ClusterFacts facts, Group group) {
-    return new GroupStatus(
+  public static GroupSummary of(ClusterFacts facts, Group group) {
+    return new GroupSummary(
         group.id(),
         group.kind(),
         group.uuid(),

@@ -22,7 +22,7 @@ import org.eclipse.jetty.util.Callback;
  * interprets HTTP. The request passes the same guards and the same route. Everything else is left
  * to Jetty. Used by the thread that reads from the connection.
  */
-final class RepeatedReads {
+final class GetFastPath {
   private static final byte[] VERSION = bytes(" HTTP/1.1\r\n");
   private static final byte[] END = bytes("\r\n\r\n");
   private static final Route OF_CLIENTS = new Route("/kv", bytes("GET /kv/"));
@@ -50,7 +50,7 @@ final class RepeatedReads {
 
   private final KeyRouter keys;
   private final RequestMetrics metrics;
-  private final Http1Connections.ReadByOne connection;
+  private final Http1Connections.SingleReaderConnection connection;
 
   /** The fields of the request that was last handed to Jetty; null unless it is a plain read. */
   private volatile byte[] last;
@@ -61,7 +61,8 @@ final class RepeatedReads {
   /** Fields as they were sent, and as parsed from these very bytes. */
   private record Known(byte[] sent, HttpFields fields) {}
 
-  RepeatedReads(KeyRouter keys, RequestMetrics metrics, Http1Connections.ReadByOne connection) {
+  GetFastPath(
+      KeyRouter keys, RequestMetrics metrics, Http1Connections.SingleReaderConnection connection) {
     this.keys = keys;
     this.metrics = metrics;
     this.connection = connection;
@@ -71,9 +72,9 @@ final class RepeatedReads {
    * Remembers the fields of the last plain read, if Jetty has accepted equal ones. Jetty also reads
    * requests itself, so the accepted one may be a later request: its fields are only compared.
    */
-  void mayRepeat(HttpFields accepted) {
+  void enableFor(HttpFields accepted) {
     byte[] sent = last;
-    if (sent != null && accepted.stream().allMatch(RepeatedReads::isHarmless)) {
+    if (sent != null && accepted.stream().allMatch(GetFastPath::isHarmless)) {
       FieldParser.parse(sent)
           .filter(accepted::isEqualTo)
           .ifPresent(fields -> known = new Known(sent, fields));
@@ -201,7 +202,7 @@ final class RepeatedReads {
   private void send(ReadExchange exchange, Route route, long begun) {
     metrics.answered(route.path(), begun, exchange.length());
     RetainableByteBuffer response =
-        connection.getConnector().getByteBufferPool().acquire(exchange.longest(), true);
+        connection.getConnector().getByteBufferPool().acquire(exchange.maxBytes(), true);
     ByteBuffer out = response.getByteBuffer();
     int start = BufferUtil.flipToFill(out);
     exchange.writeTo(out, connection.getConnector().getServer().getDateField());

@@ -11,8 +11,11 @@ import java.util.List;
  * @param commands the commands of the entry, in order, whose callers wait for their results
  * @param readers the reads that arrived before the proposal, and may run once the entry is applied
  */
-record Flight(
-    Entry entry, long proposed, List<PendingCommand<?>> commands, List<Caller<Void>> readers) {
+record InFlightEntry(
+    Entry entry,
+    long proposed,
+    List<PendingCommand<?>> commands,
+    List<WaitingCaller<Void>> readers) {
   void complete(List<BatchApplier.Outcome> outcomes) {
     for (int i = 0; i < commands.size(); i++) {
       outcomes.get(i).complete(commands.get(i).future);

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * Decides when something is tried again for a group. The first pause takes ten seconds, and each
  * further one twice as long as the last. Used by one thread.
  */
-final class GrowingPauses {
+final class ReopenBackoff {
   private static final Duration FIRST = Duration.ofSeconds(10);
 
   private final Duration longest;
@@ -26,7 +26,7 @@ final class GrowingPauses {
   /**
    * @param nanoTime as {@link System#nanoTime}
    */
-  GrowingPauses(Duration longest, LongSupplier nanoTime) {
+  ReopenBackoff(Duration longest, LongSupplier nanoTime) {
     this.longest = longest;
     this.nanoTime = nanoTime;
   }
@@ -62,7 +62,7 @@ final class GrowingPauses {
    * Called again and again while all is well. Pauses become short again only when the last one is
    * over, so that what fails soon after each attempt is not tried all the time.
    */
-  void isWell(int group) {
+  void recordSuccess(int group) {
     forget(group, 1);
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
  * others are left to the {@link KeyRoute} of the same path. Safe for use by many threads.
  */
 @FunctionalInterface
-public interface QuickRoute {
+public interface NonBlockingRoute {
   /** The response is in the exchange. */
   CompletableFuture<Boolean> ANSWERED = CompletableFuture.completedFuture(true);
 

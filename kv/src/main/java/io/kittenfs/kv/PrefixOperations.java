@@ -43,7 +43,7 @@ import java.util.function.Predicate;
  * state of some meanwhile, and the request can be repeated after a failure. Safe for use by many
  * threads.
  */
-final class ManyKeys {
+final class PrefixOperations {
   private static final int AT_ONCE = 16;
 
   /** Keys between two progress lines for the client. */
@@ -58,7 +58,7 @@ final class ManyKeys {
   /**
    * @param bulkhead limits lists; each request counts as one
    */
-  ManyKeys(ClusterKeys keys, Bulkhead bulkhead, InstantSource clock, Scheduler scheduler) {
+  PrefixOperations(ClusterKeys keys, Bulkhead bulkhead, InstantSource clock, Scheduler scheduler) {
     this.keys = keys;
     this.bulkhead = bulkhead;
     this.clock = clock;
@@ -79,8 +79,7 @@ final class ManyKeys {
     boolean forever = exchange.query().flag(KvProtocol.FOREVER);
     ListScope scope =
         scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
-    ChangeOptions options =
-        new ChangeOptions(new Precondition.None(), RepeatedWrites.key(exchange));
+    ChangeOptions options = new ChangeOptions(new Precondition.None(), WriteHeaders.key(exchange));
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     Change change = new Change("deleted", key -> cluster.delete(key, options, forever));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
@@ -96,7 +95,7 @@ final class ManyKeys {
             .map(time -> clock.instant().minus(time))
             .orElse(Instant.MIN);
     ChangeOptions onlyNew =
-        new ChangeOptions(new Precondition.Absent(), RepeatedWrites.key(exchange));
+        new ChangeOptions(new Precondition.Absent(), WriteHeaders.key(exchange));
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     answer(
         exchange,
@@ -219,7 +218,7 @@ final class ManyKeys {
         List<Key> step = nextStep();
         do {
           change(step);
-          tell(exchange);
+          writeProgress(exchange);
           step = nextStep();
         } while (!step.isEmpty());
       } catch (KittenException e) {
@@ -239,7 +238,9 @@ final class ManyKeys {
       List<CompletableFuture<Boolean>> results =
           step.stream()
               .map(
-                  key -> CompletableFuture.supplyAsync(() -> ManyKeys.change(change, key), threads))
+                  key ->
+                      CompletableFuture.supplyAsync(
+                          () -> PrefixOperations.change(change, key), threads))
               .toList();
       List<KittenException> failures = new ArrayList<>();
       for (CompletableFuture<Boolean> result : results) {
@@ -258,7 +259,7 @@ final class ManyKeys {
       }
     }
 
-    private void tell(Exchange exchange) throws IOException {
+    private void writeProgress(Exchange exchange) throws IOException {
       if (!exchange.committed()) {
         exchange.begin(200, KvList.LINES);
       }

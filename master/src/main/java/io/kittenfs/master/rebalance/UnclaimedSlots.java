@@ -15,21 +15,21 @@ import java.util.TreeSet;
  * @param lost the slots that no worker can still have
  * @param holders the workers that may still have slots that seem lost
  */
-record SeemingLoss(List<Integer> lost, SortedSet<Integer> holders) {
+record UnclaimedSlots(List<Integer> lost, SortedSet<Integer> holders) {
   /** Checks each slot that its group has not claimed. */
-  static SeemingLoss of(ClusterFacts facts) {
+  static UnclaimedSlots of(ClusterFacts facts) {
     SlotAssignments slots = facts.snapshot().slots();
     List<Integer> lost = slots.unclaimed().filter(slot -> isLost(facts, slot)).boxed().toList();
     TreeSet<Integer> holders = new TreeSet<>(facts.pending());
     if (!lost.isEmpty() || !slots.unclaimed().allMatch(slots::isAssigned)) {
       // A slot may have moved to a group that cannot report it at the moment.
       facts.groups().stream()
-          .filter(group -> facts.hasMajority(group) && !facts.isSpokenFor(group))
+          .filter(group -> facts.hasMajority(group) && !facts.hasReportingLeader(group))
           .flatMap(group -> group.members().stream())
           .filter(worker -> !facts.isDown(worker))
           .forEach(holders::add);
     }
-    return new SeemingLoss(lost, holders);
+    return new UnclaimedSlots(lost, holders);
   }
 
   /**
@@ -40,6 +40,6 @@ record SeemingLoss(List<Integer> lost, SortedSet<Integer> holders) {
     Optional<Group> group =
         facts.snapshot().view().group(facts.table().group(slot)).filter(facts::hasMajority);
     return group.isEmpty()
-        || (facts.isSpokenFor(group.get()) && !facts.snapshot().slots().isAssigned(slot));
+        || (facts.hasReportingLeader(group.get()) && !facts.snapshot().slots().isAssigned(slot));
   }
 }

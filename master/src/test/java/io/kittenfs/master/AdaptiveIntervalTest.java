@@ -8,10 +8,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A master takes five steps per second, and one when it is idle. */
-class RhythmTest {
+class AdaptiveIntervalTest {
   private static final Duration LIVELY = MasterTimes.USUAL.pause();
 
-  private final Rhythm rhythm = new Rhythm(LIVELY);
+  private final AdaptiveInterval rhythm = new AdaptiveInterval(LIVELY);
   private final Object state = new Object();
 
   @Test
@@ -33,7 +33,7 @@ class RhythmTest {
 
   private long shortPauses(int looks, Object now, boolean busy) {
     return IntStream.range(0, looks)
-        .filter(look -> rhythm.pause(now, seen -> busy).equals(LIVELY))
+        .filter(poll -> rhythm.pause(now, seen -> busy).equals(LIVELY))
         .count();
   }
 }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files of one group's log, as Ratis writes them. */
-final class LogFiles {
+final class SegmentFiles {
   private static final Pattern SEGMENT =
       Pattern.compile("log_(?:([0-9]+)-([0-9]+)|inprogress_([0-9]+))");
 
@@ -28,7 +28,7 @@ final class LogFiles {
   /**
    * @param group the directory of the group
    */
-  LogFiles(Path group) {
+  SegmentFiles(Path group) {
     this.directory = group.resolve("current");
   }
 

@@ -15,7 +15,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 
 /** The body of a request, which the thread that waits for the response writes. */
-public final class Upload extends OutputStreamRequestContent {
+public final class StreamedBody extends OutputStreamRequestContent {
   private static final int BUFFER_BYTES = 16 << 10;
 
   private final long length;
@@ -40,7 +40,7 @@ public final class Upload extends OutputStreamRequestContent {
    *
    * @param length in bytes; -1 when it is not known
    */
-  public Upload(long length, Writer writer) {
+  public StreamedBody(long length, Writer writer) {
     super(null);
     this.length = length;
     this.writer = writer;

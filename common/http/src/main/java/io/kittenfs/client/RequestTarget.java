@@ -3,12 +3,12 @@ package io.kittenfs.client;
 import io.kittenfs.model.PercentEncoding;
 
 /** Path and query of a request, percent-encoded. Used by one thread. */
-public final class Target {
+public final class RequestTarget {
 
   private final StringBuilder text;
   private boolean hasQuery;
 
-  private Target(String path) {
+  private RequestTarget(String path) {
     this.text = new StringBuilder(path);
   }
 
@@ -17,17 +17,17 @@ public final class Target {
    *
    * @param path percent-encoded
    */
-  public static Target of(String path) {
-    return new Target(path);
+  public static RequestTarget of(String path) {
+    return new RequestTarget(path);
   }
 
   /** A route of a worker's copy of a replicated group. */
-  public static Target ofGroup(int group, String what) {
+  public static RequestTarget ofGroup(int group, String what) {
     return of("/local/groups/" + group + "/" + what);
   }
 
   /** Adds a parameter. */
-  public Target with(String name, Object value) {
+  public RequestTarget with(String name, Object value) {
     text.append(hasQuery ? '&' : '?').append(name).append('=');
     text.append(PercentEncoding.encodePath(value.toString()));
     hasQuery = true;

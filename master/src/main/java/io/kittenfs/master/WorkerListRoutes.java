@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The routes that register workers, and that show them and the map. */
-final class WorkerRoutes {
+final class WorkerListRoutes {
   private static final int HEARTBEAT_LIMIT = 32 << 20;
   private static final int ADD_WORKER_LIMIT = 64 << 10;
   private static final Duration STATS_DEADLINE = Duration.ofSeconds(5);
@@ -43,7 +43,8 @@ final class WorkerRoutes {
   private final NodeClient client;
   private final Bulkhead questions = Bulkhead.forQuestions();
 
-  WorkerRoutes(MasterNode node, Heartbeats heartbeats, FigureHistory history, NodeClient client) {
+  WorkerListRoutes(
+      MasterNode node, Heartbeats heartbeats, FigureHistory history, NodeClient client) {
     this.node = node;
     this.heartbeats = heartbeats;
     this.history = history;
