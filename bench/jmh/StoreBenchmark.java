@@ -42,7 +42,7 @@ import org.openjdk.jmh.annotations.Threads;
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class StoreBenchmark {
   private static final int KEYS = 100_000;
-  private static final int AT_ONCE = 1_000;
+  private static final int PARALLELISM = 1_000;
   private static final byte[] VALUE = new byte[100];
 
   private Store store;
@@ -59,9 +59,9 @@ public class StoreBenchmark {
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
             InstantSource.system(),
             new Random());
-    for (int first = 0; first < KEYS; first += AT_ONCE) {
+    for (int first = 0; first < KEYS; first += PARALLELISM) {
       List<CompletableFuture<Stored>> stored = new ArrayList<>();
-      for (int key = first; key < first + AT_ONCE; key++) {
+      for (int key = first; key < first + PARALLELISM; key++) {
         stored.add(store.tryPut(Key.of("key" + key), value()));
       }
       stored.forEach(CompletableFuture::join);

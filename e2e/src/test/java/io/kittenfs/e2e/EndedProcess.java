@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * @param output everything that it wrote
  */
 public record EndedProcess(int exitCode, String output) {
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int TIMEOUT_SECONDS = 120;
 
   /** Runs a command until it ends, and fails if that takes too long. */
   public static EndedProcess of(List<String> command) throws IOException, InterruptedException {
@@ -26,7 +26,7 @@ public record EndedProcess(int exitCode, String output) {
         new Thread(
             () -> {
               try {
-                if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                   process.destroyForcibly();
                 }
               } catch (InterruptedException e) {

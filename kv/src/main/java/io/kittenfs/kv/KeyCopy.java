@@ -37,7 +37,7 @@ final class KeyCopy {
   /** Header field with the ETag that the source must have. */
   private static final String IF_MATCH = "Kitten-Copy-If-Match";
 
-  private static final Set<String> OF_BROWSERS = Set.of("no-cache", "max-age=0");
+  private static final Set<String> BROWSER_CACHE_CONTROLS = Set.of("no-cache", "max-age=0");
 
   private final ClusterKeys keys;
 
@@ -116,6 +116,6 @@ final class KeyCopy {
   /** Browsers add this to requests with conditions; it does not describe the value. */
   private static boolean isOfBrowser(Exchange exchange, String name) {
     return name.equals("Cache-Control")
-        && exchange.header(name).filter(OF_BROWSERS::contains).isPresent();
+        && exchange.header(name).filter(BROWSER_CACHE_CONTROLS::contains).isPresent();
   }
 }

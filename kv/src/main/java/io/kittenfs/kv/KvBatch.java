@@ -36,7 +36,7 @@ final class KvBatch {
   private static final int LINES = 1000;
 
   /** Lines of one batch that run at once, or whose responses wait for earlier ones. */
-  private static final int AT_ONCE = 8;
+  private static final int PARALLELISM = 8;
 
   private static final int THREADS = 16;
 
@@ -160,7 +160,7 @@ final class KvBatch {
 
     void answer(List<BatchLine> lines) throws IOException {
       for (int i = 0; i < lines.size(); i++) {
-        if (pending.size() == AT_ONCE) {
+        if (pending.size() == PARALLELISM) {
           writeNext();
         }
         pending.add(new Pending(lines.get(i).key(), start(lines.get(i), i)));

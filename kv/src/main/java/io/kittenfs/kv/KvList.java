@@ -17,13 +17,13 @@ import java.util.Optional;
 /** Lists the keys of the cluster: {@code GET /kv}. Safe for use by many threads. */
 final class KvList {
   static final String LINES = "application/x-ndjson";
-  private static final int USUAL_LIMIT = 100;
+  private static final int DEFAULT_LIMIT = 100;
 
   /** How many characters are sent together: each piece of a response costs extra. */
-  private static final int WRITTEN_AT_ONCE = 16 << 10;
+  private static final int CHUNK_CHARS = 16 << 10;
 
   /** A page ends early when its prefixes have this many characters. */
-  private static final int PREFIXES_MAX = 256 << 10;
+  private static final int MAX_PREFIXES = 256 << 10;
 
   private final ClusterKeys keys;
   private final Bulkhead bulkhead;
@@ -49,7 +49,7 @@ final class KvList {
       int limit = query.limit(Integer.MAX_VALUE);
       writeLines(exchange, listing(query, limit), limit);
     } else {
-      int limit = query.limit(USUAL_LIMIT);
+      int limit = query.limit(DEFAULT_LIMIT);
       // One more than asked for shows whether there are more.
       writePage(exchange, listing(query, limit + 1), limit, !query.scope().delimiter().isEmpty());
     }
@@ -70,7 +70,7 @@ final class KvList {
     // They follow in a separate array.
     List<String> prefixes = new ArrayList<>();
     int prefixChars = 0;
-    for (int told = 0; entry.isPresent() && told < limit && prefixChars < PREFIXES_MAX; told++) {
+    for (int told = 0; entry.isPresent() && told < limit && prefixChars < MAX_PREFIXES; told++) {
       last = entry.get().key().text();
       if (entry.get().isPrefix()) {
         prefixes.add(last);
@@ -96,7 +96,7 @@ final class KvList {
     for (int written = 0; entry.isPresent(); written++) {
       lines.append(entry.get().json()).append('\n');
       entry = written + 1 < limit ? listing.next() : Optional.empty();
-      if (lines.length() > WRITTEN_AT_ONCE || entry.isEmpty()) {
+      if (lines.length() > CHUNK_CHARS || entry.isEmpty()) {
         exchange.output().write(lines.toString().getBytes(StandardCharsets.UTF_8));
         lines.setLength(0);
       }

@@ -19,7 +19,7 @@ public final class ListQuery {
   /** Whether to list deleted keys. */
   public static final String DELETED = "deleted";
 
-  private static final int LARGEST_LIMIT = 10_000;
+  private static final int MAX_LIMIT = 10_000;
 
   private final Query query;
   private final String prefix;
@@ -32,7 +32,7 @@ public final class ListQuery {
       throw invalid("The ?prefix= is longer than any key: more than " + Key.MAX_BYTES + " bytes.");
     }
     this.after = query.get("after").filter(text -> !text.isEmpty()).map(ListQuery::cursor);
-    limit(LARGEST_LIMIT);
+    limit(MAX_LIMIT);
   }
 
   /**
@@ -68,6 +68,6 @@ public final class ListQuery {
 
   /** The maximum number of keys to list, if the request has no limit. */
   public int limit(int missing) {
-    return query.number("limit", missing, 1, LARGEST_LIMIT);
+    return query.number("limit", missing, 1, MAX_LIMIT);
   }
 }

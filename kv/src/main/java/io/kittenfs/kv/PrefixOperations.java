@@ -44,7 +44,7 @@ import java.util.function.Predicate;
  * threads.
  */
 final class PrefixOperations {
-  private static final int AT_ONCE = 16;
+  private static final int PARALLELISM = 16;
 
   /** Keys between two progress lines for the client. */
   private static final int STEP = 1000;
@@ -63,7 +63,7 @@ final class PrefixOperations {
     this.bulkhead = bulkhead;
     this.clock = clock;
     this.scheduler = scheduler;
-    this.threads = new ThreadShare(scheduler.threads("many-keys"), AT_ONCE);
+    this.threads = new ThreadShare(scheduler.threads("many-keys"), PARALLELISM);
   }
 
   /**

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param maxStale the greatest age that is accepted; empty for a linearizable read
  */
 public record ReadConsistency(Optional<Duration> maxStale) {
-  private static final Duration USUAL_MAX_STALE = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_MAX_STALE = Duration.ofSeconds(10);
   private static final ReadConsistency LINEARIZABLE = new ReadConsistency(Optional.empty());
 
   /**
@@ -39,7 +39,7 @@ public record ReadConsistency(Optional<Duration> maxStale) {
                   query
                       .get(KvProtocol.MAX_STALE)
                       .map(ReadConsistency::span)
-                      .orElse(USUAL_MAX_STALE)));
+                      .orElse(DEFAULT_MAX_STALE)));
       default ->
           throw invalid("The parameter ?consistency= must be linearizable, the default, or stale.");
     };

@@ -34,7 +34,7 @@ import org.eclipse.jetty.http.HttpStatus;
  */
 final class RequestProxy {
   /** Header fields that are forwarded to the owner. */
-  private static final Set<String> OF_REQUESTS =
+  private static final Set<String> FORWARDED_REQUEST_HEADERS =
       with(
           Iterables.concat(RepresentationFields.NAMES, DigestClaims.NAMES),
           "If-Match",
@@ -47,7 +47,7 @@ final class RequestProxy {
           KvProtocol.RAW_BODY);
 
   /** Header fields that are forwarded to the client. */
-  private static final Set<String> OF_ANSWERS =
+  private static final Set<String> FORWARDED_RESPONSE_HEADERS =
       with(
           RepresentationFields.NAMES,
           "Repr-Digest",
@@ -117,7 +117,7 @@ final class RequestProxy {
   private static void describe(Exchange exchange, int status, HttpFields fields) {
     exchange.status(status);
     for (HttpField field : fields) {
-      if (OF_ANSWERS.contains(field.getName())) {
+      if (FORWARDED_RESPONSE_HEADERS.contains(field.getName())) {
         exchange.header(field.getName(), field.getValue());
       }
     }
@@ -154,7 +154,7 @@ final class RequestProxy {
       headers.add(Map.entry(RequestId.HEADER, exchange.requestId()));
     }
     for (String name : exchange.headerNames()) {
-      if (OF_REQUESTS.contains(name)) {
+      if (FORWARDED_REQUEST_HEADERS.contains(name)) {
         exchange.headers(name).forEach(value -> headers.add(Map.entry(name, value)));
       }
     }

@@ -13,7 +13,7 @@ public final class TimeToLive {
   private static final String NAME = "ttl";
 
   /** Ten years. */
-  private static final Duration LONGEST = Duration.ofDays(3650);
+  private static final Duration MAX_TTL = Duration.ofDays(3650);
 
   private TimeToLive() {}
 
@@ -63,7 +63,7 @@ public final class TimeToLive {
         text.matches("[0-9]{1,9}")
             ? Optional.of(Duration.ofSeconds(Long.parseLong(text)))
             : DurationText.parse(text);
-    return ttl.filter(time -> time.compareTo(LONGEST) <= 0).orElseThrow(() -> invalid(name, ""));
+    return ttl.filter(time -> time.compareTo(MAX_TTL) <= 0).orElseThrow(() -> invalid(name, ""));
   }
 
   private static KittenException invalidNew() {

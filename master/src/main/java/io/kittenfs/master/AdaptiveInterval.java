@@ -12,7 +12,7 @@ final class AdaptiveInterval {
   private static final int QUIET = 5;
 
   /** For how many steps after a change the pauses stay short: ten seconds, with the usual pause. */
-  private static final int LOOKS = 50;
+  private static final int POLLS_BEFORE_IDLE = 50;
 
   private final Duration active;
   private Object lastSeen;
@@ -46,6 +46,6 @@ final class AdaptiveInterval {
     } else if (!busy) {
       pollsSinceChange++;
     }
-    return pollsSinceChange < LOOKS ? active : active.multipliedBy(QUIET);
+    return pollsSinceChange < POLLS_BEFORE_IDLE ? active : active.multipliedBy(QUIET);
   }
 }

@@ -24,7 +24,7 @@ final class ClusterProblems {
   private static final long MEBIBYTE = 1 << 20;
 
   /** The only problem that a master knows while its store is closed. */
-  static final List<Found> OF_A_CLOSED_MASTER =
+  static final List<Found> CLOSED_MASTER_PROBLEMS =
       List.of(
           new Found(
               "master-closed", "The master's store is closed.", "POST / on the master opens it."));

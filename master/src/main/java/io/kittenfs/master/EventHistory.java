@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
  * many threads.
  */
 final class EventHistory {
-  private static final int MOST = 1000;
+  private static final int MAX_EVENTS = 1000;
 
   private final InstantSource clock;
-  private final EvictingQueue<Event> events = EvictingQueue.create(MOST);
+  private final EvictingQueue<Event> events = EvictingQueue.create(MAX_EVENTS);
   private long lastId;
 
   EventHistory(InstantSource clock) {

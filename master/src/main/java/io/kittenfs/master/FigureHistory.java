@@ -20,11 +20,11 @@ import java.util.function.Supplier;
  */
 final class FigureHistory {
   private static final long STEP_MILLIS = Duration.ofSeconds(10).toMillis();
-  private static final int MOST = 360;
+  private static final int MAX_STEPS = 360;
 
   private final InstantSource clock;
   private final Supplier<Traffic> ownTraffic;
-  private final EvictingQueue<Sum> sums = EvictingQueue.create(MOST);
+  private final EvictingQueue<Sum> sums = EvictingQueue.create(MAX_STEPS);
 
   /** The last report of each worker, by its index. */
   private final Map<Integer, Report> reports = new HashMap<>();

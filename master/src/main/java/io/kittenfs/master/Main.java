@@ -136,7 +136,7 @@ public final class Main implements Callable<Integer> {
         options.engine(),
         options.fsync(),
         options.minFree(),
-        MasterTimes.USUAL,
+        MasterTimes.DEFAULT,
         newCluster,
         autoRebalance,
         options.parse("--replace-after", replaceAfter.toSeconds() + "s", text -> longEnough()),

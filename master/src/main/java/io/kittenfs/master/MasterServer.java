@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
 
 /** A running master: its parts wired together. Safe for use by many threads. */
 public final class MasterServer implements Closeable {
-  private static final int CALLS_AT_ONCE = 32;
+  private static final int MAX_CONCURRENT_CALLS = 32;
   private static final Duration HEALTH_DEADLINE = Duration.ofSeconds(5);
 
   /** With the usual pause, the master connects to each worker every ten seconds. */
@@ -182,7 +182,7 @@ public final class MasterServer implements Closeable {
                 settings.http().secret(),
                 machine.connect(tls),
                 scheduler));
-    Executor calls = new ThreadShare(scheduler.threads("master-call"), CALLS_AT_ONCE);
+    Executor calls = new ThreadShare(scheduler.threads("master-call"), MAX_CONCURRENT_CALLS);
     EventHistory history = new EventHistory(clock);
     MasterNode node =
         parts.register(

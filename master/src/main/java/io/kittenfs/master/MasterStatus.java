@@ -33,7 +33,7 @@ record MasterStatus(
     List<ClusterProblems.Found> problems) {
   static final MasterStatus CLOSED =
       new MasterStatus(
-          "master", "closed", null, null, null, null, null, ClusterProblems.OF_A_CLOSED_MASTER);
+          "master", "closed", null, null, null, null, null, ClusterProblems.CLOSED_MASTER_PROBLEMS);
 
   /** An index that is reserved for the worker at an address. */
   record Reservation(int index, String url) {}

@@ -25,7 +25,7 @@ final class NewTokens {
   private static final int BODY_LIMIT = 4 << 10;
 
   private static final Set<String> FIELDS = Set.of("name", "rights", "prefixes", "ttl");
-  private static final Duration LONGEST = Duration.ofDays(3650);
+  private static final Duration MAX_TTL = Duration.ofDays(3650);
   private static final String EXPLANATION =
       "Send a JSON object of at most 4 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
           + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write"
@@ -95,7 +95,7 @@ final class NewTokens {
 
   private static Duration time(String ttl) {
     return DurationText.parse(ttl)
-        .filter(time -> !time.isZero() && time.compareTo(LONGEST) <= 0)
+        .filter(time -> !time.isZero() && time.compareTo(MAX_TTL) <= 0)
         .orElseThrow(
             () -> invalid("The ttl must be a time such as 12h or 30d, at most ten years (3650d)."));
   }

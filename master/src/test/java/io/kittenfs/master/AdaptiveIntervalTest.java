@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** A master takes five steps per second, and one when it is idle. */
 class AdaptiveIntervalTest {
-  private static final Duration LIVELY = MasterTimes.USUAL.pause();
+  private static final Duration LIVELY = MasterTimes.DEFAULT.pause();
 
   private final AdaptiveInterval rhythm = new AdaptiveInterval(LIVELY);
   private final Object state = new Object();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The console loads quickly over slow connections. */
 class ConsoleFilesTest {
-  private static final int MOST_BYTES = 150_000;
+  private static final int MAX_BYTES = 150_000;
 
   /** The path of another file in an attribute, or in an import. */
   private static final Pattern LINK = Pattern.compile("(?:\"/ui/|'\\./)([a-z]+\\.[a-z]+)[\"']");
@@ -38,7 +38,7 @@ class ConsoleFilesTest {
         }
       }
       assertThat(loaded).contains("console.js", "upload.js", "console.css", "kitten.svg");
-      assertThat(bytes).isLessThan(MOST_BYTES);
+      assertThat(bytes).isLessThan(MAX_BYTES);
     }
   }
 }

@@ -38,7 +38,7 @@ class FoundingWithCopiesTest {
   /** Sends heartbeats during several steps of the master. */
   private void heartbeats() {
     await()
-        .during(MasterFixture.SEVERAL_LOOKS)
+        .during(MasterFixture.SEVERAL_POLLS)
         .until(
             () -> {
               cluster.heartbeat(0);

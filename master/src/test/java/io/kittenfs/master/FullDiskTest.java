@@ -35,7 +35,7 @@ class FullDiskTest {
             TestEngine.choice(),
             Fsync.OFF,
             Long.MAX_VALUE,
-            MasterTimes.USUAL.withGrace(Duration.ZERO),
+            MasterTimes.DEFAULT.withGrace(Duration.ZERO),
             false,
             true,
             MasterServer.Settings.REPLACE_AFTER,

@@ -57,7 +57,7 @@ class HeartbeatsTest {
                     TestEngine.choice(),
                     Fsync.OFF,
                     0,
-                    MasterTimes.USUAL.withGrace(graceTime),
+                    MasterTimes.DEFAULT.withGrace(graceTime),
                     false,
                     true,
                     MasterServer.Settings.REPLACE_AFTER,

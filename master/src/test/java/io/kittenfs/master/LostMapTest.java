@@ -61,7 +61,7 @@ class LostMapTest {
   private void heartbeats() {
     clock.move(Duration.ofSeconds(2));
     await()
-        .during(MasterFixture.SEVERAL_LOOKS)
+        .during(MasterFixture.SEVERAL_POLLS)
         .until(
             () -> {
               cluster.heartbeat();

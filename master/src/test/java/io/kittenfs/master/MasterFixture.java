@@ -31,7 +31,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   /** The time for several steps of the master. */
-  static final Duration SEVERAL_LOOKS = PAUSE.multipliedBy(10);
+  static final Duration SEVERAL_POLLS = PAUSE.multipliedBy(10);
 
   private final Supplier<Path> data;
   private final InstantSource clock;
@@ -61,7 +61,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
       Supplier<Path> data, InstantSource clock, Duration graceTime, boolean autoRebalance) {
     this.data = data;
     this.clock = clock;
-    this.times = MasterTimes.USUAL.withGrace(graceTime).withPause(PAUSE);
+    this.times = MasterTimes.DEFAULT.withGrace(graceTime).withPause(PAUSE);
     this.autoRebalance = autoRebalance;
   }
 

@@ -182,7 +182,7 @@ class RebalanceTest {
     assertThat(plan.path("moves").path(0).path("to").asInt()).isEqualTo(1);
 
     await()
-        .during(MasterFixture.SEVERAL_LOOKS)
+        .during(MasterFixture.SEVERAL_POLLS)
         .until(
             () -> {
               cluster.heartbeat();

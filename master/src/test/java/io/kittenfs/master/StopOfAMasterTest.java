@@ -38,7 +38,7 @@ class StopOfAMasterTest {
             TestEngine.choice(),
             Fsync.OFF,
             0,
-            MasterTimes.USUAL.withGrace(Duration.ZERO),
+            MasterTimes.DEFAULT.withGrace(Duration.ZERO),
             false,
             true,
             MasterServer.Settings.REPLACE_AFTER,

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class CatchUp implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(CatchUp.class);
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
   private final int group;
   private final CopySource source;
@@ -59,7 +59,7 @@ final class CatchUp implements Closeable {
             pause.toSeconds(),
             e);
         boolean unused = scheduler.awaitUninterruptibly(closed, pause);
-        pause = Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
+        pause = Comparators.min(pause.multipliedBy(2), MAX_PAUSE);
       }
     }
   }

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
  * never.
  */
 final class FakeNetwork implements FakeConsensus.Network {
-  private static final int MESSAGES_MAX = 20;
+  private static final int MAX_MESSAGES = 20;
 
   private final Random random;
   private final List<Message> messages = new ArrayList<>();
@@ -34,7 +34,7 @@ final class FakeNetwork implements FakeConsensus.Network {
   public void send(int from, int to, Consumer<FakeConsensus> delivery) {
     if (!cut[from][to]) {
       messages.add(new Message(from, to, delivery));
-      if (messages.size() > MESSAGES_MAX) {
+      if (messages.size() > MAX_MESSAGES) {
         messages.remove(random.nextInt(messages.size()));
       }
     }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 final class Buckets {
   private static final String PLACE = ".s3/buckets/";
-  private static final int MOST = 10_000;
+  private static final int MAX_BUCKETS = 10_000;
 
   /** That of a bucket that nobody created. Clients need one, and may compare its text. */
   private static final Instant NO_DATE = Instant.EPOCH;
@@ -109,7 +109,7 @@ final class Buckets {
    */
   void list(Exchange exchange, Signer signer) throws IOException {
     Parameters parameters = Parameters.of(exchange);
-    int most = parameters.number("max-buckets", MOST, 1, MOST);
+    int most = parameters.number("max-buckets", MAX_BUCKETS, 1, MAX_BUCKETS);
     String after = parameters.text("continuation-token");
     Xml answer = Xml.of("ListAllMyBucketsResult");
     Listings.addOwner(answer).begin("Buckets");
@@ -151,7 +151,7 @@ final class Buckets {
   /** The creation dates of all buckets, by name. */
   private NavigableMap<String, Instant> dates() throws IOException {
     NavigableMap<String, Instant> dates = new TreeMap<>();
-    KeyListing used = keys.list(new ListScope("", "/"), Optional.empty(), MOST);
+    KeyListing used = keys.list(new ListScope("", "/"), Optional.empty(), MAX_BUCKETS);
     for (Optional<ListedKey> entry = used.next(); entry.isPresent(); entry = used.next()) {
       String text = entry.get().key().text();
       String name = text.substring(0, text.length() - 1);
@@ -159,7 +159,7 @@ final class Buckets {
         dates.put(name, NO_DATE);
       }
     }
-    KeyListing created = keys.list(ListScope.of(PLACE), Optional.empty(), MOST);
+    KeyListing created = keys.list(ListScope.of(PLACE), Optional.empty(), MAX_BUCKETS);
     for (Optional<ListedKey> entry = created.next(); entry.isPresent(); entry = created.next()) {
       dates.put(
           entry.get().key().text().substring(PLACE.length()), entry.get().entry().modifiedAt());

@@ -14,7 +14,7 @@ import java.io.OutputStream;
 final class CheckedBody extends ReplayableBody {
   private static final String DECODED_LENGTH = "X-Amz-Decoded-Content-Length";
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final int LONGEST_DOCUMENT = 4 << 20;
+  private static final int MAX_DOCUMENT_BYTES = 4 << 20;
 
   private final Exchange exchange;
   private final Signer signer;
@@ -57,14 +57,14 @@ final class CheckedBody extends ReplayableBody {
   /** The same with these checks. */
   static byte[] document(Exchange exchange, Signer signer, Checks checks) throws IOException {
     CheckedBody body = new CheckedBody(exchange, signer, checks);
-    if (body.length <= LONGEST_DOCUMENT) {
-      byte[] document = body.open().readNBytes(LONGEST_DOCUMENT + 1);
-      if (document.length <= LONGEST_DOCUMENT) {
+    if (body.length <= MAX_DOCUMENT_BYTES) {
+      byte[] document = body.open().readNBytes(MAX_DOCUMENT_BYTES + 1);
+      if (document.length <= MAX_DOCUMENT_BYTES) {
         return document;
       }
     }
     throw new S3Error(
-        400, "MalformedXML", "The body must be XML of at most " + LONGEST_DOCUMENT + " bytes.");
+        400, "MalformedXML", "The body must be XML of at most " + MAX_DOCUMENT_BYTES + " bytes.");
   }
 
   private byte[] read() throws IOException {

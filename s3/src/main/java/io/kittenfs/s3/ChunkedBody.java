@@ -13,8 +13,8 @@ import java.nio.charset.StandardCharsets;
  * it reports the end of the content. Used by one thread.
  */
 final class ChunkedBody extends BulkInput {
-  private static final int LONGEST_LINE = 1_024;
-  private static final int MOST_TRAILERS = 16;
+  private static final int MAX_LINE_BYTES = 1_024;
+  private static final int MAX_TRAILERS = 16;
 
   private final InputStream in;
   private final Signer signer;
@@ -97,7 +97,7 @@ final class ChunkedBody extends BulkInput {
     String field = line();
     for (int count = 0; !field.isEmpty(); count++) {
       int colon = field.indexOf(':');
-      if (colon < 0 || count == MOST_TRAILERS || areSigned) {
+      if (colon < 0 || count == MAX_TRAILERS || areSigned) {
         throw malformed();
       }
       String name = field.substring(0, colon);
@@ -137,7 +137,7 @@ final class ChunkedBody extends BulkInput {
     StringBuilder line = new StringBuilder();
     int next = in.read();
     while (next >= 0 && next != '\n') {
-      if (line.length() == LONGEST_LINE) {
+      if (line.length() == MAX_LINE_BYTES) {
         throw malformed();
       }
       line.append((char) next);

@@ -28,7 +28,7 @@ final class Form {
   private static final int BUFFER_BYTES = 32 << 10;
 
   /** Of everything before the file. */
-  private static final int LONGEST_HEAD = 64 << 10;
+  private static final int MAX_HEAD_BYTES = 64 << 10;
 
   private final InputStream body;
   private final MultiPart.Parser parser;
@@ -64,11 +64,11 @@ final class Form {
    */
   void readFields() throws IOException {
     for (int bytes = 0; place == Place.BEFORE_FILE; bytes += parseMore()) {
-      if (bytes > LONGEST_HEAD) {
+      if (bytes > MAX_HEAD_BYTES) {
         throw new S3Error(
             400,
             "MaxPostPreDataLengthExceededError",
-            "The fields before the one named file are longer than " + LONGEST_HEAD + " bytes.");
+            "The fields before the one named file are longer than " + MAX_HEAD_BYTES + " bytes.");
       }
     }
   }

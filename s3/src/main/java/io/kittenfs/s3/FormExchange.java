@@ -17,7 +17,7 @@ import org.eclipse.jetty.http.HttpFields;
 
 /** A form as the PUT that it stands for: its fields are header fields, its file is the body. */
 final class FormExchange extends InternalExchange {
-  private static final Pattern OF_OBJECTS =
+  private static final Pattern OBJECT_FIELDS =
       Pattern.compile(
           String.join("|", RepresentationFields.NAMES)
               + "|Content-MD5|x-amz-meta-.+|x-amz-checksum-.+",
@@ -56,7 +56,7 @@ final class FormExchange extends InternalExchange {
   }
 
   private static void add(HttpFields.Mutable headers, String name, String value) {
-    if (!OF_OBJECTS.matcher(name).matches()) {
+    if (!OBJECT_FIELDS.matcher(name).matches()) {
       return;
     }
     if (!TOKEN.matcher(name).matches()) {

@@ -21,7 +21,7 @@ final class Listings {
   /** The name of the owner, who is the same for everything. */
   static final String OWNER = "kittenfs";
 
-  private static final int MOST = 1_000;
+  private static final int MAX_KEYS = 1_000;
   private static final String TOKEN = "continuation-token";
   private static final String START = "start-after";
 
@@ -42,8 +42,8 @@ final class Listings {
     boolean isSecond = !ofVersions && parameters.text("list-type").equals("2");
     String element = ofVersions ? "Version" : "Contents";
     String marker = ofVersions ? "KeyMarker" : "Marker";
-    int most = parameters.number("max-keys", MOST, 0, Integer.MAX_VALUE);
-    int limit = Math.min(most, MOST);
+    int most = parameters.number("max-keys", MAX_KEYS, 0, Integer.MAX_VALUE);
+    int limit = Math.min(most, MAX_KEYS);
     String prefix = parameters.text("prefix");
     String delimiter = parameters.text("delimiter");
     Optional<String> after =

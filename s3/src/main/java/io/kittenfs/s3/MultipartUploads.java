@@ -53,7 +53,7 @@ final class MultipartUploads {
   /** More than a key and an ETag take. */
   private static final int MAX_TEXT_BYTES = 4096;
 
-  private static final int MOST_PARTS = 10_000;
+  private static final int MAX_PARTS = 10_000;
   private static final int ID_BYTES = 16;
 
   private final ClusterKeys keys;
@@ -133,7 +133,7 @@ final class MultipartUploads {
 
   /** Stores a part, from the body or another object. */
   void put(Exchange exchange, Signer signer, Target target, String id) throws IOException {
-    int number = Parameters.of(exchange).number("partNumber", 0, 1, MOST_PARTS);
+    int number = Parameters.of(exchange).number("partNumber", 0, 1, MAX_PARTS);
     var unused = fields(id, target);
     PutOptions options = TEMPORARY.withMd5(true);
     if (!ObjectRoutes.isCopy(exchange)) {
@@ -179,7 +179,7 @@ final class MultipartUploads {
             CheckedBody.document(exchange, signer, Checks.ofBody(exchange)),
             "Part",
             List.of("PartNumber", "ETag"),
-            MOST_PARTS);
+            MAX_PARTS);
 
     Optional<String> done = etagOfComplete(id, target);
     if (done.isPresent()) {
@@ -324,7 +324,7 @@ final class MultipartUploads {
 
   private List<Part> parts(String id) throws IOException {
     List<Part> parts = new ArrayList<>();
-    KeyListing listing = keys.list(ListScope.of(PLACE + id + "/"), Optional.empty(), MOST_PARTS);
+    KeyListing listing = keys.list(ListScope.of(PLACE + id + "/"), Optional.empty(), MAX_PARTS);
     for (Optional<ListedKey> part = listing.next(); part.isPresent(); part = listing.next()) {
       if (!part.get().key().text().endsWith(DONE)) {
         parts.add(new Part(part.get().key(), part.get().entry()));
@@ -361,7 +361,7 @@ final class MultipartUploads {
             .add("Bucket", bucket.bucket())
             .add("IsTruncated", false);
     String start = bucket.text() + Parameters.of(exchange).text("prefix");
-    KeyListing listing = keys.list(new ListScope(PLACE, "/"), Optional.empty(), MOST_PARTS);
+    KeyListing listing = keys.list(new ListScope(PLACE, "/"), Optional.empty(), MAX_PARTS);
     for (Optional<ListedKey> entry = listing.next(); entry.isPresent(); entry = listing.next()) {
       if (entry.get().isPrefix()) {
         continue;

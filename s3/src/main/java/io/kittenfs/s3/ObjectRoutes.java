@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Stores, copies and deletes objects. Safe for use by many threads. */
 final class ObjectRoutes {
-  private static final int MOST_DELETED = 1_000;
+  private static final int MAX_DELETED = 1_000;
   static final String SOURCE = "x-amz-copy-source";
 
   private final ClusterKeys keys;
@@ -183,7 +183,7 @@ final class ObjectRoutes {
             document,
             "Object",
             List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
-            MOST_DELETED);
+            MAX_DELETED);
     SlowAnswer slow = new SlowAnswer(exchange);
     Xml answer = Xml.of("DeleteResult");
     for (Map<String, String> object : wanted) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param values by name; without {@code =} they are empty
  */
 record Parameters(Map<String, String> values) {
-  private static final String OF_AWS = "x-amz-";
+  private static final String AWS_PREFIX = "x-amz-";
   private static final Parameters NONE = new Parameters(Map.of());
 
   /** Those that name an operation twice, or belong to a signature of version 2. */
@@ -49,7 +49,7 @@ record Parameters(Map<String, String> values) {
 
   /** Whether a parameter or a header field is one of {@code x-amz-…}. */
   static boolean isOfAws(String name) {
-    return name.regionMatches(true, 0, OF_AWS, 0, OF_AWS.length());
+    return name.regionMatches(true, 0, AWS_PREFIX, 0, AWS_PREFIX.length());
   }
 
   /**

@@ -46,7 +46,7 @@ record SignatureV4(
 
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";
   private static final String SERVICE = "/s3/aws4_request";
-  private static final Duration LONGEST = Duration.ofDays(7);
+  private static final Duration MAX_TTL = Duration.ofDays(7);
   private static final CharMatcher SPACE = CharMatcher.is(' ');
 
   /**
@@ -206,7 +206,7 @@ record SignatureV4(
     } catch (NumberFormatException e) {
       throw Signature.withoutTime();
     }
-    if (lifetime.isNegative() || lifetime.compareTo(LONGEST) > 0) {
+    if (lifetime.isNegative() || lifetime.compareTo(MAX_TTL) > 0) {
       throw new S3Error(
           403, "AuthorizationQueryParametersError", "A URL is valid for 7 days at most.");
     }

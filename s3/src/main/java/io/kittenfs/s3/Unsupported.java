@@ -54,7 +54,7 @@ final class Unsupported {
           "x-amz-write-offset-bytes");
 
   /** The parameters that a request may have if it changes something. */
-  private static final Set<String> OF_CHANGES =
+  private static final Set<String> WRITE_PARAMETERS =
       Set.of("acl", "delete", "partNumber", "uploadId", "uploads", "versionId", "versioning");
 
   private Unsupported() {}
@@ -80,7 +80,7 @@ final class Unsupported {
     boolean isDescription = Descriptions.areAskedFor(method, parameters, target);
     for (String name : parameters.values().keySet()) {
       if (UNKNOWN.contains(name)
-          || (isChange && !OF_CHANGES.contains(name) && !Parameters.isPlain(name))
+          || (isChange && !WRITE_PARAMETERS.contains(name) && !Parameters.isPlain(name))
           || (name.equals("acl") && !isDescription)) {
         throw S3Error.notImplemented("?" + name);
       }

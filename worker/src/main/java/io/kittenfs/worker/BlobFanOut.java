@@ -18,7 +18,7 @@ import java.util.function.LongPredicate;
  * included, has it. Used by one thread; the uploads run on others.
  */
 final class BlobFanOut {
-  private static final Duration LOOK = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final ReplicationLimits limits;
   private final long bytes;
@@ -108,7 +108,7 @@ final class BlobFanOut {
   /** Waits for a condition, which gets the time at which the wait began. */
   private void await(LongPredicate condition) throws InterruptedException {
     long start = scheduler.nanoTime();
-    while (!ended.await(scheduler, () -> condition.test(start), LOOK)) {
+    while (!ended.await(scheduler, () -> condition.test(start), POLL_INTERVAL)) {
       // The limits depend on the time, so they are checked again.
     }
   }

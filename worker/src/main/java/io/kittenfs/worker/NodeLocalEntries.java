@@ -17,8 +17,8 @@ import java.util.Optional;
 
 /** Lists, counts and deletes a worker's node-local keys. */
 final class NodeLocalEntries {
-  private static final int USUAL_LIMIT = 100;
-  private static final int LARGEST_LIMIT = 10_000;
+  private static final int DEFAULT_LIMIT = 100;
+  private static final int MAX_LIMIT = 10_000;
 
   private NodeLocalEntries() {}
 
@@ -46,7 +46,7 @@ final class NodeLocalEntries {
 
   /** The maximum number of keys that a request asks for. */
   static int limit(Exchange exchange) {
-    return exchange.query().number("limit", USUAL_LIMIT, 1, LARGEST_LIMIT);
+    return exchange.query().number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
   }
 
   /**

@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
  * default the worker's solo group; without a copy of that group they are a 503.
  */
 final class PeerRoutes {
-  private static final int LARGEST_PAGE = 1000;
-  private static final long LARGEST_PAGE_BYTES = 128 << 10;
+  private static final int MAX_PAGE = 1000;
+  private static final long MAX_PAGE_BYTES = 128 << 10;
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);
 
   private final KeysOfWorker keys;
@@ -191,7 +191,7 @@ final class PeerRoutes {
 
   private void list(Exchange exchange) throws IOException {
     ListQuery query = ListQuery.of(exchange);
-    int limit = Math.min(LARGEST_PAGE, query.limit(LARGEST_PAGE));
+    int limit = Math.min(MAX_PAGE, query.limit(MAX_PAGE));
     long bytes = pageBytes(exchange);
     StoreAccess copy = keys.copies().ofGroup(NamedIds.group(exchange));
     pages.run(
@@ -209,8 +209,8 @@ final class PeerRoutes {
         .header(KvProtocol.PAGE_BYTES)
         .filter(text -> text.matches("[0-9]{1,9}"))
         .map(Long::parseLong)
-        .filter(bytes -> bytes < LARGEST_PAGE_BYTES)
-        .orElse(LARGEST_PAGE_BYTES);
+        .filter(bytes -> bytes < MAX_PAGE_BYTES)
+        .orElse(MAX_PAGE_BYTES);
   }
 
   private void explain(Exchange exchange, Key key) throws IOException {

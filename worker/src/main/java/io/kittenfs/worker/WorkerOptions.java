@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 final class WorkerOptions {
   private static final long MIN_MOVE_RATE = 1000;
   private static final long MIN_LOG_KEPT = 16_000_000;
-  private static final int LARGEST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
   private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
   @Mixin private NodeOptions node = new NodeOptions();
@@ -133,8 +133,8 @@ final class WorkerOptions {
           "--move-rate",
           "must be at least 1kB, such as 64MB. To stop moves, use DELETE /rebalance.");
     }
-    if (raftPort < 0 || raftPort > LARGEST_PORT) {
-      throw node.wrong("--raft-port", "must be a number from 0 to " + LARGEST_PORT + ".");
+    if (raftPort < 0 || raftPort > MAX_PORT) {
+      throw node.wrong("--raft-port", "must be a number from 0 to " + MAX_PORT + ".");
     }
     if (logKept < MIN_LOG_KEPT) {
       throw node.wrong("--log-kept", "must be at least 16MB, such as 8GiB.");

@@ -39,14 +39,14 @@ class FilesBetweenMembersTest {
   /** More than a server reads of a body that it has refused. */
   private static final byte[] LARGE = new byte[3_000_000];
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration BRIEF = Duration.ofMillis(300);
 
   /** Members sync what they receive, and a disk may take long for that. */
-  private static final ReplicationLimits PATIENT = limits(PATIENCE, PATIENCE);
+  private static final ReplicationLimits PATIENT = limits(TIMEOUT, TIMEOUT);
 
   /** The same until a majority has the file; then it waits only briefly. */
-  private static final ReplicationLimits SHORT_REST = limits(PATIENCE, BRIEF);
+  private static final ReplicationLimits SHORT_REST = limits(TIMEOUT, BRIEF);
 
   private static final ReplicationLimits SHORT = limits(BRIEF, BRIEF);
 
@@ -58,7 +58,7 @@ class FilesBetweenMembersTest {
   private GroupMember other;
 
   private static ReplicationLimits limits(Duration silence, Duration restSilence) {
-    return new ReplicationLimits(PATIENCE, 1 << 20, silence, 1 << 30, PATIENCE, restSilence);
+    return new ReplicationLimits(TIMEOUT, 1 << 20, silence, 1 << 30, TIMEOUT, restSilence);
   }
 
   @BeforeEach
@@ -271,7 +271,7 @@ class FilesBetweenMembersTest {
     assertThat(peers(one.address()).commandsAtLeader().join())
         .isEqualTo(one.store.acknowledgedCommands())
         .isPositive();
-    assertThat(peers(nobody()).commandsAtLeader()).failsWithin(PATIENCE);
+    assertThat(peers(nobody()).commandsAtLeader()).failsWithin(TIMEOUT);
     assertThat(peers().commandsAtLeader()).isCompletedExceptionally();
   }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Starts and stops the nodes of one home, each as a process that outlives this one. */
 public final class Background {
-  static final Duration LOOK = Duration.ofMillis(50);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private static final Pattern PID_FILE = Pattern.compile("(master|worker)-([0-9]{1,5})\\.pid");
   private static final int LAST_LINES = 20;
@@ -200,7 +200,7 @@ public final class Background {
             "The %s was not ready after %d seconds.%s"
                 .formatted(node, timeout.toSeconds(), lastLines(node)));
       }
-      Uninterruptibles.sleepUninterruptibly(LOOK);
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
     // Another program may have taken the port in between and be the one that answers.
     if (isGone(node)) {
@@ -226,7 +226,7 @@ public final class Background {
     if (node.process().isPresent()) {
       return false;
     }
-    Uninterruptibles.sleepUninterruptibly(LOOK);
+    Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     return node.process().isEmpty();
   }
 
@@ -323,7 +323,7 @@ public final class Background {
   private boolean hasEnded(BackgroundNode node) throws IOException {
     Stopwatch waited = Stopwatch.createStarted();
     while (node.process().isPresent() && waited.elapsed().compareTo(timeout) < 0) {
-      Uninterruptibles.sleepUninterruptibly(LOOK);
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
     return node.process().isEmpty();
   }

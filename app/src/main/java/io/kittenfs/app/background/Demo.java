@@ -53,7 +53,7 @@ public final class Demo implements Callable<Integer> {
   private static final int PORTS = 1 + COPIES + 1;
 
   private static final String PAGE = "/demo";
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** How long a killed worker is away: longer than the election of another leader. */
   private static final Duration AWAY = Duration.ofSeconds(5);
@@ -73,7 +73,7 @@ public final class Demo implements Callable<Integer> {
     Path directory = Files.createTempDirectory("kittenfs-demo-").toRealPath();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(directory), "shutdown"));
     PrintWriter out = command.commandLine().getOut();
-    Background background = new Background(new Home(directory), PATIENCE, environment, out);
+    Background background = new Background(new Home(directory), TIMEOUT, environment, out);
     int base = freePorts(background);
     String master = background.url(base);
     List<BackgroundNode> workers =

@@ -19,7 +19,7 @@ import okhttp3.HttpUrl;
 /** The workers that run in the background on this machine, and their master. */
 final class LocalCluster {
   /** Number of workers that start at the same time: more would only slow each other down. */
-  private static final int AT_ONCE = 8;
+  private static final int PARALLELISM = 8;
 
   private static final Duration REPORT = Duration.ofSeconds(2);
 
@@ -70,9 +70,9 @@ final class LocalCluster {
         cluster.ask("GET", cluster.url("/add_worker").addQueryParameter("url", url));
       }
     }
-    for (int number = 0; number < nodes.size() + AT_ONCE; number++) {
-      if (number >= AT_ONCE) {
-        background.awaitReady(nodes.get(number - AT_ONCE), true);
+    for (int number = 0; number < nodes.size() + PARALLELISM; number++) {
+      if (number >= PARALLELISM) {
+        background.awaitReady(nodes.get(number - PARALLELISM), true);
       }
       if (number < nodes.size()) {
         background.launch(nodes.get(number), flag);
@@ -113,7 +113,7 @@ final class LocalCluster {
                 "waiting, %d of at most %d seconds: %s%n",
                 elapsed.toSeconds(), timeout.toSeconds(), problem.get());
       }
-      Uninterruptibles.sleepUninterruptibly(Background.LOOK);
+      Uninterruptibles.sleepUninterruptibly(Background.POLL_INTERVAL);
     }
     background.out().println("All keys can be read and written: /kv is ready on all nodes.");
   }

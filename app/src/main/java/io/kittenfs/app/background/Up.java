@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class Up implements Callable<Integer> {
-  private static final int USUAL_BASE = 3000;
-  private static final int USUAL_WORKERS = 3;
-  private static final int MOST_WORKERS = 100;
+  private static final int DEFAULT_BASE = 3000;
+  private static final int DEFAULT_WORKERS = 3;
+  private static final int MAX_WORKERS = 100;
 
   @Parameters(
       arity = "0..1",
@@ -80,7 +80,7 @@ public final class Up implements Callable<Integer> {
     check();
     Background background = options.background(environment);
     boolean isNew = background.home().isNew();
-    List<Integer> ports = ports(workers == null ? USUAL_WORKERS : workers);
+    List<Integer> ports = ports(workers == null ? DEFAULT_WORKERS : workers);
     BackgroundNode master = background.node("master", base);
     background.refuseTakenPort(master);
     if (workers != null || isNew) {
@@ -109,9 +109,9 @@ public final class Up implements Callable<Integer> {
   }
 
   private void check() {
-    int most = workers == null ? USUAL_WORKERS : workers;
-    if (most < 0 || most > MOST_WORKERS) {
-      throw wrong("The number of workers must be 0 to " + MOST_WORKERS + ", not " + most + ".");
+    int most = workers == null ? DEFAULT_WORKERS : workers;
+    if (most < 0 || most > MAX_WORKERS) {
+      throw wrong("The number of workers must be 0 to " + MAX_WORKERS + ", not " + most + ".");
     }
     if (base < 1 || base + most > 65_535) {
       throw wrong("The ports of the nodes must be from 1 to 65535, not " + base + " and up.");
@@ -163,7 +163,7 @@ public final class Up implements Callable<Integer> {
       out.println("With curl:");
       curl += " -u 'me:TOKEN'";
     }
-    if (base != USUAL_BASE && !Files.exists(home.secret())) {
+    if (base != DEFAULT_BASE && !Files.exists(home.secret())) {
       out.printf("The kittenfs command finds it with: export KITTEN_URL=%s%n", url);
     }
     out.printf("  %s -T cat.jpg %s/kv/photos/cat.jpg   stores a file%n", curl, url);

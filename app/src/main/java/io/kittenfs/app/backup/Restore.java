@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "Other keys in the cluster do not change."
     })
 public final class Restore extends ClientCommand {
-  private static final int AT_ONCE = 8;
+  private static final int PARALLELISM = 8;
 
   @Parameters(
       arity = "1..*",
@@ -140,8 +140,8 @@ public final class Restore extends ClientCommand {
 
   private void restore(RemoteKeys keys, List<Archive> chain, FailureLog failures)
       throws IOException {
-    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
-    Semaphore room = new Semaphore(2 * AT_ONCE);
+    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
+    Semaphore room = new Semaphore(2 * PARALLELISM);
     try {
       visit(
           chain,

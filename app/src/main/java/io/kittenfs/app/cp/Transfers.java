@@ -16,7 +16,7 @@ import picocli.CommandLine.Help.Ansi;
 
 /** Copies files in parallel and shows the progress. For a single use. */
 final class Transfers {
-  private static final int AT_ONCE = 8;
+  private static final int PARALLELISM = 8;
 
   private final PrintWriter messages;
   private final AtomicInteger copied = new AtomicInteger();
@@ -43,7 +43,7 @@ final class Transfers {
   /** Runs all transfers, even if some fail, and returns the exit code. */
   int run(List<? extends Transfer> transfers) {
     long bytes = transfers.stream().mapToLong(Transfer::size).sum();
-    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
     try (ProgressBar progress = progress(bytes)) {
       for (Transfer transfer : transfers) {
         Future<?> unused = threads.submit(() -> run(transfer, progress));

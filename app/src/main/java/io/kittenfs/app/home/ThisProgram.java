@@ -22,7 +22,7 @@ public final class ThisProgram {
   private static final String ARCHIVE_OF_CLASSES =
       "-XX:(SharedArchiveFile|AOTCache)=.*|-Xshare:auto|-Xlog:(cds|aot).*";
 
-  private static final Set<String> OF_EVERY_JAVA = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+  private static final Set<String> JVM_VARIABLES = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
 
   private ThisProgram() {}
 
@@ -81,7 +81,7 @@ public final class ThisProgram {
     line.addAll(Arrays.asList(arguments));
     ProcessBuilder builder = new ProcessBuilder(line);
     // They are among the options of this Java already.
-    builder.environment().keySet().removeAll(OF_EVERY_JAVA);
+    builder.environment().keySet().removeAll(JVM_VARIABLES);
     return builder;
   }
 

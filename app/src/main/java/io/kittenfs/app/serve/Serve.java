@@ -58,7 +58,7 @@ public final class Serve implements Callable<Integer> {
   private static final String SECRET = "KITTEN_CLUSTER_SECRET";
 
   /** Variables of a single node, which cannot apply to all nodes of this process. */
-  private static final List<String> OF_ONE_NODE =
+  private static final List<String> SINGLE_NODE_VARIABLES =
       List.of(
           "KITTEN_PORT",
           "KITTEN_DATA",
@@ -68,11 +68,11 @@ public final class Serve implements Callable<Integer> {
           SECRET);
 
   /** Variables with which users configure the protection themselves. */
-  private static final List<String> OF_PROTECTION =
+  private static final List<String> PROTECTION_VARIABLES =
       List.of("KITTEN_INSECURE", "KITTEN_CLUSTER_SECRET_FILE", "KITTEN_TLS_CERT");
 
   private static final Set<String> THIS_MACHINE = Set.of("127.0.0.1", "::1", "localhost");
-  private static final Duration LOOK = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   @Parameters(
       arity = "0..1",
@@ -109,7 +109,7 @@ public final class Serve implements Callable<Integer> {
   public Serve(Map<String, String> environment) {
     this.nodes = new HashMap<>(environment);
     this.secret = Optional.ofNullable(environment.get(SECRET)).map(String::strip);
-    OF_ONE_NODE.forEach(nodes::remove);
+    SINGLE_NODE_VARIABLES.forEach(nodes::remove);
   }
 
   @Override
@@ -143,7 +143,7 @@ public final class Serve implements Callable<Integer> {
       startWorker(worker, flags, url, running, end);
     }
     while (!master.isReady() && !end.isDone()) {
-      Uninterruptibles.sleepUninterruptibly(LOOK);
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
     out().printf("KittenFS is ready: %s/%n", url);
     out()
@@ -192,7 +192,7 @@ public final class Serve implements Callable<Integer> {
     boolean joinsOpen = other.isPresent() && Files.exists(home.secret());
     boolean isOpen = host == null ? joinsOpen : !THIS_MACHINE.contains(host);
     if (!isOpen
-        || OF_PROTECTION.stream()
+        || PROTECTION_VARIABLES.stream()
             .anyMatch(name -> EnvironmentDefaults.read(nodes, name).isPresent())) {
       return NodeFlags.plain(home, host == null ? "127.0.0.1" : host);
     }

@@ -51,13 +51,13 @@ public record RepresentationFields(Map<String, String> values) {
           METADATA,
           MD5);
 
-  private static final int FIELD_BYTES_MAX = 1024;
+  private static final int MAX_FIELD_BYTES = 1024;
 
   /** That of {@link #METADATA}: what S3 allows, percent-encoded in part. */
-  private static final int METADATA_BYTES_MAX = 3072;
+  private static final int MAX_METADATA_BYTES = 3072;
 
   /** The fields must fit into a record, and into the headers of a response to GET. */
-  private static final int ALL_BYTES_MAX = 4096;
+  private static final int MAX_TOTAL_BYTES = 4096;
 
   private static final CharMatcher VISIBLE = CharMatcher.inRange(' ', '~').or(CharMatcher.is('\t'));
 
@@ -92,11 +92,11 @@ public record RepresentationFields(Map<String, String> values) {
   public static RepresentationFields checked(Map<String, String> sent) {
     RepresentationFields fields = new RepresentationFields(sent);
     fields.values.forEach(RepresentationFields::check);
-    if (fields.size() > ALL_BYTES_MAX) {
+    if (fields.size() > MAX_TOTAL_BYTES) {
       throw invalid(
           String.join(", ", fields.values.keySet())
               + " together are longer than "
-              + ALL_BYTES_MAX
+              + MAX_TOTAL_BYTES
               + " bytes. Send shorter ones; nothing was stored.");
     }
     return fields;
@@ -122,7 +122,7 @@ public record RepresentationFields(Map<String, String> values) {
               + " has a byte that is not a visible ASCII character, space or tab. In a file name,"
               + " write it as filename*=UTF-8''%C3%A9; nothing was stored.");
     }
-    int most = name.equals(METADATA) ? METADATA_BYTES_MAX : FIELD_BYTES_MAX;
+    int most = name.equals(METADATA) ? MAX_METADATA_BYTES : MAX_FIELD_BYTES;
     if (value.length() > most) {
       throw invalid(
           "The "

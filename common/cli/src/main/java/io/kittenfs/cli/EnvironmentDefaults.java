@@ -23,7 +23,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
    * Variables that are read by others in the same environment: the other kind of node, scripts,
    * containers and commands.
    */
-  private static final Set<String> OF_OTHERS =
+  private static final Set<String> OTHER_VARIABLES =
       Set.of(
           "KITTEN_AUTO_REBALANCE",
           "KITTEN_BASE_PORT",
@@ -91,7 +91,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
    * @param flags of this command, such as {@code --port}
    */
   public List<String> warnings(Collection<String> flags) {
-    Set<String> known = new TreeSet<>(OF_OTHERS);
+    Set<String> known = new TreeSet<>(OTHER_VARIABLES);
     flags.forEach(flag -> known.add(variable(flag)));
     return environment.entrySet().stream()
         .filter(entry -> entry.getKey().startsWith(PREFIX) && !entry.getValue().isEmpty())

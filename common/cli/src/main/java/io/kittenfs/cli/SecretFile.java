@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** Reads the file with a cluster's secret. Refuses one that other users of the machine may read. */
 final class SecretFile {
-  private static final Set<PosixFilePermission> OF_OWNER =
+  private static final Set<PosixFilePermission> OWNER_PERMISSIONS =
       EnumSet.of(
           PosixFilePermission.OWNER_READ,
           PosixFilePermission.OWNER_WRITE,
@@ -47,7 +47,8 @@ final class SecretFile {
   private static void requirePrivate(Path file) throws IOException {
     Optional<PosixFileAttributeView> rights =
         Optional.ofNullable(Files.getFileAttributeView(file, PosixFileAttributeView.class));
-    if (rights.isPresent() && !OF_OWNER.containsAll(rights.get().readAttributes().permissions())) {
+    if (rights.isPresent()
+        && !OWNER_PERMISSIONS.containsAll(rights.get().readAttributes().permissions())) {
       throw invalid("Other users of this machine may read it. Run chmod 600 " + file);
     }
   }

@@ -8,7 +8,7 @@ import java.time.Duration;
 /** Limits how long something is tried again, with random pauses that grow. Used by one thread. */
 final class Backoff {
   private static final long FIRST_PAUSE_MILLIS = 5;
-  private static final long LONGEST_PAUSE_MILLIS = 100;
+  private static final long MAX_PAUSE_MILLIS = 100;
 
   private final Jitter jitter;
   private final Scheduler scheduler;
@@ -34,7 +34,7 @@ final class Backoff {
 
   /** Whether the pauses have reached their full length: by then, waiting alone may not help. */
   boolean isLong() {
-    return pauseMillis == LONGEST_PAUSE_MILLIS;
+    return pauseMillis == MAX_PAUSE_MILLIS;
   }
 
   /** Waits for something. */
@@ -70,7 +70,7 @@ final class Backoff {
   /** How long to wait now; the next time about twice as long. */
   Duration nextPause() {
     Duration pause = jitter.spread(Duration.ofMillis(pauseMillis));
-    pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+    pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
     return pause;
   }
 }

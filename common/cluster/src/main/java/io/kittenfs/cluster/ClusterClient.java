@@ -27,7 +27,7 @@ public final class ClusterClient {
   /** How long requests wait for moves to end, and for workers to restart. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Duration LOOK_DEADLINE = Duration.ofSeconds(2);
+  private static final Duration INSPECT_TIMEOUT = Duration.ofSeconds(2);
 
   private final KnownCluster known;
   private final OwnerClient calls;
@@ -175,7 +175,7 @@ public final class ClusterClient {
         .downSince(member.worker(), member.address())
         .map(since -> new WorkerDownException(member.text(), since))
         .map(CompletableFuture::<KeyReplica>failedFuture)
-        .orElseGet(() -> client.explain(member.address(), group, key, LOOK_DEADLINE));
+        .orElseGet(() -> client.explain(member.address(), group, key, INSPECT_TIMEOUT));
   }
 
   private static CompletableFuture<KeyReplica> inspect(LocalReplica handler, int worker) {

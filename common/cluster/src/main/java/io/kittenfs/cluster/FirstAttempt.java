@@ -130,7 +130,7 @@ final class FirstAttempt {
         isTaken = true;
         CompletableFuture<byte[]> refusal = new CompletableFuture<>();
         Content.Source.asByteArrayAsync(
-            body, OwnerClient.LONGEST_REFUSAL, Promise.Invocable.toPromise(refusal));
+            body, OwnerClient.MAX_PROBLEM_BYTES, Promise.Invocable.toPromise(refusal));
         Future<?> unused =
             refusal
                 .thenAccept(bytes -> learn(OwnerClient.refusal(status, bytes)))

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class KnownCluster {
   private static final Duration DEADLINE = Duration.ofSeconds(1);
   private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
-  private static final int ASKED_AT_MOST = 3;
+  private static final int MAX_NODES_ASKED = 3;
 
   private final MapCache maps;
   private final NodeClient client;
@@ -125,7 +125,7 @@ final class KnownCluster {
     jitter.shuffle(nodes);
     nodes.addAll(0, others);
     for (NodeAddress node :
-        nodes.subList(0, Math.min(nodes.size(), others.size() + ASKED_AT_MOST))) {
+        nodes.subList(0, Math.min(nodes.size(), others.size() + MAX_NODES_ASKED))) {
       if (hasNews(node)) {
         return;
       }

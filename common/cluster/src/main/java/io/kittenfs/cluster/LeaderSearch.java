@@ -17,7 +17,7 @@ final class LeaderSearch {
   /**
    * How long a search may pause: the request may itself wait for a silent member, or for a client.
    */
-  private static final long LONGEST_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** One search. Changed under the enclosing object's monitor. */
   private final class Search {
@@ -31,7 +31,7 @@ final class LeaderSearch {
     }
 
     long nanosUntilSilent() {
-      return lastRound + LONGEST_SILENCE_NANOS - scheduler.nanoTime();
+      return lastRound + MAX_SILENCE_NANOS - scheduler.nanoTime();
     }
   }
 

@@ -42,10 +42,10 @@ final class MembersInTurn {
     }
     return known.maps().members(group).stream()
         .filter(member -> !asked.contains(member.worker()))
-        .min(Comparator.comparing(this::reluctance));
+        .min(Comparator.comparing(this::rank));
   }
 
-  private Rank reluctance(GroupMember member) {
+  private Rank rank(GroupMember member) {
     if (known.isSilent(member.worker(), member.address())) {
       return Rank.SILENT;
     }

@@ -44,13 +44,13 @@ public final class OwnerClient {
   private static final long SLOW_COPYING = 16 << 20;
 
   /** The limit for the largest values: the owner may have crashed. */
-  private static final Duration LONGEST_SILENCE = Duration.ofHours(1);
+  private static final Duration MAX_SILENCE = Duration.ofHours(1);
 
   /** For values of unknown size. */
-  private static final Duration USUAL_SILENCE = Duration.ofMinutes(5);
+  private static final Duration DEFAULT_SILENCE = Duration.ofMinutes(5);
 
   /** The longest problem that is read, in bytes. */
-  static final int LONGEST_REFUSAL = 64 << 10;
+  static final int MAX_PROBLEM_BYTES = 64 << 10;
 
   private final NodeHttp http;
   private final Duration brief;
@@ -104,8 +104,9 @@ public final class OwnerClient {
   static Timeouts timeouts(KvRequest request) {
     if (request.expectContinue()) {
       long bytes = request.body().map(ReplayableBody::storedLength).orElse(0L);
-      Duration silence = bytes < 0 ? USUAL_SILENCE : LARGE_WRITE.plusSeconds(bytes / SLOW_COPYING);
-      return Timeouts.idle(silence.compareTo(LONGEST_SILENCE) < 0 ? silence : LONGEST_SILENCE);
+      Duration silence =
+          bytes < 0 ? DEFAULT_SILENCE : LARGE_WRITE.plusSeconds(bytes / SLOW_COPYING);
+      return Timeouts.idle(silence.compareTo(MAX_SILENCE) < 0 ? silence : MAX_SILENCE);
     }
     return request.reads() ? READ : WRITE;
   }
@@ -135,7 +136,7 @@ public final class OwnerClient {
     int status = response.status();
     if (status == MISDIRECTED_REQUEST || status == ErrorCode.UNAVAILABLE.status()) {
       try (response) {
-        return refusal(status, response.body().readNBytes(LONGEST_REFUSAL));
+        return refusal(status, response.body().readNBytes(MAX_PROBLEM_BYTES));
       }
     }
     if (status == ErrorCode.UNAUTHENTICATED.status()) {

@@ -34,7 +34,7 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) {
   static OwnerResponse read(NodeStream response) {
     byte[] body;
     try (response) {
-      body = response.body().readNBytes(OwnerClient.LONGEST_REFUSAL);
+      body = response.body().readNBytes(OwnerClient.MAX_PROBLEM_BYTES);
     } catch (IOException e) {
       body = new byte[0];
     }
@@ -46,7 +46,7 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) {
       int status, HttpFields fields, Content.Source content) {
     CompletableFuture<byte[]> body = new CompletableFuture<>();
     Content.Source.asByteArrayAsync(
-        content, OwnerClient.LONGEST_REFUSAL, Promise.Invocable.toPromise(body));
+        content, OwnerClient.MAX_PROBLEM_BYTES, Promise.Invocable.toPromise(body));
     return body.thenApply(bytes -> new OwnerResponse(status, fields, bytes));
   }
 

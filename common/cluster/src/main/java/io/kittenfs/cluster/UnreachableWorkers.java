@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
  * first answer ends that, whatever the master reports. Safe for use by many threads.
  */
 public final class UnreachableWorkers {
-  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
   private final InstantSource clock;
   private final IntFunction<Optional<Instant>> givenUp;
@@ -78,7 +78,7 @@ public final class UnreachableWorkers {
     Instant now = clock.instant();
     Instant last = looks.putIfAbsent(worker, now);
     return last == null
-        || (Duration.between(last, now).abs().compareTo(BETWEEN_LOOKS) >= 0
+        || (Duration.between(last, now).abs().compareTo(PROBE_INTERVAL) >= 0
             && looks.replace(worker, last, now));
   }
 

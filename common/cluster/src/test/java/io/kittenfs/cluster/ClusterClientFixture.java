@@ -48,7 +48,7 @@ abstract class ClusterClientFixture {
       new UnreachableWorkers(
           clock, index -> Optional.ofNullable(saidToBeDown.get(index)), Duration.ofSeconds(5));
 
-  final ClusterClient client = clientWith(GenerousWaits.PATIENCE);
+  final ClusterClient client = clientWith(GenerousWaits.TIMEOUT);
 
   /** For requests that wait in vain, and for longer than members take to elect a leader. */
   final ClusterClient lessPatient = clientWith(Duration.ofMillis(1500));
@@ -66,7 +66,7 @@ abstract class ClusterClientFixture {
   ClusterClient clientOf(LocalWorker worker) {
     LocalWorkers<LocalWorker> local = new LocalWorkers<>();
     local.add(worker);
-    return client(local, GenerousWaits.PATIENCE);
+    return client(local, GenerousWaits.TIMEOUT);
   }
 
   private ClusterClient client(LocalWorkers<?> local, Duration timeout) {

@@ -43,7 +43,7 @@ public final class JettyConnections implements Connections {
   private static final int CONNECTIONS_TO_ONE_NODE = 4096;
 
   /** Longer than any that a node accepts from a client, so that the recipient decides. */
-  private static final int LONGEST_HEAD = 32 << 10;
+  private static final int MAX_HEAD_BYTES = 32 << 10;
 
   private static final int WAITING_FOR_ONE_NODE = 1024;
   private static final long CONNECT_MILLIS = 1_000;
@@ -117,7 +117,7 @@ public final class JettyConnections implements Connections {
     client.setFollowRedirects(false);
     client.setUserAgentField(null);
     client.setDefaultRequestContentType(null);
-    client.setMaxRequestHeadersSize(LONGEST_HEAD);
+    client.setMaxRequestHeadersSize(MAX_HEAD_BYTES);
     client.setHttpCookieStore(new HttpCookieStore.Empty());
     client.setMaxRequestsQueuedPerDestination(WAITING_FOR_ONE_NODE);
     client.setConnectTimeout(CONNECT_MILLIS);

@@ -18,7 +18,7 @@ public final class Compactor {
   private static final long MAX_FIRST_LEVEL_BYTES = 16 << 20;
 
   /** Three write buffers of the native engine. From the fourth on, LevelDB merges them. */
-  private static final long USUAL_LEVEL_ZERO_BYTES = 100 << 20;
+  private static final long NORMAL_LEVEL_ZERO_BYTES = 100 << 20;
 
   private static final KeyRange NO_ROWS = new KeyRange(new byte[1], new byte[1]);
 
@@ -73,7 +73,7 @@ public final class Compactor {
    * Any thread may ask.
    */
   public long backlogBytes() {
-    return Math.max(0, database.ask(engine -> engine.levelBytes(0)) - USUAL_LEVEL_ZERO_BYTES);
+    return Math.max(0, database.ask(engine -> engine.levelBytes(0)) - NORMAL_LEVEL_ZERO_BYTES);
   }
 
   /** Merges the newest rows into the tables. Writes nothing if there are none. */

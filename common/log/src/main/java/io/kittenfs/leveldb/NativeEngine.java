@@ -25,7 +25,7 @@ final class NativeEngine implements Engine {
   private static final int MAPPED_TABLES = 1_000;
 
   /** Tables have 2 MB, and each open one that is not mapped takes 60 kB for its index. */
-  private static final int MOST_OPEN_TABLES = 4_000;
+  private static final int MAX_OPEN_TABLES = 4_000;
 
   private final int openTables;
   private final DBFactory factory;
@@ -73,7 +73,7 @@ final class NativeEngine implements Engine {
    * index: with a third of the tables closed, reads are several times slower.
    */
   static int openTables(OpenFiles files) {
-    return Math.min(MOST_OPEN_TABLES, Math.max(MAPPED_TABLES, files.perDatabase()));
+    return Math.min(MAX_OPEN_TABLES, Math.max(MAPPED_TABLES, files.perDatabase()));
   }
 
   private static void removeLeftovers(Path scratch) throws IOException {

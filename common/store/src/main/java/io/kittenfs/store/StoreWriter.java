@@ -44,7 +44,7 @@ import java.util.stream.IntStream;
 /** Writes, deletes and touches keys by submitting commands. Thread-safe. */
 final class StoreWriter {
   private static final Duration TTL_MIN = Duration.ofMillis(1);
-  private static final Duration TTL_MAX = Duration.ofDays(36_525);
+  private static final Duration MAX_TTL = Duration.ofDays(36_525);
 
   private final int slots;
   private final StoreView view;
@@ -205,7 +205,7 @@ final class StoreWriter {
   }
 
   private static void checkTtl(Duration ttl) {
-    if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
+    if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(MAX_TTL) > 0) {
       throw invalid("The time to live must be 1 ms to 100 years. Nothing was stored.");
     }
   }

@@ -50,7 +50,7 @@ class ReplicaEqualityTest {
   private static final int KINDS = 25;
 
   private static final int SNAPSHOTS = 10;
-  private static final int DELIVERIES_MAX = 5_000;
+  private static final int MAX_DELIVERIES = 5_000;
 
   @TempDir Path directory;
 
@@ -228,7 +228,7 @@ class ReplicaEqualityTest {
     int next = 1;
     int known = 0;
     for (int told = 0; next <= entries.size(); told++) {
-      assertThat(told).as("deliveries of %d entries", entries.size()).isLessThan(DELIVERIES_MAX);
+      assertThat(told).as("deliveries of %d entries", entries.size()).isLessThan(MAX_DELIVERIES);
       follower.apply(next, entries.get(next - 1));
       known = Math.max(known, next);
       next++;

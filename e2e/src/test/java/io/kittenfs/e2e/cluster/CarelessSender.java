@@ -1,5 +1,6 @@
 package io.kittenfs.e2e.cluster;
 
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class CarelessSender implements AutoCloseable {
   }
 
   /** Headers that the server writes itself, or that apply to a single connection. */
-  private static final Set<String> OF_ONE_CONNECTION =
+  private static final Set<String> CONNECTION_HEADERS =
       Set.of("connection", "content-length", "date", "transfer-encoding");
 
   private final HttpServer server;
@@ -115,7 +116,7 @@ public final class CarelessSender implements AutoCloseable {
 
   private static void answer(HttpExchange exchange, Response answer) throws IOException {
     for (String name : answer.headers().names()) {
-      if (!OF_ONE_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
+      if (!CONNECTION_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
         exchange.getResponseHeaders().put(name, answer.headers(name));
       }
     }

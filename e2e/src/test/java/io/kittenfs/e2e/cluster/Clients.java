@@ -31,8 +31,8 @@ public final class Clients implements AutoCloseable {
     void run(int number) throws Exception;
   }
 
-  private static final int USUAL_REST = 3;
-  private static final long LONGEST_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
+  private static final int DEFAULT_REST = 3;
+  private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
   private final int rest;
   private final List<Thread> threads = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class Clients implements AutoCloseable {
 
   /** Creates clients that pause three times as long as they work. */
   Clients() {
-    this(USUAL_REST);
+    this(DEFAULT_REST);
   }
 
   /**
@@ -82,7 +82,7 @@ public final class Clients implements AutoCloseable {
           while (!stopped) {
             long begin = System.nanoTime();
             task.run();
-            LockSupport.parkNanos(Math.min(rest * (System.nanoTime() - begin), LONGEST_REST_NANOS));
+            LockSupport.parkNanos(Math.min(rest * (System.nanoTime() - begin), MAX_REST_NANOS));
           }
         });
   }

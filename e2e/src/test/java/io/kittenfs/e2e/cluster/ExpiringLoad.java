@@ -20,7 +20,7 @@ final class ExpiringLoad {
   private static final int SLOTS = 4;
 
   /** Few enough that each key is read several times before it expires. */
-  private static final int MOST = 10;
+  private static final int MAX_KEYS = 10;
 
   private static final long SECONDS_TO_LIVE = 3;
   private static final long LIFE_NANOS = TimeUnit.SECONDS.toNanos(SECONDS_TO_LIVE);
@@ -53,7 +53,7 @@ final class ExpiringLoad {
 
   /** Stores another key unless there are enough, and reads one that was stored before. */
   void turn(List<String> nodes, Random random) {
-    if (stored.size() < MOST) {
+    if (stored.size() < MAX_KEYS) {
       put(nodes.get(random.nextInt(nodes.size())));
     }
     Stored one = stored.poll();

@@ -23,7 +23,7 @@ class PowerLossOfCopiesIT {
   private static final int CLIENTS = 8;
   private static final int WORKERS = 3;
   private static final int ROUNDS = Effort.share(20);
-  private static final int MOST_ROUNDS = 8;
+  private static final int MAX_ROUNDS = 8;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   @TempDir private Path directory;
@@ -41,7 +41,7 @@ class PowerLossOfCopiesIT {
       try (Clients clients = new Clients()) {
         requests.start(clients, CLIENTS, cluster::urls, seed);
         // More rounds if, by chance, no worker was writing when the power failed.
-        for (int round = 0; round < ROUNDS || (torn(cluster) < 2 && round < MOST_ROUNDS); round++) {
+        for (int round = 0; round < ROUNDS || (torn(cluster) < 2 && round < MAX_ROUNDS); round++) {
           int enough = requests.answered() + 500;
           clients.until("enough requests", TIMEOUT, () -> requests.answered() >= enough);
           loseThePower(cluster, 2 + round % 2);

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * most one node is down at any time, because it must be healthy before the next is killed.
  */
 final class RandomKills implements AutoCloseable {
-  private static final long LONGEST_PAUSE_MILLIS = 2_000;
+  private static final long MAX_PAUSE_MILLIS = 2_000;
   private static final int SOME = 5;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -53,7 +53,7 @@ final class RandomKills implements AutoCloseable {
   private void run() {
     try {
       while (!end.tryAcquire(
-          500 + random.nextInt((int) LONGEST_PAUSE_MILLIS - 500), TimeUnit.MILLISECONDS)) {
+          500 + random.nextInt((int) MAX_PAUSE_MILLIS - 500), TimeUnit.MILLISECONDS)) {
         List<Node> candidates = nodes.get();
         Node victim = candidates.get(random.nextInt(candidates.size()));
         victim.kill();

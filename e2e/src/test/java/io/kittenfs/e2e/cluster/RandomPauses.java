@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * frozen at any time.
  */
 final class RandomPauses implements AutoCloseable {
-  private static final int SHORTEST_MILLIS = 100;
+  private static final int MIN_MILLIS = 100;
 
   private final List<Node> nodes;
   private final Random random;
@@ -48,7 +48,7 @@ final class RandomPauses implements AutoCloseable {
         frozen.suspend();
         try {
           // Mostly long enough for an election, and sometimes just too short.
-          long millis = (long) SHORTEST_MILLIS + random.nextInt(longestMillis - SHORTEST_MILLIS);
+          long millis = (long) MIN_MILLIS + random.nextInt(longestMillis - MIN_MILLIS);
           Uninterruptibles.sleepUninterruptibly(millis, TimeUnit.MILLISECONDS);
         } finally {
           frozen.resume();

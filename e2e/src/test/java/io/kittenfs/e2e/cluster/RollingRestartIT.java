@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ratis")
 class RollingRestartIT {
   private static final int KEYS = 20;
-  private static final Duration AT_MOST = Duration.ofMinutes(2);
+  private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @TempDir private Path directory;
@@ -143,7 +143,7 @@ class RollingRestartIT {
 
   private void awaitMore() {
     int before = done.get();
-    await().atMost(AT_MOST).until(() -> done.get() > before + KEYS);
+    await().atMost(TIME_LIMIT).until(() -> done.get() > before + KEYS);
   }
 
   @Test
@@ -151,7 +151,7 @@ class RollingRestartIT {
     try (Cluster cluster = Cluster.startWithThreeCopies(directory, 3);
         NodeClient nodes = TestClients.of(Optional::empty);
         Clients clients = new Clients()) {
-      await().atMost(AT_MOST).until(() -> isAsBefore(cluster));
+      await().atMost(TIME_LIMIT).until(() -> isAsBefore(cluster));
       store(cluster.master());
       ClusterClient client = client(nodes, cluster.master());
       clients.repeat("a client that knows the cluster", () -> readAndWrite(client));
@@ -160,7 +160,7 @@ class RollingRestartIT {
         awaitMore();
         worker.stop();
         worker.start();
-        clients.until("all copies take part again", AT_MOST, () -> isAsBefore(cluster));
+        clients.until("all copies take part again", TIME_LIMIT, () -> isAsBefore(cluster));
       }
       awaitMore();
       over.set(true);

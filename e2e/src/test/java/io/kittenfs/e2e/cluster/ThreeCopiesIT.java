@@ -31,7 +31,7 @@ class ThreeCopiesIT {
   private static final int CLIENTS = 8;
   private static final int WORKERS = 3;
   private static final int FAULTS = Effort.share(20);
-  private static final int LONGEST_PAUSE_MILLIS = 2_000;
+  private static final int MAX_PAUSE_MILLIS = 2_000;
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -93,7 +93,7 @@ class ThreeCopiesIT {
       try (Clients clients = new Clients()) {
         requests.start(clients, CLIENTS, cluster::urls, seed);
         try (RandomPauses pauses =
-            new RandomPauses(cluster.workers(), seed, LONGEST_PAUSE_MILLIS).start()) {
+            new RandomPauses(cluster.workers(), seed, MAX_PAUSE_MILLIS).start()) {
           clients.until("some nodes were frozen", TIMEOUT, () -> pauses.pauses() >= FAULTS);
           pauses.stop();
         }

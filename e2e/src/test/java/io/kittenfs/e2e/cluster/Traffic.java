@@ -32,16 +32,16 @@ public final class Traffic implements AutoCloseable {
    * Shorter than an election, because a client that waits for a frozen node sees nothing of the
    * others.
    */
-  private static final Duration IMPATIENCE = Duration.ofMillis(400);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(400);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Maximum time until a request is answered after the last fault. */
   private static final Duration RECOVERY = Duration.ofMinutes(1);
 
   private final boolean sameClocks;
-  private final KeyClient impatient = new KeyClient(KeyRoutes.CLUSTER, IMPATIENCE);
-  private final KeyClient patient = new KeyClient(KeyRoutes.CLUSTER, PATIENCE);
+  private final KeyClient impatient = new KeyClient(KeyRoutes.CLUSTER, SHORT_TIMEOUT);
+  private final KeyClient patient = new KeyClient(KeyRoutes.CLUSTER, TIMEOUT);
   private final Tolerance tolerance = Tolerance.whileNodesDie();
   private final Clients clients = new Clients(1);
   private final RandomRequests requests;

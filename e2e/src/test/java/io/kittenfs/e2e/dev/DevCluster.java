@@ -71,8 +71,8 @@ public final class DevCluster implements AutoCloseable {
   /** So long that the archives of earlier releases still have their deleted values. */
   private static final Duration KEEP_DELETED = Duration.ofDays(3650);
 
-  private static final int USUAL_WORKERS = 3;
-  private static final int USUAL_PORT = 3000;
+  private static final int DEFAULT_WORKERS = 3;
+  private static final int DEFAULT_PORT = 3000;
 
   private final Path directory;
   private final InstantSource clock;
@@ -237,14 +237,14 @@ public final class DevCluster implements AutoCloseable {
    *     new one
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    int workers = arguments.length > 0 ? Integer.parseInt(arguments[0]) : USUAL_WORKERS;
+    int workers = arguments.length > 0 ? Integer.parseInt(arguments[0]) : DEFAULT_WORKERS;
     Path directory =
         arguments.length > 1
             ? Path.of(arguments[1]).toAbsolutePath()
             : Files.createTempDirectory("kittenfs-dev-");
     // A debugger may stop the start for a long time.
     Awaitility.setDefaultTimeout(Duration.ofDays(1));
-    DevCluster cluster = start(directory, workers, InstantSource.system(), portsFrom(USUAL_PORT));
+    DevCluster cluster = start(directory, workers, InstantSource.system(), portsFrom(DEFAULT_PORT));
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "shutdown"));
     System.out.println(cluster.welcome());
     new CountDownLatch(1).await();
@@ -292,7 +292,7 @@ public final class DevCluster implements AutoCloseable {
             TestEngine.choice(),
             Fsync.OFF,
             0,
-            MasterTimes.USUAL.withGrace(Duration.ZERO).withPause(PAUSE),
+            MasterTimes.DEFAULT.withGrace(Duration.ZERO).withPause(PAUSE),
             false,
             true,
             replaceAfter,

@@ -53,8 +53,7 @@ public final class OneProcess implements Closeable {
             "--master=" + master.url()),
         reason -> {});
     await().until(master::isReady);
-    map =
-        connections.map(NodeAddress.ofMaster(NodeUrl.parse(master.url())), GenerousWaits.PATIENCE);
+    map = connections.map(NodeAddress.ofMaster(NodeUrl.parse(master.url())), GenerousWaits.TIMEOUT);
   }
 
   /** Has the worker. */

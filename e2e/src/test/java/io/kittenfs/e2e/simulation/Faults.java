@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /** Causes random faults in a cluster, several at a time, and ends each after some seconds. */
 final class Faults {
-  private static final int MOST_WORKERS = 5;
+  private static final int MAX_WORKERS = 5;
   private static final Duration CONGESTION = Duration.ofSeconds(4);
 
   private final SimulatedCluster cluster;
@@ -209,7 +209,7 @@ final class Faults {
 
   private void join() {
     mayMasterBeEmpty = mayMasterBeEmpty && cluster.unrest().isPresent();
-    if (cluster.workers().size() < MOST_WORKERS && !mayMasterBeEmpty) {
+    if (cluster.workers().size() < MAX_WORKERS && !mayMasterBeEmpty) {
       happened.accept("joins");
       cluster.note(cluster.addWorker() + " joins");
     }

@@ -27,8 +27,8 @@ final class Scenario {
   static final int FIRST_GROUP = 65_536;
   static final String LARGE = "l".repeat(100_000);
 
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final Duration LOOK = Duration.ofMillis(250);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final SimulatedCluster cluster;
   private final SimulatedClient client;
@@ -140,11 +140,11 @@ final class Scenario {
   }
 
   void await(String what, BooleanSupplier condition) {
-    await(what, LOOK, condition);
+    await(what, POLL_INTERVAL, condition);
   }
 
   void await(String what, Duration interval, BooleanSupplier condition) {
-    long end = cluster.simulator().now() + PATIENCE.toNanos();
+    long end = cluster.simulator().now() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(cluster.simulator().now())
           .withFailMessage("Waited in vain for %s", what)

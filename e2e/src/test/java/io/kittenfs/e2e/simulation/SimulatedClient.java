@@ -29,7 +29,7 @@ import org.eclipse.jetty.client.BytesRequestContent;
 /** Sends the requests of users and operators. It runs on a host that never fails. */
 final class SimulatedClient implements KeySender {
   /** Longer than any node takes to give up on a small request. */
-  private static final Timeouts PATIENCE = Timeouts.within(Duration.ofSeconds(15));
+  private static final Timeouts TIMEOUT = Timeouts.within(Duration.ofSeconds(15));
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -66,7 +66,7 @@ final class SimulatedClient implements KeySender {
   private Answer sendOnce(String node, String key, Request request, int size) {
     org.eclipse.jetty.client.Request sent =
         request(NodeUrl.parse(node), "/kv/" + key, request, size);
-    try (NodeStream response = http.send(sent, PATIENCE)) {
+    try (NodeStream response = http.send(sent, TIMEOUT)) {
       return KeyProtocol.meaning(
           node,
           key,
@@ -151,7 +151,7 @@ final class SimulatedClient implements KeySender {
       String[] parts = header.split(": ", 2);
       request.headers(fields -> fields.put(parts[0], parts[1]));
     }
-    try (NodeStream response = http.send(request, PATIENCE)) {
+    try (NodeStream response = http.send(request, TIMEOUT)) {
       Reply reply =
           new Reply(
               response.status(),

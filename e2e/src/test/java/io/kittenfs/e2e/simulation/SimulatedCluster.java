@@ -30,7 +30,7 @@ final class SimulatedCluster {
   /** So short that members are replaced during faults. */
   private static final Duration REPLACE_AFTER = Duration.ofSeconds(12);
 
-  private static final Duration PATIENCE = Duration.ofMinutes(12);
+  private static final Duration TIMEOUT = Duration.ofMinutes(12);
 
   private final Simulator simulator;
   private final Path directory;
@@ -82,7 +82,7 @@ final class SimulatedCluster {
             EngineChoice.AUTO,
             Fsync.ALWAYS,
             0,
-            MasterTimes.USUAL,
+            MasterTimes.DEFAULT,
             false,
             true,
             REPLACE_AFTER,
@@ -207,7 +207,7 @@ final class SimulatedCluster {
 
   /** Waits until the master reports no {@link #unrest} for some seconds in a row. */
   void awaitRest() {
-    long end = simulator.now() + PATIENCE.toNanos();
+    long end = simulator.now() + TIMEOUT.toNanos();
     for (int calm = 0; calm < 3; ) {
       client.pause(Duration.ofSeconds(1));
       Optional<String> unrest = unrest();

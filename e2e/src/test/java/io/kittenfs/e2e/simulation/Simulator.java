@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  */
 final class Simulator {
   /** Real time after which a simulation that does not advance has failed. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Random random;
   private final Journal journal = new Journal(this::now);
@@ -233,7 +233,7 @@ final class Simulator {
 
   private void awaitOutcome() {
     Scheduler real = new SystemScheduler();
-    for (long seen = -1; !real.awaitUninterruptibly(outcome, PATIENCE); seen = count) {
+    for (long seen = -1; !real.awaitUninterruptibly(outcome, TIMEOUT); seen = count) {
       if (count == seen) {
         AssertionError stuck = new AssertionError("A task waits, but not through its scheduler");
         stuck.setStackTrace(running.getStackTrace());

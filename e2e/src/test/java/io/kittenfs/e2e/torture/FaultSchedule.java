@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 
 /** Causes faults one after the other, and records their times. Not thread-safe. */
 final class FaultSchedule {
-  private static final int SHORTEST_MILLIS = 300;
-  private static final int LONGEST_MILLIS = 4_000;
-  private static final int LONGEST_REST_MILLIS = 1_500;
+  private static final int MIN_MILLIS = 300;
+  private static final int MAX_MILLIS = 4_000;
+  private static final int MAX_REST_MILLIS = 1_500;
 
   private final History history;
   private final Random random;
@@ -59,7 +59,7 @@ final class FaultSchedule {
       List<Fault> next = faults.next();
       traffic.awaitAnswers(Round.RECOVERY);
       strike(next);
-      rest(random.nextInt(LONGEST_REST_MILLIS));
+      rest(random.nextInt(MAX_REST_MILLIS));
     }
     traffic.check();
   }
@@ -68,7 +68,7 @@ final class FaultSchedule {
     for (Fault fault : faults) {
       begin(fault);
     }
-    rest(SHORTEST_MILLIS + random.nextInt(LONGEST_MILLIS - SHORTEST_MILLIS));
+    rest(MIN_MILLIS + random.nextInt(MAX_MILLIS - MIN_MILLIS));
     for (Fault fault : faults) {
       end(fault);
     }

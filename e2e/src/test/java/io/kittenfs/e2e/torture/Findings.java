@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 /** The human-readable errors of a round. */
 final class Findings {
   /** With hundreds of errors, only some are shown in detail. */
-  private static final int MOST_IN_DETAIL = 8;
+  private static final int MAX_IN_DETAIL = 8;
 
-  private static final int MOST_CHARACTERS = 20_000;
+  private static final int MAX_CHARACTERS = 20_000;
 
   private static final String HOW_TO_READ =
       """
@@ -38,10 +38,10 @@ final class Findings {
   String html() {
     List<Violation> violations = round.violations();
     String drawn =
-        violations.stream().limit(MOST_IN_DETAIL).map(this::draw).collect(Collectors.joining());
+        violations.stream().limit(MAX_IN_DETAIL).map(this::draw).collect(Collectors.joining());
     String others =
         violations.stream()
-            .skip(MOST_IN_DETAIL)
+            .skip(MAX_IN_DETAIL)
             .map(it -> "<code>" + Text.escape(it.key()) + "</code>")
             .collect(Collectors.joining(", "));
     return (violations.isEmpty() ? "" : HOW_TO_READ)
@@ -88,8 +88,8 @@ final class Findings {
 
   private static String describe(List<String> problems) {
     return Stream.concat(
-            problems.stream().limit(MOST_IN_DETAIL),
-            problems.stream().skip(MOST_IN_DETAIL).map(Findings::headline))
+            problems.stream().limit(MAX_IN_DETAIL),
+            problems.stream().skip(MAX_IN_DETAIL).map(Findings::headline))
         .map(Findings::describe)
         .collect(Collectors.joining());
   }
@@ -103,7 +103,7 @@ final class Findings {
     return "<details><summary><h3>"
         + headline
         + "</h3></summary><pre>"
-        + Text.escape(Text.shorten(details, MOST_CHARACTERS))
+        + Text.escape(Text.shorten(details, MAX_CHARACTERS))
         + "</pre></details>\n";
   }
 }

@@ -20,7 +20,7 @@ final class HistoryDrawing {
   private static final int GAP = 10;
   private static final int STEP = 14;
   private static final int PADDING = 10;
-  private static final int LONGEST_TEXT = 60;
+  private static final int MAX_TEXT = 60;
 
   /** The start or the end of an operation. */
   private record Instant(long time, boolean isEnd, Operation operation) {
@@ -115,7 +115,7 @@ final class HistoryDrawing {
             (operation.end() - operation.start()) / 1e6,
             operation.via());
     return Stream.of(operation.request().toString(), "→ " + answer, time)
-        .map(it -> Text.shorten(it, LONGEST_TEXT))
+        .map(it -> Text.shorten(it, MAX_TEXT))
         .toList();
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** Short faults, chosen by a seed. Not thread-safe. */
 final class MomentaryFaults {
-  private static final int LARGEST_SKEW_SECONDS = 90;
+  private static final int MAX_SKEW_SECONDS = 90;
 
   /** Maximum wait for a new leader, because the chosen worker may be unable to take over. */
   private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -245,7 +245,7 @@ final class MomentaryFaults {
 
   private Fault setClock(Clocks clocks) {
     Node node = anyNode();
-    int seconds = random.nextInt(2 * LARGEST_SKEW_SECONDS) - LARGEST_SKEW_SECONDS;
+    int seconds = random.nextInt(2 * MAX_SKEW_SECONDS) - MAX_SKEW_SECONDS;
     return new Fault(
         String.format("clock %+d s", seconds),
         List.of(node),

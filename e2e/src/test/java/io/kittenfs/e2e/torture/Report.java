@@ -16,7 +16,7 @@ public final class Report {
    * Maximum size of the page. When it is exceeded, rounds without errors are added without
    * drawings.
    */
-  private static final long MOST_CHARACTERS = 4_000_000;
+  private static final long MAX_CHARACTERS = 4_000_000;
 
   private final Path file;
   private final String title;
@@ -35,7 +35,7 @@ public final class Report {
   /** Adds a round and rewrites the page. Does not keep the requests of the round. */
   public void add(RoundResult round) throws IOException {
     RoundSection section = RoundSection.of(rounds.size() + 1, round);
-    if (section.isGood() && characters + section.html().length() > MOST_CHARACTERS) {
+    if (section.isGood() && characters + section.html().length() > MAX_CHARACTERS) {
       section = section.withoutDrawing();
     }
     characters += section.html().length();

@@ -17,9 +17,9 @@ final class Timeline {
   private static final int HEIGHT_OF_COLUMNS = 40;
   private static final int HEIGHT_OF_LABEL = 18;
   private static final int GAP = 14;
-  private static final int MOST_COLUMNS = 300;
-  private static final int MOST_TICKS = 12;
-  private static final long SHORTEST_STEP = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final int MAX_COLUMNS = 300;
+  private static final int MAX_TICKS = 12;
+  private static final long MIN_STEP = TimeUnit.MILLISECONDS.toNanos(200);
   private static final int[] SECONDS_BETWEEN_TICKS = {1, 2, 5, 10, 20, 30, 60, 120, 300, 600};
 
   private final RoundResult round;
@@ -32,8 +32,8 @@ final class Timeline {
     this.round = round;
     long lastAnswer = round.operations().stream().mapToLong(Operation::end).max().orElse(0);
     long lastFault = round.incidents().stream().mapToLong(Incident::end).max().orElse(0);
-    this.duration = 1 + Math.max(SHORTEST_STEP, Math.max(lastAnswer, lastFault));
-    this.step = Math.max(SHORTEST_STEP, duration / MOST_COLUMNS);
+    this.duration = 1 + Math.max(MIN_STEP, Math.max(lastAnswer, lastFault));
+    this.step = Math.max(MIN_STEP, duration / MAX_COLUMNS);
     this.columns = new RequestColumns(round, step, (int) (duration / step) + 1);
   }
 
@@ -118,7 +118,7 @@ final class Timeline {
     int seconds = 0;
     for (int between : SECONDS_BETWEEN_TICKS) {
       seconds = between;
-      if (duration / TimeUnit.SECONDS.toNanos(between) <= MOST_TICKS) {
+      if (duration / TimeUnit.SECONDS.toNanos(between) <= MAX_TICKS) {
         break;
       }
     }

@@ -22,9 +22,9 @@ public final class Torture implements Callable<Integer> {
   private static final Duration FAULTS = Duration.ofSeconds(60);
 
   /** Minimum duration of the faults, below which it is not worth starting a cluster. */
-  private static final Duration SHORTEST = Duration.ofSeconds(15);
+  private static final Duration MIN_DURATION = Duration.ofSeconds(15);
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static final int WRONG = 3;
 
@@ -61,7 +61,7 @@ public final class Torture implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Awaitility.setDefaultTimeout(PATIENCE);
+    Awaitility.setDefaultTimeout(TIMEOUT);
     Awaitility.setDefaultPollDelay(Duration.ZERO);
     Files.createDirectories(directory);
     Means means = Means.find(ownNamespaces, directory);
@@ -72,7 +72,7 @@ public final class Torture implements Callable<Integer> {
     long end = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
     long left = Duration.ofMinutes(minutes).toNanos();
     for (long next = seed;
-        left > SHORTEST.toNanos() && !(untilWrong && !summary.recordSuccess());
+        left > MIN_DURATION.toNanos() && !(untilWrong && !summary.recordSuccess());
         next++) {
       Duration faults = Duration.ofNanos(Math.min(left, FAULTS.toNanos()));
       RoundResult result = play(next, faults, means, summary);

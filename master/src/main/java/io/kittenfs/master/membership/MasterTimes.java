@@ -15,7 +15,7 @@ import java.time.Duration;
 public record MasterTimes(
     Duration grace, Duration noNewWorker, Duration noNewMember, Duration pause) {
   /** The times of every master that is started from the command line. */
-  public static final MasterTimes USUAL =
+  public static final MasterTimes DEFAULT =
       new MasterTimes(
           Duration.ofSeconds(3),
           Duration.ofSeconds(1),
@@ -24,7 +24,7 @@ public record MasterTimes(
 
   /** The times of a master whose workers start together with it, so that it waits for no others. */
   public static final MasterTimes ONE_MACHINE =
-      new MasterTimes(USUAL.grace, Duration.ZERO, USUAL.noNewMember, Duration.ofMillis(50));
+      new MasterTimes(DEFAULT.grace, Duration.ZERO, DEFAULT.noNewMember, Duration.ofMillis(50));
 
   /** The same with another {@link #grace}. */
   public MasterTimes withGrace(Duration other) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StalledGroups {
   /** A change takes a few heartbeats, and a failed hand-over is repeated after ten seconds. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StalledGroups.class);
 
@@ -64,7 +64,7 @@ public final class StalledGroups {
     Stall stall =
         stalls.merge(
             group.id(), Stall.of(group, now), (known, next) -> known.isOf(group) ? known : next);
-    if (now.isBefore(stall.since().plus(PATIENCE))) {
+    if (now.isBefore(stall.since().plus(TIMEOUT))) {
       return Optional.empty();
     }
     stalls.remove(group.id());
@@ -72,7 +72,7 @@ public final class StalledGroups {
         "Group {} holds an election, because a change of its members has stalled for {} s."
             + " Planned: {}. Known: {}. Reported: {}",
         group.id(),
-        PATIENCE.toSeconds(),
+        TIMEOUT.toSeconds(),
         group.change(),
         group.configured(),
         group.members().stream()

@@ -19,13 +19,13 @@ record TokenRow(List<AccessToken> tokens) {
   static final TokenRow NONE = new TokenRow(List.of());
 
   /** The largest number of valid tokens. Limited because every worker gets all of them. */
-  static final int MOST = 1_000;
+  static final int MAX_TOKENS = 1_000;
 
   /**
    * The largest number including deleted tokens. Only programs that create one for each run reach
    * it.
    */
-  private static final int MOST_ROWS = 10 * MOST;
+  private static final int MAX_ROWS = 10 * MAX_TOKENS;
 
   /**
    * How long an expired token is kept, so that its owner learns that it expired, not that it is
@@ -54,17 +54,17 @@ record TokenRow(List<AccessToken> tokens) {
   TokenRow with(AccessToken token) {
     Map<String, AccessToken> all = byId();
     all.values().removeIf(old -> old.isExpired(token.createdAt().minus(KEPT)));
-    if (all.size() >= MOST_ROWS) {
+    if (all.size() >= MAX_ROWS) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "Too many tokens were deleted in the last three months. Reuse a token instead of creating"
               + " one for each use.");
     }
-    if (living(all.values(), token.createdAt()) >= MOST) {
+    if (living(all.values(), token.createdAt()) >= MAX_TOKENS) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "There are already "
-              + MOST
+              + MAX_TOKENS
               + " tokens, which is the limit. Delete one with DELETE /tokens/ID; GET /tokens lists"
               + " them.");
     }

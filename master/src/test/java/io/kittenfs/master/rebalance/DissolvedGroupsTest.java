@@ -77,7 +77,7 @@ class DissolvedGroupsTest {
     return NextStep.of(
         cluster.facts(),
         Optional.of(Duration.ofHours(1)),
-        new RebalanceRules(false, SlotTable.SLOTS, MasterTimes.USUAL));
+        new RebalanceRules(false, SlotTable.SLOTS, MasterTimes.DEFAULT));
   }
 
   private void plan(Move... moves) {

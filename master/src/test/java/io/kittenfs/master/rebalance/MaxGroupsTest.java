@@ -20,7 +20,7 @@ class MaxGroupsTest {
     return NextStep.of(
         cluster.facts(),
         Optional.of(Duration.ofHours(1)),
-        new RebalanceRules(true, maxGroups, MasterTimes.USUAL));
+        new RebalanceRules(true, maxGroups, MasterTimes.DEFAULT));
   }
 
   private static ClusterFactsFixture voters(int count) {

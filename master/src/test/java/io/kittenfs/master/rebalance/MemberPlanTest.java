@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 
 /** Workers join and leave replicated groups by these rules. */
 class MemberPlanTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final int SECOND = FIRST_GROUP + 1;
 
   private final ClusterFactsFixture cluster = ClusterFactsFixture.withThreeCopies();
 
   /** Workers that are down have been so since the epoch. */
-  private Instant now = Instant.EPOCH.plus(PATIENCE);
+  private Instant now = Instant.EPOCH.plus(TIMEOUT);
 
   private boolean automatic = true;
 
@@ -45,7 +45,7 @@ class MemberPlanTest {
   }
 
   private MemberPlan plan() {
-    return new MemberPlan(() -> now, PATIENCE, automatic);
+    return new MemberPlan(() -> now, TIMEOUT, automatic);
   }
 
   private List<MemberPlan.Step> steps() {
@@ -429,10 +429,10 @@ class MemberPlanTest {
   void aCopyThatDoesNotTakePartForLongIsReplaced() {
     spare();
     away(0, false);
-    now = Instant.EPOCH.plus(PATIENCE).minusSeconds(1);
+    now = Instant.EPOCH.plus(TIMEOUT).minusSeconds(1);
     assertThat(steps()).as("it may come back").isEmpty();
 
-    now = Instant.EPOCH.plus(PATIENCE);
+    now = Instant.EPOCH.plus(TIMEOUT);
     take();
     assertThat(change(1)).isEqualTo(replacing(0, 3));
     assertThat(change(0)).as("its copies of other groups take part").isNull();

@@ -30,14 +30,14 @@ class NextStepTest {
     return NextStep.of(
         cluster.facts(),
         Optional.of(Duration.ofHours(1)),
-        new RebalanceRules(automatic, SlotTable.SLOTS, MasterTimes.USUAL));
+        new RebalanceRules(automatic, SlotTable.SLOTS, MasterTimes.DEFAULT));
   }
 
   private NextStep after(Duration settledFor) {
     return NextStep.of(
         cluster.facts(),
         Optional.of(settledFor),
-        new RebalanceRules(true, SlotTable.SLOTS, MasterTimes.USUAL));
+        new RebalanceRules(true, SlotTable.SLOTS, MasterTimes.DEFAULT));
   }
 
   private static NextStep bootstrap(Integer... groups) {
@@ -68,7 +68,7 @@ class NextStepTest {
             NextStep.of(
                 cluster.facts(),
                 Optional.empty(),
-                new RebalanceRules(true, SlotTable.SLOTS, MasterTimes.USUAL)))
+                new RebalanceRules(true, SlotTable.SLOTS, MasterTimes.DEFAULT)))
         .isEqualTo(WAIT);
   }
 

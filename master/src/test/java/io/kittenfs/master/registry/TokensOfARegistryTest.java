@@ -101,7 +101,7 @@ class TokensOfARegistryTest {
             now.slots(),
             now.groups(),
             now.replicas(),
-            IntStream.range(1, TokenRow.MOST).mapToObj(number -> token(number)).toList());
+            IntStream.range(1, TokenRow.MAX_TOKENS).mapToObj(number -> token(number)).toList());
     worker.register(master);
     assertThatThrownBy(() -> master.apply(new CreateToken(token(-1)))).isInstanceOf(Refusal.class);
 

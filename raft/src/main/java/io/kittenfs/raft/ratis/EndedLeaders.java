@@ -31,7 +31,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   /**
    * The connections of a process may close before its port. Elections begin anyway after this time.
    */
-  private static final int LOOKS = 20;
+  private static final int MAX_POLLS = 20;
 
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int CONNECT_MILLIS = 200;
@@ -57,7 +57,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   /** A connection from another member has ended. */
   @Override
   public void transportTerminated(Attributes attributes) {
-    if (looksLeft.getAndSet(LOOKS) == 0) {
+    if (looksLeft.getAndSet(MAX_POLLS) == 0) {
       looks.wake();
     }
   }

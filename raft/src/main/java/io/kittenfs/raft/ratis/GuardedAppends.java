@@ -40,7 +40,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * </ul>
  */
 final class GuardedAppends implements ServerInterceptor {
-  private static final long LOOK_MILLIS = 1;
+  private static final long POLL_MILLIS = 1;
 
   private final Function<RaftGroupId, Optional<RaftLog>> logs;
   private final Map<RaftGroupIdProto, Object> turns = new ConcurrentHashMap<>();
@@ -148,7 +148,7 @@ final class GuardedAppends implements ServerInterceptor {
           || log.filter(it -> reply.getMatchIndex() <= it.getFlushIndex()).isPresent()) {
         send((A) reply);
       } else if (log.filter(RaftLog::isOpened).isPresent()) {
-        CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS)
+        CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS)
             .execute(() -> sendOnceOnDisk(reply, log));
       } else {
         refuse(reply.getServerReply().getCallId());

@@ -21,15 +21,15 @@ import org.apache.ratis.thirdparty.io.grpc.SynchronizationContext.ScheduledHandl
  */
 final class PeerNames extends NameResolverProvider {
   /** The longest delay before a failed connection is tried at a new address. */
-  private static final long LOOK_EVERY_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   /**
    * The number of checks after a connection failed: three minutes. gRPC tries again within two and
    * a half, and reports it if that fails, too.
    */
-  private static final int LOOKS = 720;
+  private static final int MAX_POLLS = 720;
 
-  private static final int USUAL_PRIORITY = 5;
+  private static final int DEFAULT_PRIORITY = 5;
 
   private final String scheme;
   private final PeerAddresses addresses;
@@ -55,7 +55,7 @@ final class PeerNames extends NameResolverProvider {
 
   @Override
   protected int priority() {
-    return USUAL_PRIORITY;
+    return DEFAULT_PRIORITY;
   }
 
   @Override
@@ -118,7 +118,7 @@ final class PeerNames extends NameResolverProvider {
             args.getSynchronizationContext()
                 .schedule(
                     this::poll,
-                    LOOK_EVERY_MILLIS,
+                    POLL_MILLIS,
                     TimeUnit.MILLISECONDS,
                     args.getScheduledExecutorService());
       }
@@ -152,7 +152,7 @@ final class PeerNames extends NameResolverProvider {
      */
     @Override
     public void refresh() {
-      looksLeft = LOOKS;
+      looksLeft = MAX_POLLS;
       poll();
     }
 

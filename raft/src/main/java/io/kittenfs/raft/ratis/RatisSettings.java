@@ -45,7 +45,7 @@ public record RatisSettings(
     private static final long MEBIBYTE = 1 << 20;
 
     /** The default: up to eight gibibytes are kept for members that are away. */
-    public static final Compaction USUAL = keeping(8192 * MEBIBYTE);
+    public static final Compaction DEFAULT = keeping(8192 * MEBIBYTE);
 
     /** Settings that keep this many bytes, with files that are small in comparison. */
     public static Compaction keeping(long keptBytes) {

@@ -48,7 +48,7 @@ class BrokenSenderTest {
             index ->
                 index == 0
                     ? new RatisSettings.Compaction(100_000, 200_000, Duration.ofHours(1), 400_000)
-                    : RatisSettings.Compaction.USUAL,
+                    : RatisSettings.Compaction.DEFAULT,
             index -> Members.ELECTION_TIMEOUT)) {
       members.create(group);
       members.lead(group, 0);

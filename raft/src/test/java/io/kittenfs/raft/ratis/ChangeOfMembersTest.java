@@ -46,7 +46,7 @@ class ChangeOfMembersTest {
   }
 
   private void start() throws IOException {
-    start(RatisSettings.Compaction.USUAL);
+    start(RatisSettings.Compaction.DEFAULT);
   }
 
   @AfterEach
@@ -172,7 +172,7 @@ class ChangeOfMembersTest {
     members =
         new Members(
             directory,
-            index -> RatisSettings.Compaction.USUAL,
+            index -> RatisSettings.Compaction.DEFAULT,
             index -> index == 0 ? Duration.ofMinutes(1) : Members.ELECTION_TIMEOUT);
     members.create(group);
     members.lead(group, 0);

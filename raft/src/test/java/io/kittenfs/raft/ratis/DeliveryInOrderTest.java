@@ -27,7 +27,7 @@ class DeliveryInOrderTest {
   void make() throws IOException {
     LogCompaction compaction =
         new LogCompaction(
-            RatisSettings.Compaction.USUAL,
+            RatisSettings.Compaction.DEFAULT,
             () -> false,
             new SegmentFiles(group),
             copy,

@@ -30,7 +30,7 @@ class EndedLeadersTest {
     members =
         new Members(
             directory,
-            index -> RatisSettings.Compaction.USUAL,
+            index -> RatisSettings.Compaction.DEFAULT,
             index -> index == 0 ? Members.ELECTION_TIMEOUT : Duration.ofHours(1));
     members.create(ONE);
     members.create(TWO);

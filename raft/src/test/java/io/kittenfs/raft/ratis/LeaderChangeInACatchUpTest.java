@@ -35,7 +35,7 @@ class LeaderChangeInACatchUpTest {
             index ->
                 index == 0
                     ? new RatisSettings.Compaction(100_000, 200_000, Duration.ofHours(1), 600_000)
-                    : RatisSettings.Compaction.USUAL,
+                    : RatisSettings.Compaction.DEFAULT,
             index -> Members.ELECTION_TIMEOUT);
     members.create(GROUP);
     members.commit(GROUP, "before");

@@ -84,7 +84,7 @@ final class Members implements Closeable {
   }
 
   Members(Path directory) throws IOException {
-    this(directory, RatisSettings.Compaction.USUAL);
+    this(directory, RatisSettings.Compaction.DEFAULT);
   }
 
   Members(Path directory, RatisSettings.Compaction compaction) throws IOException {
@@ -93,7 +93,7 @@ final class Members implements Closeable {
 
   /** All nodes have the same certificate. */
   Members(Path directory, NodeTls tls) throws IOException {
-    this(directory, index -> RatisSettings.Compaction.USUAL, index -> ELECTION_TIMEOUT, tls);
+    this(directory, index -> RatisSettings.Compaction.DEFAULT, index -> ELECTION_TIMEOUT, tls);
   }
 
   /**

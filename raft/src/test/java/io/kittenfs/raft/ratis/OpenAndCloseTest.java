@@ -56,7 +56,7 @@ class OpenAndCloseTest {
               PeerId.random(0, new Random(1)),
               Duration.ofSeconds(1),
               Duration.ofSeconds(2),
-              RatisSettings.Compaction.USUAL,
+              RatisSettings.Compaction.DEFAULT,
               new NodeTls(TlsFiles.NONE),
               () -> false);
       assertThatThrownBy(() -> new RatisNode(settings, peer -> null, new SystemScheduler()))

@@ -19,7 +19,7 @@ import java.util.function.IntPredicate;
  * for many threads.
  */
 final class MoveMeter {
-  private static final int LARGEST_CHUNK_BYTES = 8 << 10;
+  private static final int MAX_CHUNK_BYTES = 8 << 10;
 
   private final RateLimiter limiter;
   private final int chunkBytes;
@@ -39,7 +39,7 @@ final class MoveMeter {
   MoveMeter(long bytesPerSecond, IntPredicate running) {
     this.running = running;
     // At most what may pass in a tenth of a second: a move that should end waits for it.
-    this.chunkBytes = (int) Math.max(1, Math.min(LARGEST_CHUNK_BYTES, bytesPerSecond / 10));
+    this.chunkBytes = (int) Math.max(1, Math.min(MAX_CHUNK_BYTES, bytesPerSecond / 10));
     this.limiter = RateLimiter.create((double) bytesPerSecond);
   }
 

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 final class SlotMove {
   /** The longest time in which writes wait; a move that needs longer is given up. */
-  private static final Duration FREEZE_MAX = Duration.ofSeconds(5);
+  private static final Duration MAX_FREEZE = Duration.ofSeconds(5);
 
   /** With fewer changes outstanding than this the slot is frozen and the last ones are sent. */
   private static final int FEW_CHANGES = 64;
@@ -150,7 +150,7 @@ final class SlotMove {
     slots.outgoing().freeze(arrival);
     observer.reached(MoveStep.FROZEN, slot);
     try (StoreExport export = slots.outgoing().export(arrival)) {
-      SlotDigest theirs = destination.receiveLast(arrival, changes(export), FREEZE_MAX);
+      SlotDigest theirs = destination.receiveLast(arrival, changes(export), MAX_FREEZE);
       if (sent.more()) {
         throw new KittenException(
             ErrorCode.UNAVAILABLE,

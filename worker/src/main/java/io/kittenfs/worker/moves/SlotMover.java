@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class SlotMover implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotMover.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final int SLOTS_AT_ONCE = 4;
+  private static final int SLOTS_PER_BATCH = 4;
   private static final Duration HAND_OVER_RETRY = Duration.ofMillis(250);
 
   /** Short, because this worker may begin to lead a group at any time. */
@@ -62,7 +62,7 @@ public final class SlotMover implements Closeable {
   private final MoveQueue orders = new MoveQueue();
 
   /** One for each move that may begin. */
-  private final Semaphore places = new Semaphore(SLOTS_AT_ONCE);
+  private final Semaphore places = new Semaphore(SLOTS_PER_BATCH);
 
   private final Signal placeFreed = new Signal();
 
@@ -296,6 +296,6 @@ public final class SlotMover implements Closeable {
     starter.close();
     groups.cancelAll();
     handOver.close();
-    placeFreed.awaitUninterruptibly(scheduler, () -> places.availablePermits() == SLOTS_AT_ONCE);
+    placeFreed.awaitUninterruptibly(scheduler, () -> places.availablePermits() == SLOTS_PER_BATCH);
   }
 }

@@ -20,7 +20,7 @@ public final class WorkerClock implements InstantSource {
   private static final Logger LOGGER = LoggerFactory.getLogger(WorkerClock.class);
 
   /** In milliseconds. The time at which a reply was made is uncertain by half of its round trip. */
-  private static final long LONGEST_ROUND_TRIP = 500;
+  private static final long MAX_ROUND_TRIP = 500;
 
   private final InstantSource wall;
   private final LongSupplier nanoTime;
@@ -64,7 +64,7 @@ public final class WorkerClock implements InstantSource {
    */
   void learn(HeartbeatReply.Clock told, long sent) {
     long roundTrip = steadyMillis() - sent;
-    if (told == null || roundTrip > LONGEST_ROUND_TRIP) {
+    if (told == null || roundTrip > MAX_ROUND_TRIP) {
       return;
     }
     long master = told.steadyMs() - (sent + roundTrip / 2);

@@ -17,10 +17,10 @@ import org.eclipse.jetty.http.MimeTypes;
  * pass through this stream. Used by one thread.
  */
 final class GuessedType extends FilterOutputStream {
-  private static final int LOOKED_AT = 512;
+  private static final int SNIFFED_BYTES = 512;
   private static final String UTF_8 = "; charset=utf-8";
 
-  private final ByteBuffer first = ByteBuffer.allocate(LOOKED_AT);
+  private final ByteBuffer first = ByteBuffer.allocate(SNIFFED_BYTES);
 
   GuessedType(OutputStream value) {
     super(value);
@@ -55,7 +55,7 @@ final class GuessedType extends FilterOutputStream {
   /** Whether the first bytes are UTF-8 text. */
   private boolean isText() {
     CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-    CharBuffer text = CharBuffer.allocate(LOOKED_AT);
+    CharBuffer text = CharBuffer.allocate(SNIFFED_BYTES);
     // More may follow, so an incomplete character at the end is no error.
     boolean isUtf8 = !decoder.decode(first.duplicate().flip(), text, false).isError();
     return isUtf8 && text.flip().chars().noneMatch(GuessedType::isBinary);

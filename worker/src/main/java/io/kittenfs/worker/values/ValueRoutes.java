@@ -33,7 +33,7 @@ import java.util.concurrent.CompletionException;
 /** Answers requests about the values of one store. Safe for use by many threads. */
 public final class ValueRoutes implements Values {
   /** The longest list of parts, in bytes: ten thousand of the longest keys that S3 gives them. */
-  private static final int LONGEST_LIST = 4 << 20;
+  private static final int MAX_LIST_BYTES = 4 << 20;
 
   private final StoreAccess stores;
   private final BodyRules bodies;
@@ -74,7 +74,7 @@ public final class ValueRoutes implements Values {
     List<ValuePart> parts =
         List.of(
             JsonBodies.read(
-                exchange, ValuePart[].class, LONGEST_LIST, "Send a list of parts with ETags."));
+                exchange, ValuePart[].class, MAX_LIST_BYTES, "Send a list of parts with ETags."));
     KvResponses.written(exchange, key, keys.join(key, head, parts));
   }
 

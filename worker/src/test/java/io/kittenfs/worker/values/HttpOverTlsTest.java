@@ -81,7 +81,7 @@ class HttpOverTlsTest {
 
   private static void await(CountDownLatch latch) {
     try {
-      assertThat(latch.await(GenerousWaits.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(latch.await(GenerousWaits.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
@@ -188,7 +188,7 @@ class HttpOverTlsTest {
         .sslSocketFactory(trusting.sslSocketFactory(), trusting.trustManager())
         .protocols(
             protocol == Protocol.HTTP_2 ? List.of(protocol, Protocol.HTTP_1_1) : List.of(protocol))
-        .readTimeout(GenerousWaits.PATIENCE)
+        .readTimeout(GenerousWaits.TIMEOUT)
         .build();
   }
 

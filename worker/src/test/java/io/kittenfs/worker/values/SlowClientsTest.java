@@ -54,7 +54,7 @@ class SlowClientsTest {
     Socket client = new Socket();
     clients.add(client);
     client.setReceiveBufferSize(8 << 10);
-    client.setSoTimeout((int) GenerousWaits.PATIENCE.toMillis());
+    client.setSoTimeout((int) GenerousWaits.TIMEOUT.toMillis());
     client.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.service().port()));
     send(client, head.replace("\n", "\r\n"));
     return client;

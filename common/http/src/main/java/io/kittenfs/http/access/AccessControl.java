@@ -27,7 +27,7 @@ public final class AccessControl {
   private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
   private static final Set<String> READING = Set.of("GET", "HEAD");
   private static final String DRY_RUN = "dry_run";
-  private static final int LONGEST_TARGET = 200;
+  private static final int MAX_TARGET_LENGTH = 200;
 
   /** Null without a secret. */
   private final Callers callers;
@@ -266,6 +266,6 @@ public final class AccessControl {
   private static String target(Exchange exchange) {
     String query = exchange.query().raw();
     String target = exchange.rawPath() + (query.isEmpty() ? "" : "?" + query);
-    return LogText.visible(target.substring(0, Math.min(LONGEST_TARGET, target.length())));
+    return LogText.visible(target.substring(0, Math.min(MAX_TARGET_LENGTH, target.length())));
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * use by many threads.
  */
 final class SignedUrls {
-  private static final Duration LONGEST = Duration.ofDays(90);
+  private static final Duration MAX_TTL = Duration.ofDays(90);
 
   /** How far the clock of the signer may be ahead. */
   private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
@@ -37,10 +37,10 @@ final class SignedUrls {
    * @throws KittenException INVALID_REQUEST when the time is zero or too long
    */
   UrlSignature sign(AccessToken token, String method, String key, Duration ttl) {
-    if (ttl.isZero() || ttl.compareTo(LONGEST) > 0) {
+    if (ttl.isZero() || ttl.compareTo(MAX_TTL) > 0) {
       throw invalid(
           "The ttl of a signed URL must be a time such as 1h or 7d, and at most "
-              + LONGEST.toDays()
+              + MAX_TTL.toDays()
               + "d.");
     }
     return UrlSignature.make(token, method, key, end(token, clock.instant().plus(ttl)));
@@ -84,12 +84,12 @@ final class SignedUrls {
       throw refused(
           "This URL expired at " + end + ". Ask the person who gave it to you for another.");
     }
-    if (signature.end().isAfter(now.plus(LONGEST).plus(CLOCKS_APART))) {
+    if (signature.end().isAfter(now.plus(MAX_TTL).plus(CLOCKS_APART))) {
       throw refused(
           "This URL was signed until "
               + signature.end()
               + ", but at most "
-              + LONGEST.toDays()
+              + MAX_TTL.toDays()
               + " days are allowed.");
     }
     return Caller.of(signer);

@@ -13,7 +13,7 @@ import org.eclipse.jetty.http.QuotedQualityCSV;
 /** The types that a client accepts, by its Accept fields (RFC 9110, section 12.5.1). Immutable. */
 public final class Accept {
   /** The defaults of HttpURLConnection, which no browser sends. */
-  private static final Set<String> OF_JAVA =
+  private static final Set<String> JAVA_DEFAULTS =
       Set.of(
           "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2",
           "text/html, image/gif, image/jpeg, */*; q=0.2");
@@ -33,7 +33,7 @@ public final class Accept {
     try {
       // In lower case, because Jetty understands q= but not Q=.
       exchange.headers("Accept").stream()
-          .filter(field -> !OF_JAVA.contains(field))
+          .filter(field -> !JAVA_DEFAULTS.contains(field))
           .forEach(field -> ranges.addValue(Ascii.toLowerCase(field)));
       return ranges.getQualityValues();
     } catch (IllegalArgumentException malformed) {

@@ -15,7 +15,7 @@ public final class StructuredDictionary {
   /**
    * Digests take a few hundred characters. The limit is for the expressions below, which recurse.
    */
-  private static final int CHARACTERS_MAX = 4096;
+  private static final int MAX_CHARACTERS = 4096;
 
   private static final String KEY = "[a-z*][a-z0-9_.*-]*+";
   private static final String BYTES = ":[A-Za-z0-9+/=]*+:";
@@ -63,7 +63,7 @@ public final class StructuredDictionary {
    */
   public static Map<String, Optional<byte[]>> parse(String text) {
     String dictionary = text.strip();
-    if (dictionary.length() > CHARACTERS_MAX) {
+    if (dictionary.length() > MAX_CHARACTERS) {
       throw new IllegalArgumentException("too long");
     }
     Map<String, Optional<byte[]>> members = new LinkedHashMap<>();

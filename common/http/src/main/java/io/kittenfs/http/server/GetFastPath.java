@@ -25,9 +25,9 @@ import org.eclipse.jetty.util.Callback;
 final class GetFastPath {
   private static final byte[] VERSION = bytes(" HTTP/1.1\r\n");
   private static final byte[] END = bytes("\r\n\r\n");
-  private static final Route OF_CLIENTS = new Route("/kv", bytes("GET /kv/"));
-  private static final Route OF_NODES = new Route("/local/kv", bytes("GET /local/kv?key="));
-  private static final int LONGEST_REQUEST = 4 << 10;
+  private static final Route CLIENT_ROUTE = new Route("/kv", bytes("GET /kv/"));
+  private static final Route NODE_ROUTE = new Route("/local/kv", bytes("GET /local/kv?key="));
+  private static final int MAX_REQUEST_BYTES = 4 << 10;
 
   /** Fields that mean something to guards and routes, but nothing to Jetty. */
   private static final Set<String> HARMLESS = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -100,7 +100,7 @@ final class GetFastPath {
     }
     long begun = System.nanoTime();
     ByteBufferPool buffers = connection.getConnector().getByteBufferPool();
-    RetainableByteBuffer request = buffers.acquire(LONGEST_REQUEST, true);
+    RetainableByteBuffer request = buffers.acquire(MAX_REQUEST_BYTES, true);
     try {
       ByteBuffer in = request.getByteBuffer();
       int count = mayHaveArrived ? connection.getEndPoint().fill(in) : 0;
@@ -124,7 +124,7 @@ final class GetFastPath {
 
   private boolean answer(byte[] sent, long begun) {
 
-    Route route = sent.length > 5 && sent[5] == 'l' ? OF_NODES : OF_CLIENTS;
+    Route route = sent.length > 5 && sent[5] == 'l' ? NODE_ROUTE : CLIENT_ROUTE;
     int fields = fields(sent, route.start());
     if (fields == 0) {
       return false;

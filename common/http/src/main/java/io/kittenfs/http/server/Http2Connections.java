@@ -30,7 +30,7 @@ import org.eclipse.jetty.util.Promise;
  * with {@code Transfer-Encoding} when a body of unknown length follows.
  */
 final class Http2Connections extends HTTP2ServerConnectionFactory {
-  private static final int REQUESTS_AT_ONCE = 128;
+  private static final int MAX_CONCURRENT_STREAMS = 128;
 
   /** How much of a body may arrive before it is read. */
   private static final int UNREAD_BYTES = 128 << 10;
@@ -40,10 +40,10 @@ final class Http2Connections extends HTTP2ServerConnectionFactory {
    */
   Http2Connections(HttpConfiguration http) {
     super(http);
-    setMaxConcurrentStreams(REQUESTS_AT_ONCE);
+    setMaxConcurrentStreams(MAX_CONCURRENT_STREAMS);
     setInitialStreamRecvWindow(UNREAD_BYTES);
     // Room for all: bodies that wait for a thread must not stop those that have one.
-    setInitialSessionRecvWindow(REQUESTS_AT_ONCE * UNREAD_BYTES);
+    setInitialSessionRecvWindow(MAX_CONCURRENT_STREAMS * UNREAD_BYTES);
     setConnectProtocolEnabled(false);
     setRateControlFactory(new Misbehaviour.Factory());
     http.addCustomizer(
@@ -58,10 +58,10 @@ final class Http2Connections extends HTTP2ServerConnectionFactory {
    * that follow the end of a stream, though Go's client sends those for each body it reads.
    */
   private static final class Misbehaviour extends WindowRateControl {
-    private static final int MOST_IN_A_SECOND = 1024;
+    private static final int MAX_PER_SECOND = 1024;
 
     private Misbehaviour() {
-      super(MOST_IN_A_SECOND, Duration.ofSeconds(1));
+      super(MAX_PER_SECOND, Duration.ofSeconds(1));
     }
 
     @Override

@@ -21,7 +21,7 @@ final class ReadExchange extends InternalExchange {
   private static final byte[] OK = "HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /** More than the fields of any response take. */
-  private static final int LONGEST_HEAD = 16 << 10;
+  private static final int MAX_HEAD_BYTES = 16 << 10;
 
   private boolean isTooLarge;
 
@@ -59,7 +59,7 @@ final class ReadExchange extends InternalExchange {
 
   /** An upper bound for the bytes of the response. */
   int maxBytes() {
-    return LONGEST_HEAD + length();
+    return MAX_HEAD_BYTES + length();
   }
 
   /**

@@ -22,7 +22,7 @@ final class UnreadBody {
   private static final int MAX_BYTES = 1 << 20;
 
   private static final int PIECE_BYTES = 8 << 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final long SILENCE_MILLIS = 2_000;
 
   /** Limits the threads that wait here, since even clients without any right can cause that. */
@@ -77,7 +77,7 @@ final class UnreadBody {
   }
 
   private static void exhaust(InputStream rest, long maxBytes) throws IOException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     // Nearly all bodies were read to their end, so this is checked before there is a buffer.
     int read = rest.read();
     byte[] piece = new byte[read < 0 ? 0 : PIECE_BYTES];

@@ -14,7 +14,7 @@ final class IdleConnection {
   /** Connects, sends nothing, and returns when the server has closed the connection. */
   static void awaitItsEnd(int port) throws IOException {
     try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      silent.setSoTimeout((int) GenerousWaits.PATIENCE.toMillis());
+      silent.setSoTimeout((int) GenerousWaits.TIMEOUT.toMillis());
       assertThat(silent.getInputStream().read()).isEqualTo(-1);
     }
   }

@@ -24,7 +24,7 @@ public final class LoopbackSettings {
         "127.0.0.1",
         port,
         Set.of(allowedHosts),
-        GenerousWaits.PATIENCE,
+        GenerousWaits.TIMEOUT,
         Duration.ofSeconds(10),
         Duration.ofMillis(20),
         Optional.empty(),

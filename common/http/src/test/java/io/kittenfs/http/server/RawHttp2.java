@@ -41,7 +41,7 @@ final class RawHttp2 implements AutoCloseable {
   RawHttp2(SSLSocketFactory trusting, int port) throws IOException {
     socket = (SSLSocket) trusting.createSocket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
-    socket.setSoTimeout((int) GenerousWaits.PATIENCE.toMillis());
+    socket.setSoTimeout((int) GenerousWaits.TIMEOUT.toMillis());
     SSLParameters protocols = socket.getSSLParameters();
     protocols.setApplicationProtocols(new String[] {"h2"});
     socket.setSSLParameters(protocols);

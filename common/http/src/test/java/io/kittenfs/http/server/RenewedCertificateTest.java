@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A running node uses a new certificate without failing any request. */
 class RenewedCertificateTest {
   private static final int CLIENTS = 4;
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   @TempDir private Path directory;
   private final TestAuthority authority = new TestAuthority();
@@ -47,7 +47,7 @@ class RenewedCertificateTest {
     service =
         HttpService.start(
             LoopbackSettings.anyPort()
-                .withTls(new TlsFiles(Optional.of(files), Optional.empty(), LOOK_EVERY)),
+                .withTls(new TlsFiles(Optional.of(files), Optional.empty(), POLL_INTERVAL)),
             () -> NodeIdentity.ofMaster(Optional.empty()),
             routes -> routes.get("/", exchange -> Json.write(exchange, 200, "here")));
     HandshakeCertificates trusting = authority.trusting();

@@ -61,7 +61,7 @@ class UploadsThatWaitForAThreadTest {
     for (int i = 0; i < ThreadBudget.CLIENT_BODIES + 2; i++) {
       Socket client = new Socket(InetAddress.getLoopbackAddress(), service.port());
       clients.add(client);
-      client.setSoTimeout((int) GenerousWaits.PATIENCE.toMillis());
+      client.setSoTimeout((int) GenerousWaits.TIMEOUT.toMillis());
       String head =
           "PUT /put/a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: %d\r\n\r\n"
               .formatted(SIZE);

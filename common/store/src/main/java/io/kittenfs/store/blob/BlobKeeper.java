@@ -32,13 +32,13 @@ public final class BlobKeeper implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(BlobKeeper.class);
 
   /** Takes some megabytes of memory. */
-  private static final int MISSING_MAX = 10_000;
+  private static final int MAX_MISSING = 10_000;
 
   /** So many failures end a round: most likely no other copy can be reached. */
-  private static final int FAILURES_MAX = 8;
+  private static final int MAX_FAILURES = 8;
 
   private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-  private static final Duration PAUSE_MAX = Duration.ofSeconds(16);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(16);
 
   /** How long a reader waits for a file before its request is refused. */
   private static final Duration WAIT = Duration.ofSeconds(10);
@@ -50,7 +50,7 @@ public final class BlobKeeper implements AutoCloseable {
   private final Damage damage;
   private final InstantSource clock;
   private final Scheduler scheduler;
-  private final MissingBlobs missing = new MissingBlobs(MISSING_MAX);
+  private final MissingBlobs missing = new MissingBlobs(MAX_MISSING);
 
   private final Job task;
 
@@ -264,7 +264,7 @@ public final class BlobKeeper implements AutoCloseable {
     int fetched = 0;
     int failed = 0;
     for (BlobContent blob : missing.all()) {
-      if (task.isClosed() || failed == FAILURES_MAX) {
+      if (task.isClosed() || failed == MAX_FAILURES) {
         break;
       }
       if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
@@ -280,7 +280,7 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   private static Duration longer(Duration pause) {
-    return Comparators.max(PAUSE_MIN, Comparators.min(pause.multipliedBy(2), PAUSE_MAX));
+    return Comparators.max(PAUSE_MIN, Comparators.min(pause.multipliedBy(2), MAX_PAUSE));
   }
 
   /**

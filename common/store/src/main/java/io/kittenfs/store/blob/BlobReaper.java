@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BlobReaper implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(BlobReaper.class);
-  private static final int ORPHANS_AT_ONCE = 1_000;
+  private static final int ORPHANS_PER_BATCH = 1_000;
   private static final Duration ORPHAN_AGE = Duration.ofHours(24);
 
   /** Short, because a copy that is behind now will soon have caught up. */
@@ -193,7 +193,7 @@ public final class BlobReaper implements AutoCloseable {
           if (!task.isClosed() && !isNamed(id)) {
             orphans.add(id);
           }
-          if (orphans.size() == ORPHANS_AT_ONCE) {
+          if (orphans.size() == ORPHANS_PER_BATCH) {
             removeOrphans(orphans);
             orphans.clear();
           }

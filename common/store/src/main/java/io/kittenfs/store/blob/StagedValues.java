@@ -22,7 +22,7 @@ public final class StagedValues {
    * A record may only name a blob that was staged less than this long ago. Older ones may be
    * removed as orphans.
    */
-  private static final long STAGED_MILLIS_MAX = Duration.ofHours(1).toMillis();
+  private static final long MAX_STAGED_MILLIS = Duration.ofHours(1).toMillis();
 
   private static final int COPY_BYTES = 64 << 10;
 
@@ -166,7 +166,7 @@ public final class StagedValues {
    */
   public void checkFresh(StagedValue value) {
     if (value instanceof BlobValue blob
-        && clock.millis() - blob.stagedMillis() > STAGED_MILLIS_MAX) {
+        && clock.millis() - blob.stagedMillis() > MAX_STAGED_MILLIS) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "This value waited too long to be stored. Send it again.");
     }

@@ -39,7 +39,7 @@ final class CommandParts {
   private static final long FOREVER = 0;
 
   /** The maximum number of UTF-8 bytes for each char of a string. */
-  private static final int BYTES_OF_CHAR_MAX = 3;
+  private static final int MAX_BYTES_PER_CHAR = 3;
 
   /** The encodings of components, by their types. The only Optional is a time to live. */
   static final Map<Class<?>, Part<?>> BY_TYPE =
@@ -186,7 +186,7 @@ final class CommandParts {
         ? 1
             + Integer.BYTES
             + matches.etags().stream()
-                .mapToInt(etag -> Integer.BYTES + BYTES_OF_CHAR_MAX * etag.length())
+                .mapToInt(etag -> Integer.BYTES + MAX_BYTES_PER_CHAR * etag.length())
                 .sum()
         : 1;
   }

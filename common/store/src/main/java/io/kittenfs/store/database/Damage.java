@@ -28,7 +28,7 @@ public final class Damage {
   /**
    * Enough to show that the disk must be replaced. Each value is checked again at every heartbeat.
    */
-  private static final int VALUES_MAX = 100;
+  private static final int MAX_VALUES = 100;
 
   private static final String MENDED = "It will be replaced from another copy";
 
@@ -141,7 +141,7 @@ public final class Damage {
 
   private boolean isNew(Key key, long version) {
     boolean isNew =
-        values.size() < VALUES_MAX
+        values.size() < MAX_VALUES
             && !Long.valueOf(version).equals(values.put(key.hash(), version));
     updateMark();
     return isNew;

@@ -39,7 +39,7 @@ import java.util.function.UnaryOperator;
  * one step. Not thread-safe.
  */
 final class SlotSweep {
-  private static final int KEY_BYTES_MAX = 64;
+  private static final int MAX_KEY_BYTES = 64;
 
   /** The most records that are read to find a cutoff. */
   private static final int MAX_CUTOFF_RECORDS = 20_000;
@@ -226,7 +226,7 @@ final class SlotSweep {
   }
 
   private static byte[] after(byte[] part) {
-    byte[] after = Arrays.copyOf(part, part.length + KEY_BYTES_MAX);
+    byte[] after = Arrays.copyOf(part, part.length + MAX_KEY_BYTES);
     Arrays.fill(after, part.length, after.length, (byte) 0xff);
     return after;
   }

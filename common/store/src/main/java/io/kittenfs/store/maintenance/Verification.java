@@ -53,7 +53,7 @@ public final class Verification implements AutoCloseable {
   private static final Duration PACE = Duration.ofHours(24);
 
   /** Larger generations are not compared with their counters: see {@link RowWalk}. */
-  private static final long AT_ONE_MOMENT_MAX = 1L << 30;
+  private static final long MAX_AT_ONE_MOMENT = 1L << 30;
 
   /** Known damage is verified after a start even if verification is off; bytes per second. */
   private static final long RECHECK_RATE = 8 << 20;
@@ -267,7 +267,7 @@ public final class Verification implements AutoCloseable {
     try (Cursor cursor = database.cursor()) {
       byte[] row = cursor.get(RowKeys.generation(slot, generation));
       Counters counted = Formats.decode(row, GenerationState::decode).counters();
-      if (counted.bytes() - counted.blobBytes() > AT_ONE_MOMENT_MAX) {
+      if (counted.bytes() - counted.blobBytes() > MAX_AT_ONE_MOMENT) {
         return;
       }
       Counters held = Counters.ZERO;

@@ -26,7 +26,7 @@ public final class SnapshotFormat {
   private static final int END = -1;
 
   /** Far above the size of any row: a user's key has at most 1 KiB, a value in a record 64 KiB. */
-  private static final int LENGTH_MAX = 4 << 20;
+  private static final int MAX_LENGTH = 4 << 20;
 
   private static final int DIGEST_BYTES = 32;
 
@@ -126,7 +126,7 @@ public final class SnapshotFormat {
     }
 
     private byte[] read(int length) throws IOException {
-      if (length < 0 || length > LENGTH_MAX) {
+      if (length < 0 || length > MAX_LENGTH) {
         throw TransferFormat.damaged();
       }
       byte[] bytes = in.readNBytes(length);

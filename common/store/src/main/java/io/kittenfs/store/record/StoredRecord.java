@@ -40,7 +40,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   private static final long NEVER = 0;
 
   /** The maximum size of a record without its key, its fields and its value. */
-  private static final int OVERHEAD_BYTES_MAX = 128;
+  private static final int MAX_OVERHEAD_BYTES = 128;
 
   /** The blob that contains the value, if there is one. */
   public Optional<BlobId> blob() {
@@ -65,7 +65,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   /** The weight of a record that would consist of these parts. */
   public static int weight(Key key, RepresentationFields fields, StagedValue value) {
     int inRecord = value instanceof InlineValue inline ? inline.length() : BlobId.BYTES;
-    return OVERHEAD_BYTES_MAX + key.utf8().length + fields.size() + inRecord;
+    return MAX_OVERHEAD_BYTES + key.utf8().length + fields.size() + inRecord;
   }
 
   /** 128 bits that change with everything on which the copies of this record must agree. */

@@ -32,7 +32,7 @@ public final class CopyOrders {
   /**
    * A group accepts no writes during a hand-over, so failed ones are repeated less and less often.
    */
-  static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+  static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
   private final WorkerIdentity identity;
   private final LocalCopies files;
@@ -64,7 +64,7 @@ public final class CopyOrders {
     this.copies = copies;
     this.opener = opener;
     this.space = space;
-    this.handOvers = new ReopenBackoff(LONGEST_PAUSE, nanoTime);
+    this.handOvers = new ReopenBackoff(MAX_PAUSE, nanoTime);
     this.tellMaster = tellMaster;
   }
 

@@ -26,7 +26,7 @@ public final class CopyUpkeep {
   static final Duration FORMER_KEPT = Duration.ofDays(1);
 
   /** The longest pause before a failed copy is opened again. */
-  static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CopyUpkeep.class);
 
@@ -55,7 +55,7 @@ public final class CopyUpkeep {
     this.copies = copies;
     this.files = files;
     this.space = space;
-    this.reopenings = new ReopenBackoff(LONGEST_PAUSE, nanoTime);
+    this.reopenings = new ReopenBackoff(MAX_PAUSE, nanoTime);
     this.wanted = wanted;
     this.handOver = handOver;
     this.tellMaster = tellMaster;

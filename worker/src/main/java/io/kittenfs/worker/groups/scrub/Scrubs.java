@@ -42,7 +42,7 @@ public final class Scrubs implements Closeable {
   /** The pause while a copy is wrong and not known to be repaired. */
   private static final Duration PACE_WHILE_WRONG = Duration.ofSeconds(15);
 
-  private static final Duration LOOKS = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration ANSWERS = Duration.ofSeconds(10);
   private static final Duration ANSWERS_PACE = Duration.ofMillis(200);
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrubs.class);
@@ -82,7 +82,7 @@ public final class Scrubs implements Closeable {
     this.members = new ScrubRequests(http);
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
-    queue.every(LOOKS, () -> copies.replicated().forEach(this::tryToPoll));
+    queue.every(POLL_INTERVAL, () -> copies.replicated().forEach(this::tryToPoll));
   }
 
   /**

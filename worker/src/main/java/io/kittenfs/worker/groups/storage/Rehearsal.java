@@ -37,7 +37,7 @@ public final class Rehearsal {
       Stream.of(0, 1, 2).map(worker -> new PeerId(worker, "0000000" + worker)).toList();
   private static final Group GROUP = Group.replicated(1 << 16, new UUID(0, 1), PEERS, 0);
   private static final Duration ELECTION = Duration.ofMillis(300);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final Path directory;
   private final Map<PeerId, InetSocketAddress> addresses = new ConcurrentHashMap<>();
@@ -62,7 +62,7 @@ public final class Rehearsal {
         consensus.start(new Member(consensus, agreed));
       }
       // Nearly all classes are loaded by then, whether or not the members agree.
-      boolean unused = Uninterruptibles.awaitUninterruptibly(agreed, PATIENCE);
+      boolean unused = Uninterruptibles.awaitUninterruptibly(agreed, TIMEOUT);
     }
   }
 
@@ -75,7 +75,7 @@ public final class Rehearsal {
             self,
             ELECTION,
             ELECTION.multipliedBy(2),
-            RatisSettings.Compaction.USUAL,
+            RatisSettings.Compaction.DEFAULT,
             new NodeTls(TlsFiles.NONE),
             () -> false);
     RatisNode node =

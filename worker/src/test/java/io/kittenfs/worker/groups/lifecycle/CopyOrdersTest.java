@@ -64,7 +64,7 @@ class CopyOrdersTest {
                 SELF,
                 Duration.ofMillis(1500),
                 Duration.ofSeconds(2),
-                RatisSettings.Compaction.USUAL,
+                RatisSettings.Compaction.DEFAULT,
                 new NodeTls(TlsFiles.NONE),
                 () -> false),
             peer -> Optional.empty(),

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** A failed copy is opened again, less and less often. */
 class ReopeningPausesTest {
   private long now = Long.MAX_VALUE - 5;
-  private final ReopenBackoff pauses = new ReopenBackoff(CopyUpkeep.LONGEST_PAUSE, () -> now);
+  private final ReopenBackoff pauses = new ReopenBackoff(CopyUpkeep.MAX_PAUSE, () -> now);
 
   private void pass(int seconds) {
     now += Duration.ofSeconds(seconds).toNanos();
