@@ -199,7 +199,7 @@ public final class Failover {
       HttpResponse<String> answer =
           client.send(request(node, path).GET().build(), BodyHandlers.ofString());
       return answer.body();
-    } catch (IOException notYet) {
+    } catch (IOException e) {
       return "";
     }
   }

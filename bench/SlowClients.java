@@ -58,7 +58,7 @@ public final class SlowClients {
     try {
       ByteBuffer some = ByteBuffer.allocate(PACE);
       return (reads ? client.read(some) : client.write(some)) >= 0;
-    } catch (IOException closed) {
+    } catch (IOException e) {
       return false;
     }
   }
@@ -69,7 +69,7 @@ public final class SlowClients {
     try {
       int read = client.read(some);
       return read == 0 || (read > 0 && client.read(some.clear()) == 0);
-    } catch (IOException closed) {
+    } catch (IOException e) {
       return false;
     }
   }

@@ -93,7 +93,7 @@ final class SmallCluster implements AutoCloseable {
     assertThat(processes).as("see the logs in " + directory).allMatch(Process::isAlive);
     try {
       return new RawClient(port).send("GET", "/ready").status() == 200;
-    } catch (UncheckedIOException notYet) {
+    } catch (UncheckedIOException e) {
       return false;
     }
   }

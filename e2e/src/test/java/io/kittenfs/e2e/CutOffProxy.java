@@ -70,7 +70,7 @@ final class CutOffProxy implements AutoCloseable {
         Socket server;
         try {
           server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
-        } catch (IOException serverIsGone) {
+        } catch (IOException e) {
           client.close();
           continue;
         }
@@ -78,7 +78,7 @@ final class CutOffProxy implements AutoCloseable {
         spawn(() -> pass(client, server, Long.MAX_VALUE));
         spawn(() -> pass(server, client, limit));
       }
-    } catch (IOException closed) {
+    } catch (IOException e) {
       // The proxy was closed.
     }
   }
@@ -100,7 +100,7 @@ final class CutOffProxy implements AutoCloseable {
         out.flush();
         passed += read;
       }
-    } catch (IOException broken) {
+    } catch (IOException e) {
       // One side has closed; closing the other informs it.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -67,8 +67,8 @@ class FullDiskUnderCopiesIT {
       while (true) {
         out.write(new byte[512]);
       }
-    } catch (IOException full) {
-      assertThat(full).hasMessageContaining("No space");
+    } catch (IOException e) {
+      assertThat(e).hasMessageContaining("No space");
     }
   }
 

@@ -52,7 +52,7 @@ class PlantedPatchesTest {
   private static boolean isRepository() throws InterruptedException {
     try {
       return git("rev-parse", "--show-prefix").equals(new EndedProcess(0, "\n"));
-    } catch (IOException thereIsNoGit) {
+    } catch (IOException e) {
       return false;
     }
   }

@@ -108,7 +108,7 @@ class SyncBeforeAnswerIT {
       return EndedProcess.of(List.of("strace", "-D", "-f", FAST, "-o", file.toString(), "true"))
               .exitCode()
           == 0;
-    } catch (IOException notInstalled) {
+    } catch (IOException e) {
       return false;
     }
   }

@@ -72,7 +72,7 @@ class TooManyConnectionsIT {
       while (clients.size() < 2 * FILES) {
         clients.add(connect(port));
       }
-    } catch (IOException nobodyElseIsLetIn) {
+    } catch (IOException e) {
       // Expected: the limit is reached.
     }
   }

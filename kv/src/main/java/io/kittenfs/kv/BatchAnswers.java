@@ -107,7 +107,7 @@ final class BatchAnswers {
     try {
       answer.put(
           "value", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString());
-    } catch (CharacterCodingException itIsNoText) {
+    } catch (CharacterCodingException e) {
       answer.put("base64", value);
     }
   }

@@ -178,7 +178,7 @@ final class KeyLocks {
   private String idOfAny(byte[] document) {
     try {
       return id(JsonBodies.parse(document, JsonNode.class, EXPECTED));
-    } catch (KittenException other) {
+    } catch (KittenException e) {
       return "";
     }
   }

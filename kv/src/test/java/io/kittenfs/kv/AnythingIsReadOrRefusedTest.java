@@ -57,8 +57,8 @@ class AnythingIsReadOrRefusedTest {
   private static <T> Optional<T> read(Callable<T> parser) throws Exception {
     try {
       return Optional.of(parser.call());
-    } catch (KittenException refusal) {
-      assertThat(refusal.code().status()).isBetween(400, 499);
+    } catch (KittenException e) {
+      assertThat(e.code().status()).isBetween(400, 499);
       return Optional.empty();
     }
   }

@@ -90,7 +90,7 @@ final class GroupRoutes {
             .map(known -> known.member().address());
     try {
       return address.map(where -> client.contents(where, group, DEADLINE));
-    } catch (NodeRefusedException | NodeUnreachableException none) {
+    } catch (NodeRefusedException | NodeUnreachableException e) {
       return Optional.empty();
     }
   }

@@ -109,7 +109,7 @@ final class MembershipRoutes {
     try {
       Adopted adopted = JsonBodies.parse(answer, Adopted.class, "");
       events.adopted(index, adopted.adopted(), adopted.bytes());
-    } catch (KittenException notUnderstood) {
+    } catch (KittenException e) {
       // Only the event is missing; the client gets the answer as it is.
     }
   }

@@ -60,7 +60,7 @@ final class WorkerFanOut {
           worker.state() == MemberState.DOWN
               ? Optional.empty()
               : Optional.of(client.entries(worker.address(), limit, DEADLINE)));
-    } catch (KittenException unanswered) {
+    } catch (KittenException e) {
       return WorkerEntries.of(worker, Optional.empty());
     }
   }
@@ -96,7 +96,7 @@ final class WorkerFanOut {
             worker -> {
               try {
                 return delete.test(worker.address()) ? Answer.DELETED : Answer.ABSENT;
-              } catch (KittenException unanswered) {
+              } catch (KittenException e) {
                 return Answer.UNKNOWN;
               }
             });

@@ -88,8 +88,8 @@ class RebalanceFeedTest {
       master.close();
       assertThat(lines.lines().allMatch(line -> line.isEmpty() || line.startsWith("data: ")))
           .isTrue();
-    } catch (IOException closedHard) {
-      throw new AssertionError("the feed broke off instead of ending", closedHard);
+    } catch (IOException e) {
+      throw new AssertionError("the feed broke off instead of ending", e);
     } finally {
       master = new MasterFixture(data, clock, Duration.ZERO);
     }

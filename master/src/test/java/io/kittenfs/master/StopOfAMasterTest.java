@@ -54,7 +54,7 @@ class StopOfAMasterTest {
     Thread.currentThread().interrupt();
     try {
       first.close();
-    } catch (IOException | RuntimeException interrupted) {
+    } catch (IOException | RuntimeException e) {
       // The exception does not matter, only what is left behind.
     }
     // Clears the interrupt, unless Jetty or the log already did.

@@ -168,7 +168,7 @@ final class FakeCluster {
   private void act(Action action) throws IOException {
     try {
       action.run();
-    } catch (FakeMember.PowerCut itIsDown) {
+    } catch (FakeMember.PowerCut e) {
       // The process has ended.
     } catch (KittenException e) {
       // A member that has failed, or is failing, was called directly.

@@ -129,9 +129,9 @@ final class FakeMember {
         R answer = store.apply(tagged.command(), txn);
         tell(tagged, FakeHistory.outcomeOf(answer, null));
         return answer;
-      } catch (Refusal refusal) {
-        tell(tagged, FakeHistory.outcomeOf(null, refusal));
-        throw refusal;
+      } catch (Refusal e) {
+        tell(tagged, FakeHistory.outcomeOf(null, e));
+        throw e;
       }
     }
 

@@ -154,8 +154,8 @@ final class MultipartUploads {
       String etag =
           ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
-    } catch (S3Error | KittenException error) {
-      answer.refuse(S3Error.ofEither(error));
+    } catch (S3Error | KittenException e) {
+      answer.refuse(S3Error.ofEither(e));
     }
   }
 
@@ -211,8 +211,8 @@ final class MultipartUploads {
                 return stored;
               });
       answer.end(completed(exchange, target, etag));
-    } catch (S3Error | KittenException error) {
-      answer.refuse(S3Error.ofEither(error));
+    } catch (S3Error | KittenException e) {
+      answer.refuse(S3Error.ofEither(e));
     }
   }
 

@@ -236,7 +236,7 @@ final class ObjectFields {
       if (TOKEN.matcher(name).matches() && value.chars().noneMatch(it -> it < ' ' || it == 0x7f)) {
         exchange.header(META + name, value);
       }
-    } catch (KittenException malformed) {
+    } catch (KittenException e) {
       // Not from an S3 client.
     }
   }

@@ -99,8 +99,8 @@ final class ObjectRoutes {
     try {
       String etag = ObjectFields.etag(copyOnce(exchange, source, target, answer));
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
-    } catch (S3Error | KittenException error) {
-      answer.refuse(S3Error.ofEither(error));
+    } catch (S3Error | KittenException e) {
+      answer.refuse(S3Error.ofEither(e));
     }
   }
 
@@ -220,8 +220,8 @@ final class ObjectRoutes {
           Optional.ofNullable(object.get("Size")),
           Optional.ofNullable(object.get("LastModifiedTime")));
       return Optional.empty();
-    } catch (S3Error | KittenException error) {
-      return Optional.of(S3Error.ofEither(error));
+    } catch (S3Error | KittenException e) {
+      return Optional.of(S3Error.ofEither(e));
     }
   }
 }

@@ -57,13 +57,13 @@ final class SlowAnswer {
     while (true) {
       try {
         return task.get(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (TimeoutException notYet) {
+      } catch (TimeoutException e) {
         keepAlive();
       } catch (ExecutionException e) {
         Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
         Throwables.throwIfUnchecked(e.getCause());
         throw new IllegalStateException(e.getCause());
-      } catch (InterruptedException stopping) {
+      } catch (InterruptedException e) {
         task.cancel(true);
         Thread.currentThread().interrupt();
         throw new InterruptedIOException();

@@ -118,7 +118,8 @@ final class Adoption {
       String etag = value.metadata().etag();
       store.delete(key, new Precondition.Matches(List.of(etag)), false);
       return true;
-    } catch (PreconditionFailedException replacedMeanwhile) {
+    } catch (PreconditionFailedException e) {
+      // The value was replaced meanwhile.
       return false;
     }
   }

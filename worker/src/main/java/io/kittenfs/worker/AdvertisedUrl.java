@@ -34,7 +34,7 @@ final class AdvertisedUrl {
   NodeUrl findAgain() {
     try {
       last = find();
-    } catch (IOException unchanged) {
+    } catch (IOException e) {
       // The host name does not resolve at the moment, so the last URL is kept.
     }
     return last;

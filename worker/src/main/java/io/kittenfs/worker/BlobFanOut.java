@@ -83,7 +83,8 @@ final class BlobFanOut {
     (isMember ? uploads : further).add(upload);
     try {
       executor.execute(() -> upload.run(call));
-    } catch (RejectedExecutionException tooMuchIsSentAlready) {
+    } catch (RejectedExecutionException e) {
+      // Too many files are being sent.
       upload.state = State.FAILED;
     }
   }

@@ -42,7 +42,7 @@ public final class HostAddress {
       socket.connect(new InetSocketAddress(InetAddress.getByName(url.host()), url.port()));
       return Optional.of(socket.getLocalAddress())
           .filter(address -> !address.isAnyLocalAddress() && !address.isLinkLocalAddress());
-    } catch (IOException | UncheckedIOException noRouteOrNoSuchName) {
+    } catch (IOException | UncheckedIOException e) {
       return Optional.empty();
     }
   }
@@ -56,7 +56,7 @@ public final class HostAddress {
           .filter(address -> address instanceof Inet4Address)
           .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
           .min(Comparator.comparing(address -> !address.isSiteLocalAddress()));
-    } catch (SocketException noneIsKnown) {
+    } catch (SocketException e) {
       return Optional.empty();
     }
   }
@@ -64,7 +64,7 @@ public final class HostAddress {
   private static boolean isUp(NetworkInterface candidate) {
     try {
       return candidate.isUp();
-    } catch (SocketException itIsGone) {
+    } catch (SocketException e) {
       return false;
     }
   }

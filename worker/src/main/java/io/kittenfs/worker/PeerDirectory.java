@@ -56,7 +56,8 @@ final class PeerDirectory {
       return master
           .map(url -> client.worker(NodeAddress.ofMaster(url), index, DEADLINE))
           .map(WorkerStatus::address);
-    } catch (KittenException theMasterIsAwayOrEmpty) {
+    } catch (KittenException e) {
+      // The master is down, or knows no such worker.
       return Optional.empty();
     }
   }

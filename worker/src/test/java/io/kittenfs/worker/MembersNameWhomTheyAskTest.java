@@ -66,7 +66,7 @@ class MembersNameWhomTheyAskTest {
   private static void fetchRows(BlobPeers to) {
     try {
       to.fetchRows(bytes -> {});
-    } catch (IOException refused) {
+    } catch (IOException e) {
       // Only the request is checked.
     }
   }

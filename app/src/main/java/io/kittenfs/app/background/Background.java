@@ -216,7 +216,7 @@ public final class Background {
     try {
       client.ask("/health");
       return !joins || client.ask("/getindex").isInt();
-    } catch (CommandFailure notYet) {
+    } catch (CommandFailure e) {
       return false;
     }
   }
@@ -243,7 +243,7 @@ public final class Background {
           + ":\n  | "
           + String.join(
               "\n  | ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
-    } catch (IOException noLog) {
+    } catch (IOException e) {
       return "";
     }
   }
@@ -311,8 +311,8 @@ public final class Background {
     RemoteKeys client = client(url(node.port()));
     try {
       client.ask("POST", client.url("/close"));
-    } catch (CommandFailure killedAnyway) {
-      out.printf("The %s could not close its store: %s%n", node, killedAnyway.getMessage());
+    } catch (CommandFailure e) {
+      out.printf("The %s could not close its store: %s%n", node, e.getMessage());
     }
   }
 

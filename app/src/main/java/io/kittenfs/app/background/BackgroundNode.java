@@ -87,7 +87,7 @@ public record BackgroundNode(Home home, String role, int port) {
       socket.connect(
           new InetSocketAddress(InetAddresses.forString("127.0.0.1"), port), TIMEOUT_MILLIS);
       return true;
-    } catch (IOException nobody) {
+    } catch (IOException e) {
       return false;
     }
   }

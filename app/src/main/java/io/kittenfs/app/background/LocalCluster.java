@@ -122,8 +122,8 @@ final class LocalCluster {
     try {
       cluster.ask("/ready");
       return Optional.empty();
-    } catch (CommandFailure notReady) {
-      return Optional.of(notReady.getMessage());
+    } catch (CommandFailure e) {
+      return Optional.of(e.getMessage());
     }
   }
 

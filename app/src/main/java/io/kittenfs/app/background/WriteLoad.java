@@ -146,7 +146,7 @@ final class WriteLoad implements Closeable {
       String text = answer.body().string();
       return Optional.of(text)
           .filter(it -> answer.isSuccessful() || (body == null && answer.code() == 404));
-    } catch (IOException unanswered) {
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

@@ -38,12 +38,12 @@ public final class Rm extends ClientCommand {
     if (!key.endsWith("/")) {
       try {
         keys.send("DELETE", key).close();
-      } catch (CommandFailure refusal) {
-        throw refusal.exitCode() == CommandFailure.NOT_FOUND
+      } catch (CommandFailure e) {
+        throw e.exitCode() == CommandFailure.NOT_FOUND
             ? new CommandFailure(
-                refusal.getMessage() + " To delete all keys below it: kv:" + key + "/",
+                e.getMessage() + " To delete all keys below it: kv:" + key + "/",
                 CommandFailure.NOT_FOUND)
-            : refusal;
+            : e;
       }
       return ExitCode.OK;
     }

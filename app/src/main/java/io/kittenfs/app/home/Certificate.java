@@ -78,7 +78,7 @@ public final class Certificate implements Callable<Integer> {
       if (!names.contains(name)) {
         names.add(name);
       }
-    } catch (UnknownHostException noName) {
+    } catch (UnknownHostException e) {
       // Clients can still use the addresses.
     }
     return names;

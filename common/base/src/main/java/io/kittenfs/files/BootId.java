@@ -15,7 +15,8 @@ public final class BootId {
   public static Optional<String> read() {
     try {
       return Optional.of(Files.readString(LINUX).strip());
-    } catch (IOException noSuchSystem) {
+    } catch (IOException e) {
+      // Only Linux has this.
       return Optional.empty();
     }
   }

@@ -66,7 +66,7 @@ public final class DirectoryLock implements Closeable {
       if (lock != null) {
         return Optional.of(new DirectoryLock(directory, channel));
       }
-    } catch (OverlappingFileLockException heldByThisProcess) {
+    } catch (OverlappingFileLockException e) {
       // As busy as one that another process holds.
     } catch (IOException e) {
       channel.close();

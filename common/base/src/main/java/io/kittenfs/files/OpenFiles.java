@@ -23,7 +23,8 @@ public record OpenFiles(OptionalInt limit) {
       Matcher soft = SOFT.matcher(Files.readString(LIMITS));
       return new OpenFiles(
           soft.find() ? OptionalInt.of(Integer.parseInt(soft.group(1))) : OptionalInt.empty());
-    } catch (IOException noLinux) {
+    } catch (IOException e) {
+      // Only Linux has this.
       return new OpenFiles(OptionalInt.empty());
     }
   }

@@ -38,7 +38,8 @@ public final class RunningFile {
     try {
       String content = Files.readString(file, StandardCharsets.ISO_8859_1);
       return bootId.isEmpty() || !content.equals(bootId.get());
-    } catch (NoSuchFileException cleanEnd) {
+    } catch (NoSuchFileException e) {
+      // The last run ended cleanly.
       return false;
     }
   }

@@ -43,7 +43,7 @@ public final class SyncedFile {
   public static Optional<byte[]> read(Path file) throws IOException {
     try {
       return Optional.of(Files.readAllBytes(file));
-    } catch (NoSuchFileException missing) {
+    } catch (NoSuchFileException e) {
       return Optional.empty();
     }
   }

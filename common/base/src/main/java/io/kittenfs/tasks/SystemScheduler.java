@@ -72,7 +72,7 @@ public final class SystemScheduler implements Scheduler {
   private void start(String name, Runnable task) {
     try {
       pool.execute(() -> run(name, task));
-    } catch (OutOfMemoryError noThread) {
+    } catch (OutOfMemoryError e) {
       // A lost task would end its job for good, such as the heartbeats.
       after(RETRY, () -> start(name, task));
     }

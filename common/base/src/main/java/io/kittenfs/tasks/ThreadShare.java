@@ -36,10 +36,10 @@ public final class ThreadShare implements Executor {
     if (free.tryAcquire()) {
       try {
         threads.execute(this::workOff);
-      } catch (RejectedExecutionException stopping) {
+      } catch (RejectedExecutionException e) {
         free.release();
         waiting.remove(work);
-        throw stopping;
+        throw e;
       }
     }
   }

@@ -33,7 +33,7 @@ public final class ByteSize implements ITypeConverter<Long> {
     if (size.matches() && UNITS.containsKey(size.group(2))) {
       try {
         return Math.multiplyExact(Long.parseLong(size.group(1)), UNITS.get(size.group(2)));
-      } catch (ArithmeticException tooLarge) {
+      } catch (ArithmeticException e) {
         // Refused below.
       }
     }

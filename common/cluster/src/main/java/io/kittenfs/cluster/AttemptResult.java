@@ -103,7 +103,7 @@ sealed interface AttemptResult {
       return url == null
           ? Optional.empty()
           : Optional.of(new NodeAddress(NodeUrl.parse(url), Optional.ofNullable(worker)));
-    } catch (KittenException noUrl) {
+    } catch (KittenException e) {
       return Optional.empty();
     }
   }

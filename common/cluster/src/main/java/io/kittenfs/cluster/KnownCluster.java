@@ -90,7 +90,7 @@ final class KnownCluster {
   private boolean answers(int worker, NodeAddress address) {
     try {
       return Integer.valueOf(worker).equals(client.health(address, DEADLINE).index());
-    } catch (KittenException noAnswer) {
+    } catch (KittenException e) {
       return false;
     }
   }
@@ -136,7 +136,7 @@ final class KnownCluster {
     try {
       ClusterMap map = client.map(node, DEADLINE);
       return maps.learn(map);
-    } catch (KittenException | IllegalArgumentException noAnswer) {
+    } catch (KittenException | IllegalArgumentException e) {
       return false;
     }
   }

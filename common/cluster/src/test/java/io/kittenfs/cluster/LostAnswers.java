@@ -51,7 +51,7 @@ public final class LostAnswers implements Closeable {
           swallow(connection);
         }
       }
-    } catch (IOException closed) {
+    } catch (IOException e) {
       // The test is over.
     }
   }

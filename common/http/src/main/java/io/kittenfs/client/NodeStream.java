@@ -107,7 +107,7 @@ public final class NodeStream implements Closeable {
       if (isShort() && body.read() >= 0) {
         long unused = body.transferTo(OutputStream.nullOutputStream());
       }
-    } catch (IOException theRestIsNotNeeded) {
+    } catch (IOException e) {
       // The connection is dropped.
     }
     // Does nothing when the response has ended.

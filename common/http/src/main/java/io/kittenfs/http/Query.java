@@ -122,7 +122,7 @@ public final class Query {
   public boolean isPretty() {
     try {
       return flag(PRETTY);
-    } catch (KittenException malformed) {
+    } catch (KittenException e) {
       return false;
     }
   }

@@ -69,7 +69,7 @@ public final class NamedRecipients implements AutoCloseable {
         (name, call) -> {
           try {
             call.to(node);
-          } catch (KittenException | IOException | CompletionException refused) {
+          } catch (KittenException | IOException | CompletionException e) {
             // Only the request matters.
           }
         });

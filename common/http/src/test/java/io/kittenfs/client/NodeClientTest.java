@@ -310,7 +310,7 @@ class NodeClientTest {
           }
         }
       }
-    } catch (IOException over) {
+    } catch (IOException e) {
       // The test has closed the socket.
     }
   }

@@ -84,7 +84,7 @@ public final class RawClient {
       try {
         socket.getOutputStream().write(request);
         socket.shutdownOutput();
-      } catch (IOException refusedEarly) {
+      } catch (IOException e) {
         // Only the response matters.
       }
       return read(new BufferedInputStream(socket.getInputStream()), isHead);

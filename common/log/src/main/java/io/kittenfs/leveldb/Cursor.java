@@ -103,7 +103,8 @@ public final class Cursor implements Closeable {
     Lock use;
     try {
       use = database.use();
-    } catch (KittenException databaseClosedThisCursorToo) {
+    } catch (KittenException e) {
+      // The database has closed this cursor, too.
       return;
     }
     try {

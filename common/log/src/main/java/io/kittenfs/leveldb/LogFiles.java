@@ -46,7 +46,7 @@ final class LogFiles {
     for (Path log : list(directory)) {
       try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
         channel.force(true);
-      } catch (NoSuchFileException itIsInATableNowWhichIsSynced) {
+      } catch (NoSuchFileException e) {
         // LevelDB removes a log only after that.
       }
     }

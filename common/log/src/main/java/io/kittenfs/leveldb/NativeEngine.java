@@ -81,7 +81,7 @@ final class NativeEngine implements Engine {
       for (Path file : files) {
         try {
           Files.deleteIfExists(file);
-        } catch (IOException stillMapped) {
+        } catch (IOException e) {
           // Windows keeps a loaded library; the next start removes it.
         }
       }

@@ -164,11 +164,11 @@ public final class BatchApplier {
   private Outcome apply(Command<?> command, PendingWrites writes) {
     try {
       return new Outcome(machine.apply(command, writes), null);
-    } catch (Refusal refusal) {
+    } catch (Refusal e) {
       writes.rollback();
-      return new Outcome(null, refusal);
-    } catch (KittenException failureOfThisNode) {
-      throw failureOfThisNode;
+      return new Outcome(null, e);
+    } catch (KittenException e) {
+      throw e;
     } catch (RuntimeException e) {
       writes.rollback();
       LOGGER.error("A command failed and changed nothing: {}", command.getClass(), e);

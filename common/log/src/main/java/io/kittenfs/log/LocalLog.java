@@ -214,8 +214,8 @@ public final class LocalLog implements CommandLog {
     BatchApplier.Batch applied;
     try {
       applied = applier.apply(batch.stream().map(pending -> pending.command).toList());
-    } catch (KittenException cannotBeRead) {
-      commitOthers(batch, cannotBeRead);
+    } catch (KittenException e) {
+      commitOthers(batch, e);
       return;
     } catch (Throwable e) {
       // Catches errors as well, so that the callers always get a result.

@@ -235,8 +235,9 @@ class ReplaceDatabaseTest {
       }
       assertThat(rows).isEqualTo(2 * KEYS);
       return laterRound(round, first);
-    } catch (KittenException replacedMeanwhile) {
-      assertThat(replacedMeanwhile.code()).isEqualTo(ErrorCode.UNAVAILABLE);
+    } catch (KittenException e) {
+      // The value was replaced meanwhile.
+      assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE);
       return round;
     }
   }

@@ -251,7 +251,7 @@ final class StoreParts implements Closeable {
       }
       long acknowledged = CommandLog.await(scheduler, peers.commandsAtLeader());
       return log.commandIndex() >= acknowledged;
-    } catch (KittenException nobodyKnows) {
+    } catch (KittenException e) {
       return false;
     }
   }

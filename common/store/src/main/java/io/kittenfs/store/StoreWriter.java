@@ -98,8 +98,9 @@ final class StoreWriter {
         values.handOver(value);
       }
       return stored;
-    } catch (SlotFrozenException mayBePutAgain) {
-      throw mayBePutAgain;
+    } catch (SlotFrozenException e) {
+      // The value may be put again.
+      throw e;
     } catch (KittenException e) {
       if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
         // A record may or may not name the value; only the search for orphans can find out.

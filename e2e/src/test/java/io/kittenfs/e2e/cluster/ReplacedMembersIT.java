@@ -63,7 +63,7 @@ class ReplacedMembersIT {
     try (Stream<Path> former =
         Files.list(directory.resolve("worker-" + worker).resolve("former-copies"))) {
       return former.count();
-    } catch (IOException none) {
+    } catch (IOException e) {
       return 0;
     }
   }

@@ -55,7 +55,7 @@ class ReplacedUnderLoadIT {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
-    } catch (IOException | AssertionError | RuntimeException masterIsDown) {
+    } catch (IOException | AssertionError | RuntimeException e) {
       return false;
     }
   }

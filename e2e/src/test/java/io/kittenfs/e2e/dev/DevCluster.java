@@ -257,7 +257,7 @@ public final class DevCluster implements AutoCloseable {
       int port = next.getAndIncrement();
       try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         return free.getLocalPort();
-      } catch (IOException taken) {
+      } catch (IOException e) {
         return LeasedPorts.next();
       }
     };

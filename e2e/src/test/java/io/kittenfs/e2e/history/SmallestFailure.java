@@ -92,7 +92,7 @@ public final class SmallestFailure {
   private Optional<Violation> check(List<Operation> history) {
     try {
       return checker.check(history).stream().findFirst();
-    } catch (IllegalStateException undecided) {
+    } catch (IllegalStateException e) {
       return Optional.empty();
     }
   }

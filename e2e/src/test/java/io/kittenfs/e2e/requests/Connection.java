@@ -70,7 +70,7 @@ final class Connection implements AutoCloseable {
       while (socket != null && !(isHead && !replies.isEmpty()) && !isAtEnd()) {
         replies.add(read(isHead));
       }
-    } catch (IOException refusedEarly) {
+    } catch (IOException e) {
       // A server may close the connection before it has received everything.
     }
     close();

@@ -92,7 +92,7 @@ final class Simulator {
           runNext();
         }
         outcome.complete(null);
-      } catch (Crash over) {
+      } catch (Crash e) {
         // The simulation has ended.
       }
     }

@@ -151,17 +151,17 @@ public final class ExchangeInMemory implements ServedExchange {
   public InputStream body() {
     try {
       return new ByteArrayInputStream(client.awaitBody());
-    } catch (IOException brokenOff) {
+    } catch (IOException e) {
       return new ClientStream(
           new InputStream() {
             @Override
             public int read() throws IOException {
-              throw brokenOff;
+              throw e;
             }
 
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
-              throw brokenOff;
+              throw e;
             }
           });
     }

@@ -80,8 +80,8 @@ public final class RoutesInMemory {
     try {
       guards.check(exchange, "");
       route(exchange).handler().accept(exchange, exchange::status);
-    } catch (KittenException refusal) {
-      Failures.answer(exchange, refusal);
+    } catch (KittenException e) {
+      Failures.answer(exchange, e);
     }
     exchange.finish(exchange::abort);
   }

@@ -28,7 +28,7 @@ public final class WorkerProbe implements ProcessProbe {
       return same ? Sign.LIVES : Sign.GONE;
     } catch (NodeUnreachableException e) {
       return e.neverSent() || e.isSomebodyElse() ? Sign.GONE : Sign.NONE;
-    } catch (KittenException refused) {
+    } catch (KittenException e) {
       return Sign.NONE;
     }
   }

@@ -89,7 +89,7 @@ public record DryRun(int slots, Long keys, Long bytes, List<Flow> moves) {
         figures.put(slot.slot(), slot);
       }
       return figures;
-    } catch (KittenException doesNotSay) {
+    } catch (KittenException e) {
       return null;
     }
   }

@@ -101,9 +101,9 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     try (Socket socket = new Socket()) {
       socket.connect(address.get(), CONNECT_MILLIS);
       return false;
-    } catch (ConnectException refused) {
+    } catch (ConnectException e) {
       return true;
-    } catch (IOException slowOrAway) {
+    } catch (IOException e) {
       return false;
     }
   }

@@ -164,8 +164,8 @@ final class GroupServer {
           server.transferLeadershipAsync(
               new TransferLeadershipRequest(
                   client, server.getId(), group, callIds.getAsLong(), peer, TRANSFER_MILLIS));
-    } catch (IOException notNow) {
-      LOG.debug("Leadership was not handed over: {}", notNow.toString());
+    } catch (IOException e) {
+      LOG.debug("Leadership was not handed over: {}", e.toString());
     }
   }
 
@@ -233,8 +233,8 @@ final class GroupServer {
     try {
       return server.setConfigurationAsync(
           new SetConfigurationRequest(client, server.getId(), group, callIds.getAsLong(), members));
-    } catch (IOException notNow) {
-      return CompletableFuture.failedFuture(notNow);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
     }
   }
 
@@ -275,8 +275,8 @@ final class GroupServer {
               .setCandidateTerm(term)
               .setCandidateLastEntry(TermIndex.INITIAL_VALUE.toProto())
               .build());
-    } catch (IOException notNow) {
-      LOG.debug("Group {} stays in its term: {}", group, notNow.toString());
+    } catch (IOException e) {
+      LOG.debug("Group {} stays in its term: {}", group, e.toString());
     }
   }
 
@@ -313,7 +313,8 @@ final class GroupServer {
   Optional<RaftServer.Division> division() {
     try {
       return Optional.of(server.getDivision(group));
-    } catch (IOException noPart) {
+    } catch (IOException e) {
+      // This node is not in the group.
       return Optional.empty();
     }
   }

@@ -100,7 +100,7 @@ final class GuardedAppends implements ServerInterceptor {
           .filter(log -> last.getIndex() < log.getNextIndex() - 1)
           .filter(log -> last.equals(log.getTermIndex(last.getIndex())))
           .isPresent();
-    } catch (IllegalStateException closed) {
+    } catch (IllegalStateException e) {
       return false;
     }
   }

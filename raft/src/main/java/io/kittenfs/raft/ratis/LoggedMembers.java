@@ -51,7 +51,7 @@ final class LoggedMembers {
       if (entry != null) {
         return entry.getTerm();
       }
-    } catch (IllegalStateException closed) {
+    } catch (IllegalStateException e) {
       return 0;
     }
     // The log was shortened. Every leader begins its term with an entry that names the members.

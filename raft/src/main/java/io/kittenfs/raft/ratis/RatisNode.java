@@ -135,7 +135,8 @@ public final class RatisNode implements ConsensusNode {
   private Optional<RaftServer.Division> division(RaftGroupId group) {
     try {
       return Optional.of(server.getDivision(group));
-    } catch (IOException | IllegalStateException takesNoPart) {
+    } catch (IOException | IllegalStateException e) {
+      // This node is not in the group.
       return Optional.empty();
     }
   }

@@ -116,7 +116,7 @@ final class SegmentFiles {
         isOpen ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(name.group(2)));
     try {
       return Optional.of(new Segment(file, start, end, Files.size(file)));
-    } catch (NoSuchFileException removed) {
+    } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -71,7 +71,7 @@ final class SegmentScan {
       checksum.update(bytes, at, end - at);
       boolean whole = (int) checksum.getValue() == ByteBuffer.wrap(bytes).getInt(end);
       return whole ? new Entry(end + CHECKSUM_BYTES, index) : null;
-    } catch (IOException noEntry) {
+    } catch (IOException e) {
       return null;
     }
   }
@@ -118,7 +118,7 @@ final class SegmentScan {
       return length <= 0
           ? validEnd
           : (long) validEnd + in.getTotalBytesRead() + length + CHECKSUM_BYTES;
-    } catch (IOException tooShort) {
+    } catch (IOException e) {
       return bytes.length + 1L;
     }
   }

@@ -41,8 +41,9 @@ final class OwnershipTransfer {
     for (Map.Entry<Integer, StoreAccess> led : groups.led().entrySet()) {
       try {
         all &= led.getValue().call(store -> handOver(led.getKey(), store.slots()));
-      } catch (KittenException storeIsClosed) {
-        LOGGER.debug("No slot is handed over now", storeIsClosed);
+      } catch (KittenException e) {
+        // The store is closed.
+        LOGGER.debug("No slot is handed over now", e);
       } catch (IOException | RuntimeException | Error e) {
         all = false;
         LOGGER.warn("Handing slots over failed; trying again", e);

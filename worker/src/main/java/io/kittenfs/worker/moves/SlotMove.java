@@ -179,8 +179,9 @@ final class SlotMove {
       if (copy != null) {
         abandoned.forEach(destination::abandon);
       }
-    } catch (KittenException theStoreOrTheNextImportDoesIt) {
-      why.addSuppressed(theStoreOrTheNextImportDoesIt);
+    } catch (KittenException e) {
+      // The store or the next import cleans up.
+      why.addSuppressed(e);
     }
   }
 

@@ -181,8 +181,8 @@ public final class SlotMover implements Closeable {
     try {
       turn(order);
       freePlace();
-    } catch (KittenException failedOrStoreIsClosed) {
-      LOGGER.debug("No move now", failedOrStoreIsClosed);
+    } catch (KittenException e) {
+      LOGGER.debug("No move now", e);
       freePlaceLater();
     } catch (IOException | RuntimeException | Error e) {
       // Errors too: the place must become free.

@@ -213,8 +213,9 @@ public final class Registration implements Closeable {
   private UsageStats figures() {
     try {
       lastFigures = hooks.figures().get();
-    } catch (KittenException storeIsClosed) {
-      LOGGER.debug("Sending the last known figures", storeIsClosed);
+    } catch (KittenException e) {
+      // The store is closed.
+      LOGGER.debug("Sending the last known figures", e);
     }
     return lastFigures;
   }

@@ -26,12 +26,12 @@ final class FrozenSlots {
   <R> R write(Slots slots, Supplier<R> write) {
     try {
       return write.get();
-    } catch (SlotFrozenException frozen) {
+    } catch (SlotFrozenException e) {
       if (!places.tryAcquire()) {
-        throw frozen;
+        throw e;
       }
       try {
-        return slots.afterThaw(frozen, write, TIMEOUT);
+        return slots.afterThaw(e, write, TIMEOUT);
       } finally {
         places.release();
       }

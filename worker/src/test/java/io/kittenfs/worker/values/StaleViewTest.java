@@ -149,7 +149,7 @@ class StaleViewTest {
   private static String target(Path descriptor) {
     try {
       return Files.readSymbolicLink(descriptor).toString();
-    } catch (IOException closedMeanwhile) {
+    } catch (IOException e) {
       return "";
     }
   }

@@ -241,7 +241,7 @@ public final class AccessControl {
       Caller caller = callers.of(exchange);
       boolean isPerson = !caller.equals(Caller.NODE) && caller.has(Right.ADMIN);
       return isPerson ? Optional.of(caller.name()) : Optional.empty();
-    } catch (KittenException unknown) {
+    } catch (KittenException e) {
       // The request is refused and counted later.
       return Optional.empty();
     }

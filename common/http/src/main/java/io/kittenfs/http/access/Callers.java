@@ -126,7 +126,7 @@ final class Callers {
       return Optional.of(pair.indexOf(':'))
           .filter(colon -> colon >= 0)
           .map(colon -> pair.substring(colon + 1));
-    } catch (IllegalArgumentException notBase64) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }

@@ -36,7 +36,7 @@ public final class Accept {
           .filter(field -> !JAVA_DEFAULTS.contains(field))
           .forEach(field -> ranges.addValue(Ascii.toLowerCase(field)));
       return ranges.getQualityValues();
-    } catch (IllegalArgumentException malformed) {
+    } catch (IllegalArgumentException e) {
       return List.of();
     }
   }

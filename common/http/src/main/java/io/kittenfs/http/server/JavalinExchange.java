@@ -153,8 +153,8 @@ final class JavalinExchange implements Exchange {
     try {
       context.res().getOutputStream().close();
       unread.take(jetty, request.getInputStream(), asked);
-    } catch (IOException | RuntimeException clientIsGone) {
-      jetty.getServletChannel().abort(clientIsGone);
+    } catch (IOException | RuntimeException e) {
+      jetty.getServletChannel().abort(e);
     }
   }
 

@@ -201,8 +201,8 @@ final class KeyRouter {
   private static void execute(Executor threads, ServedExchange exchange, Runnable answering) {
     try {
       threads.execute(answering);
-    } catch (RejectedExecutionException stopping) {
-      exchange.abort(stopping);
+    } catch (RejectedExecutionException e) {
+      exchange.abort(e);
     }
   }
 
@@ -255,9 +255,9 @@ final class KeyRouter {
   private void finish(ServedExchange exchange) {
     try {
       exchange.finish(brokenOff -> fail(exchange, brokenOff));
-    } catch (IOException | RuntimeException | Error noAnswer) {
+    } catch (IOException | RuntimeException | Error e) {
       // The client is gone, or memory has run out.
-      exchange.abort(noAnswer);
+      exchange.abort(e);
     }
   }
 

@@ -93,7 +93,7 @@ public final class ListeningPort implements Port {
     try {
       bound(host, 0).close();
       return true;
-    } catch (IOException | UnresolvedAddressException notHere) {
+    } catch (IOException | UnresolvedAddressException e) {
       return false;
     }
   }
@@ -102,7 +102,7 @@ public final class ListeningPort implements Port {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), CONNECT_MILLIS);
       return true;
-    } catch (IOException nobodyDoes) {
+    } catch (IOException e) {
       return false;
     }
   }

@@ -72,7 +72,7 @@ public final class PageFiles {
   private byte[] read(String name) throws IOException {
     try {
       return Resources.toByteArray(Resources.getResource(folder + "/" + name));
-    } catch (IllegalArgumentException noSuchFile) {
+    } catch (IllegalArgumentException e) {
       throw missing();
     }
   }

@@ -99,7 +99,7 @@ class ServiceLifeTest {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(settings.host(), settings.port()));
       return true;
-    } catch (IOException denied) {
+    } catch (IOException e) {
       return false;
     }
   }

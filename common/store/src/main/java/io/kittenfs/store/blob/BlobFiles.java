@@ -99,7 +99,7 @@ public final class BlobFiles {
       Files.createDirectories(damaged);
       Files.move(path(id), damaged.resolve(id.hex()), StandardCopyOption.REPLACE_EXISTING);
       Directories.sync(path(id).getParent());
-    } catch (NoSuchFileException gone) {
+    } catch (NoSuchFileException e) {
       // The blob was removed meanwhile.
     }
   }
@@ -111,7 +111,7 @@ public final class BlobFiles {
   private static void discard(Path staged) {
     try {
       Files.deleteIfExists(staged);
-    } catch (IOException nextOpenRemovesIt) {
+    } catch (IOException e) {
       // The file does no harm.
     }
   }

@@ -102,7 +102,7 @@ public final class BlobReaper implements AutoCloseable {
   public void discard(BlobId id) {
     try {
       removeUnlessNamed(id);
-    } catch (IOException orphanSweepRemovesIt) {
+    } catch (IOException e) {
       // It has no record.
     }
   }

@@ -38,7 +38,7 @@ public record OpenBlob(Metadata metadata, FileChannel channel, Runnable damaged)
   public void close() {
     try {
       channel.close();
-    } catch (IOException nothingWasWritten) {
+    } catch (IOException e) {
       // Nothing was written, so nothing is lost.
     }
   }

@@ -180,7 +180,7 @@ public final class StagedValues {
       }
       try {
         files.delete(blob.id());
-      } catch (IOException orphanSweepRemovesIt) {
+      } catch (IOException e) {
         // It has no record.
       }
     }

@@ -188,7 +188,7 @@ public final class ValueWriter extends OutputStream {
     }
     try {
       channel.close();
-    } catch (IOException discardedAnyway) {
+    } catch (IOException e) {
       // The file is removed in any case.
     }
     files.discardStaged(blob);

@@ -163,7 +163,7 @@ public final class Damage {
       KeyHash hash, long version, Function<KeyHash, Optional<StoredRecord>> records) {
     try {
       return records.apply(hash).filter(it -> it.metadata().version() == version).isPresent();
-    } catch (KittenException itCannotBeRead) {
+    } catch (KittenException e) {
       return true;
     }
   }
@@ -179,8 +179,8 @@ public final class Damage {
   public <T> T watch(Supplier<T> reading) {
     try {
       return reading.get();
-    } catch (Refusal answer) {
-      throw answer;
+    } catch (Refusal e) {
+      throw e;
     } catch (KittenException e) {
       if (e.code() == ErrorCode.INTERNAL) {
         found(e.getCause() == null ? e.getMessage() : e.getMessage() + " " + e.getCause());

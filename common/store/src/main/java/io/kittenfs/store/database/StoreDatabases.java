@@ -111,7 +111,8 @@ public final class StoreDatabases {
         throw new IOException(store.resolve(LIVE) + " does not name a database of this store");
       }
       return name;
-    } catch (NoSuchFileException nothingWasInstalled) {
+    } catch (NoSuchFileException e) {
+      // Nothing was installed.
       return FIRST;
     }
   }

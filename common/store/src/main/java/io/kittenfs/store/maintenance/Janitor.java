@@ -264,9 +264,10 @@ public final class Janitor implements Leadership, AutoCloseable {
       if (status.role().isLeaving() && !moves.isLive(status.slot())) {
         try {
           submit(new MoveOutCommand.Abandon(status.slot(), status.move()));
-        } catch (Refusal itEndedMeanwhile) {
-          if (itEndedMeanwhile.code() != ErrorCode.CONFLICT) {
-            throw itEndedMeanwhile;
+        } catch (Refusal e) {
+          // A conflict means that the move has ended meanwhile.
+          if (e.code() != ErrorCode.CONFLICT) {
+            throw e;
           }
         }
       }

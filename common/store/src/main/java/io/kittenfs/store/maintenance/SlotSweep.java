@@ -158,7 +158,7 @@ final class SlotSweep {
   private void submit(List<byte[]> batch, Function<List<byte[]>, Command<?>> command) {
     try {
       log.submitAndWait(command.apply(batch));
-    } catch (NotOwnerException leftMeanwhile) {
+    } catch (NotOwnerException e) {
       // Its new owner does the same.
     } catch (KittenException e) {
       if (e.code() != ErrorCode.INTERNAL) {

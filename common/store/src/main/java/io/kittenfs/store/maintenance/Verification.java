@@ -165,7 +165,7 @@ public final class Verification implements AutoCloseable {
       for (Path table : tables.list()) {
         try (FileChannel file = FileChannel.open(table)) {
           read(file, bytes -> {});
-        } catch (NoSuchFileException mergedIntoOthers) {
+        } catch (NoSuchFileException e) {
           // Its content is in a newer file.
         }
       }

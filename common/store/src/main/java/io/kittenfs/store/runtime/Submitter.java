@@ -59,9 +59,9 @@ public final class Submitter {
         (one, answer) -> {
           try {
             answers.put(one, CommandLog.await(scheduler(), answer));
-          } catch (Refusal refused) {
-            if (refused.code() != ErrorCode.CONFLICT) {
-              throw refused;
+          } catch (Refusal e) {
+            if (e.code() != ErrorCode.CONFLICT) {
+              throw e;
             }
           }
         });

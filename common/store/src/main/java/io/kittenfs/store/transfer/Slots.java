@@ -103,7 +103,7 @@ public final class Slots {
     while (awaitThaw(refusal.slot(), Duration.ofNanos(end - scheduler.nanoTime()))) {
       try {
         return write.get();
-      } catch (SlotFrozenException againFrozen) {
+      } catch (SlotFrozenException e) {
         // By the next move.
       }
     }

@@ -79,7 +79,7 @@ public final class StoreImport implements Closeable {
     try {
       submitter.submit(new ImportCommand.Abort(slot, generation));
       submitter.wakeJanitor();
-    } catch (KittenException nextOpeningAborts) {
+    } catch (KittenException e) {
       // The generation is not visible in either case.
     }
   }

@@ -143,8 +143,8 @@ public final class CopyUpkeep {
     CopyDigest present;
     try {
       present = CopyReports.digest(copy, checkpoint);
-    } catch (KittenException unknown) {
-      throw new KittenException(ErrorCode.CONFLICT, unknown.getMessage(), unknown);
+    } catch (KittenException e) {
+      throw new KittenException(ErrorCode.CONFLICT, e.getMessage(), e);
     }
     String found =
         present.damage() == null

@@ -76,7 +76,7 @@ public record VotingNodes(
     }
     try {
       return listenAt(self, logs, lastPort);
-    } catch (IOException taken) {
+    } catch (IOException e) {
       LOGGER.info("Port {} is taken; the replicated groups use another one", lastPort);
       return listenAt(self, logs, 0);
     }
