@@ -107,7 +107,7 @@ final class Explanation {
           try {
             found.put(worker, client.scheduler().join(answer));
           } catch (CompletionException e) {
-            told.put(worker, new UnknownCopy(worker, e.getCause().getMessage()));
+            told.put(worker, new UnknownReplica(worker, e.getCause().getMessage()));
           }
         });
     Optional<Long> newest = leader.map(found::get).map(KeyReplica::applied);
@@ -116,7 +116,7 @@ final class Explanation {
   }
 
   /** A copy that cannot be read now. */
-  private record UnknownCopy(int index, String problem) {}
+  private record UnknownReplica(int index, String problem) {}
 
   private static Map<String, Object> describe(SlotRoute route) {
     Map<String, Object> document = new LinkedHashMap<>();

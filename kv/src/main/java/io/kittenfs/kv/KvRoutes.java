@@ -112,11 +112,11 @@ public final class KvRoutes {
 
   private CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key, byte[] none)
       throws IOException {
-    boolean takesAnyCopy = ReadConsistency.of(exchange).maxStale().isPresent();
-    if ((takesAnyCopy && withCopy(key).isPresent()) || KeyPages.areAskedFor(exchange, key)) {
+    boolean takesAnyReplica = ReadConsistency.of(exchange).maxStale().isPresent();
+    if ((takesAnyReplica && withReplica(key).isPresent()) || KeyPages.areAskedFor(exchange, key)) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
-    Optional<Values> values = takesAnyCopy ? Optional.empty() : localValues(key);
+    Optional<Values> values = takesAnyReplica ? Optional.empty() : localValues(key);
     return values.isPresent()
         ? NonBlockingRoute.result(values.get().tryGet(exchange, key))
         : proxy.tryForward(exchange, key, none);
@@ -146,8 +146,8 @@ public final class KvRoutes {
     return local.ownerOf(key).map(owner -> owner.values(key.slot()));
   }
 
-  private Optional<LocalKeys> withCopy(Key key) {
-    return local.find(worker -> worker.hasCopyOf(key.slot()));
+  private Optional<LocalKeys> withReplica(Key key) {
+    return local.find(worker -> worker.hasReplicaOf(key.slot()));
   }
 
   private void list(Exchange exchange) throws IOException {
@@ -187,7 +187,7 @@ public final class KvRoutes {
           exchange,
           key,
           Optional.empty(),
-          withCopy(key),
+          withReplica(key),
           worker -> worker.readStale(exchange, key, maxStale.get()));
     } else {
       answer(

@@ -15,7 +15,7 @@ import java.util.OptionalInt;
 public interface LocalKeys extends LocalWorker {
 
   /** Whether the worker has a copy of a slot, as far as it knows without waiting. */
-  boolean hasCopyOf(int slot);
+  boolean hasReplicaOf(int slot);
 
   /**
    * Serves requests about the keys of a slot from the worker's copy. These throw NotOwnerException

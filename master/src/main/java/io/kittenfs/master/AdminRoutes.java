@@ -10,7 +10,7 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.rebalance.MissingCopies;
+import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.MemberState;
@@ -92,7 +92,7 @@ final class AdminRoutes {
                   why -> {
                     throw new KittenException(ErrorCode.UNAVAILABLE, why);
                   });
-          return new Ready(true, MissingCopies.of(facts).orElse(null));
+          return new Ready(true, MissingReplicas.of(facts).orElse(null));
         });
   }
 
@@ -236,7 +236,7 @@ final class AdminRoutes {
     Stats stats = stats(store);
     return new Figures(
         Readiness.problem(facts).isEmpty(),
-        MissingCopies.of(facts).isPresent(),
+        MissingReplicas.of(facts).isPresent(),
         stats.uptimeSeconds(),
         stats.storeSize(),
         stats.total(),

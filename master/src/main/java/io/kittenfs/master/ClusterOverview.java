@@ -2,7 +2,7 @@ package io.kittenfs.master;
 
 import com.google.common.collect.Maps;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.rebalance.MissingCopies;
+import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.registry.SlotAssignments;
 import io.kittenfs.model.MemberState;
@@ -27,7 +27,7 @@ record ClusterOverview(
     return new ClusterOverview(
         facts,
         Maps.uniqueIndex(facts.statuses(), WorkerStatus::index),
-        MissingCopies.of(facts).orElse(null),
+        MissingReplicas.of(facts).orElse(null),
         bytesMoved);
   }
 

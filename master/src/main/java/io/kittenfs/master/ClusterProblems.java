@@ -5,7 +5,7 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
-import io.kittenfs.master.rebalance.MissingCopies;
+import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.wire.DiskSpace;
@@ -53,7 +53,7 @@ final class ClusterProblems {
     Readiness.problem(facts)
         .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
     facts.statuses().forEach(problems::check);
-    MissingCopies.of(facts)
+    MissingReplicas.of(facts)
         .ifPresent(
             missing ->
                 problems.add(

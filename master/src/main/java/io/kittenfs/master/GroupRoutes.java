@@ -18,7 +18,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
-import io.kittenfs.wire.CopyContents;
+import io.kittenfs.wire.ReplicaContents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -77,12 +77,12 @@ final class GroupRoutes {
     int worker =
         worker(exchange, "Set ?worker=INDEX to the worker whose copy the group continues with.");
     boolean acceptLoss = exchange.query().flag("accept_loss");
-    Optional<CopyContents> copy = contents(group, worker);
+    Optional<ReplicaContents> copy = contents(group, worker);
     node.answer(exchange, store -> store.rebalancer().recover(group, worker, copy, acceptLoss));
   }
 
   /** The contents of a worker's copy of a group; empty when it does not report a copy. */
-  private Optional<CopyContents> contents(int group, int worker) {
+  private Optional<ReplicaContents> contents(int group, int worker) {
     Optional<NodeAddress> address =
         node.use(MasterStore::facts)
             .member(worker)

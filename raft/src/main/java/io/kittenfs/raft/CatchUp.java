@@ -19,7 +19,7 @@ final class CatchUp implements Closeable {
   private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
   private final int group;
-  private final CopySource source;
+  private final SnapshotSource source;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final Scheduler scheduler;
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
@@ -27,14 +27,14 @@ final class CatchUp implements Closeable {
   /** The pause after a failure; used only by the running thread. */
   private Duration pause = FIRST_PAUSE;
 
-  CatchUp(int group, CopySource source, Scheduler scheduler) {
+  CatchUp(int group, SnapshotSource source, Scheduler scheduler) {
     this.scheduler = scheduler;
     this.group = group;
     this.source = source;
   }
 
   /** Begins a transfer, unless one is running, or has recently failed. */
-  synchronized void start(CopySource.Switchover switchover) {
+  synchronized void start(SnapshotSource.Switchover switchover) {
     if (!isClosed() && running.isDone()) {
       running =
           CompletableFuture.runAsync(
@@ -42,7 +42,7 @@ final class CatchUp implements Closeable {
     }
   }
 
-  private void copy(CopySource.Switchover switchover) {
+  private void copy(SnapshotSource.Switchover switchover) {
     LOGGER.info(
         "The leader of group {} no longer has the log entries that this copy lacks; transferring the"
             + " whole copy",

@@ -49,7 +49,7 @@ public final class RaftLog implements CommandLog {
       Consensus consensus,
       EntryApplier applier,
       LogLease lease,
-      CopySource copies,
+      SnapshotSource copies,
       LogRuntime runtime) {
     this.group = group;
     this.codec = codec;
@@ -83,7 +83,7 @@ public final class RaftLog implements CommandLog {
       StateMachine machine,
       CommandCodec codec,
       Consensus consensus,
-      CopySource copies,
+      SnapshotSource copies,
       LogRuntime runtime) {
     RaftLog log =
         new RaftLog(

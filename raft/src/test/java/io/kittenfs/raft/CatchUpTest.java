@@ -23,7 +23,7 @@ class CatchUpTest {
   @TempDir private Path directory;
   private final AtomicInteger transfers = new AtomicInteger();
 
-  private ScriptedLog log(CopySource source) throws IOException {
+  private ScriptedLog log(SnapshotSource source) throws IOException {
     return new ScriptedLog(
         directory,
         new CounterCodec(),

@@ -56,7 +56,7 @@ final class ScriptedLog implements Consensus {
     this(directory, codec, new NoCopies());
   }
 
-  ScriptedLog(Path directory, CommandCodec codec, CopySource copies) throws IOException {
+  ScriptedLog(Path directory, CommandCodec codec, SnapshotSource copies) throws IOException {
     database = Database.open(directory, new MemoryEngine(new MemoryEngine.Sizes(4096, 512, 128)));
     log =
         RaftLog.open(

@@ -31,11 +31,11 @@ import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
 import io.kittenfs.wire.UsageStats;
-import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.CopyState;
-import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
-import io.kittenfs.worker.groups.lifecycle.SpaceForCopies;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.ReplicaState;
+import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
+import io.kittenfs.worker.groups.lifecycle.ReplicaSpace;
 import io.kittenfs.worker.groups.scrub.Scrubs;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
@@ -67,8 +67,8 @@ final class ClusterParts implements Closeable {
   private final WorkerIdentity identity;
   private final InstantSource clock;
   private final MapCache maps;
-  private final Copies copies;
-  private final CopyKeeper keeper;
+  private final Replicas replicas;
+  private final ReplicaManager keeper;
   private final Scrubs scrubs;
   private final KeysOfWorker keys;
   private final LocalWorkers<LocalKeys> local;
@@ -121,13 +121,13 @@ final class ClusterParts implements Closeable {
             settings.minFree());
     this.fullGroups = new FullGroups(scheduler::nanoTime);
     this.maps = new MapCache(identity::view);
-    this.copies = new Copies(identity, maps::group);
+    this.replicas = new Replicas(identity, maps::group);
 
     Jitter jitter = new Jitter(stores.random());
     this.keeper =
-        new CopyKeeper(
-            copies,
-            new SpaceForCopies(usableBytes, stores.space()::deadBytes, settings.minFree()),
+        new ReplicaManager(
+            replicas,
+            new ReplicaSpace(usableBytes, stores.space()::deadBytes, settings.minFree()),
             new VotingNodes(
                 settings.http().host(),
                 settings.raftPort(),
@@ -142,14 +142,14 @@ final class ClusterParts implements Closeable {
                         nodes.http(),
                         group.id(),
                         () -> addresses(group),
-                        () -> copies.leaderElsewhere(group.id()),
+                        () -> replicas.leaderElsewhere(group.id()),
                         this::sendBlob,
                         ReplicationLimits.DEFAULT,
                         () -> fullGroups.contains(group.id())),
                 tellMaster),
             settings.bodies().withoutImports());
-    this.scrubs = new Scrubs(copies, keeper, identity, nodes.http(), scheduler);
-    this.keys = new KeysOfWorker(copies, identity, new LongAdder());
+    this.scrubs = new Scrubs(replicas, keeper, identity, nodes.http(), scheduler);
+    this.keys = new KeysOfWorker(replicas, identity, new LongAdder());
     this.client =
         new ClusterClient(
             nodes,
@@ -164,7 +164,7 @@ final class ClusterParts implements Closeable {
     this.tellMaster = tellMaster;
     this.mover =
         new SlotMover(
-            new MovingGroups(copies, identity, maps, nodes.http(), new CancellableCalls()),
+            new MovingGroups(replicas, identity, maps, nodes.http(), new CancellableCalls()),
             settings.moveRate(),
             new MovePace(settings.movePause(), this::requestsThatSlowMoves, scheduler::nanoTime),
             machine.observer(),
@@ -198,30 +198,30 @@ final class ClusterParts implements Closeable {
   }
 
   /** The present addresses of a group's other copies. */
-  private CopyAddresses addresses(Group group) {
+  private ReplicaAddresses addresses(Group group) {
     ClusterView view = identity.view();
     Group known = view.group(group.id()).orElse(group);
     // The leader knows its members before the master reports them.
     Group agreed = keeper.agreed(group.id()).map(known::agreed).orElse(known);
-    return CopyAddresses.of(agreed, view, identity.index().orElse(null));
+    return ReplicaAddresses.of(agreed, view, identity.index().orElse(null));
   }
 
   /** The replicated groups that have this worker as a member, but no open copy here. */
-  List<Integer> closedCopies() {
+  List<Integer> closedReplicas() {
     return identity.view().groups().stream()
         .filter(group -> identity.index().filter(group.members()::contains).isPresent())
         .map(Group::id)
-        .filter(group -> copies.find(group).filter(Copy::isOpen).isEmpty())
+        .filter(group -> replicas.find(group).filter(Replica::isOpen).isEmpty())
         .toList();
   }
 
   /** This worker's stores of cluster keys. */
-  Copies copies() {
-    return copies;
+  Replicas replicas() {
+    return replicas;
   }
 
   /** Opens and closes them. */
-  CopyKeeper keeper() {
+  ReplicaManager keeper() {
     return keeper;
   }
 
@@ -233,7 +233,7 @@ final class ClusterParts implements Closeable {
   /** Whether a store without other copies refuses writes, because its disk failed. */
   boolean hasFailed(OpenableStore own) {
     return own.hasFailed()
-        || copies.solo().filter(solo -> solo.state() == CopyState.STOPPED).isPresent();
+        || replicas.solo().filter(solo -> solo.state() == ReplicaState.STOPPED).isPresent();
   }
 
   /**
@@ -243,10 +243,11 @@ final class ClusterParts implements Closeable {
    */
   UsageStats figures(OpenableStore own) {
     UsageStats figures = own.ask(NodeLocalEntries::figures).orElseThrow(OpenableStore::closed);
-    for (Copy copy : copies.all()) {
+    for (Replica replica : replicas.all()) {
       UsageStats before = figures;
       figures =
-          copy.ask(store -> NodeLocalEntries.withCluster(before, store, copy.leads()))
+          replica
+              .ask(store -> NodeLocalEntries.withCluster(before, store, replica.leads()))
               .orElse(before);
     }
     return figures;
@@ -255,11 +256,11 @@ final class ClusterParts implements Closeable {
   /** What takes the space on the disk. */
   SpaceUse spaceUse(OpenableStore own) {
     SpaceUse use = own.ask(Store::spaceUse).orElse(SpaceUse.NONE);
-    for (Copy copy : copies.all()) {
-      use = use.plus(copy.ask(Store::spaceUse).orElse(SpaceUse.NONE));
+    for (Replica replica : replicas.all()) {
+      use = use.plus(replica.ask(Store::spaceUse).orElse(SpaceUse.NONE));
     }
-    for (Copy copy : copies.replicated()) {
-      use = use.plus(SpaceUse.ofLogs(keeper.logBytes(copy.group().id())));
+    for (Replica replica : replicas.replicated()) {
+      use = use.plus(SpaceUse.ofLogs(keeper.logBytes(replica.group().id())));
     }
     return use;
   }
@@ -267,7 +268,7 @@ final class ClusterParts implements Closeable {
   /** How many values on the disk are damaged and have no other copy. */
   long corrupt(OpenableStore own) {
     return own.ask(Store::damagedValues).orElse(0L)
-        + copies.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L);
+        + replicas.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L);
   }
 
   WorkerReport report(OpenableStore own) {
@@ -312,9 +313,9 @@ final class ClusterParts implements Closeable {
     new KvRoutes(client, local, limits, clock, scheduler).addTo(routes);
     S3Routes.addTo(routes, cluster, limits, clock);
     new PeerRoutes(keys, identity, maps).addTo(routes);
-    new GroupBlobRoutes(group -> copies.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
-    new GroupScrubRoutes(copies, keeper, scrubs).addTo(routes);
-    new MoveRoutes(copies::ofGroup, tellMaster).addTo(routes);
+    new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
+    new GroupScrubRoutes(replicas, keeper, scrubs).addTo(routes);
+    new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, cluster, clock)::adopt);
   }

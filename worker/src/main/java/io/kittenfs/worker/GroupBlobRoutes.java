@@ -17,7 +17,7 @@ import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.wire.CommandCount;
-import io.kittenfs.worker.groups.CopyReports;
+import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -143,7 +143,7 @@ final class GroupBlobRoutes {
 
   private void status(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
-    copy(exchange).with(store -> Json.write(exchange, 200, CopyReports.status(group, store)));
+    copy(exchange).with(store -> Json.write(exchange, 200, ReplicaReports.status(group, store)));
   }
 
   private StoreAccess copy(Exchange exchange) {

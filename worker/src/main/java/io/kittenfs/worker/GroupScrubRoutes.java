@@ -5,9 +5,9 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
-import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.CopyReports;
-import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
+import io.kittenfs.worker.groups.ReplicaReports;
+import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.scrub.Scrubs;
 import java.io.IOException;
 
@@ -16,12 +16,12 @@ import java.io.IOException;
  * copy and have it replaced. They never call another node. Safe for many threads.
  */
 final class GroupScrubRoutes {
-  private final Copies copies;
-  private final CopyKeeper keeper;
+  private final Replicas replicas;
+  private final ReplicaManager keeper;
   private final Scrubs scrubs;
 
-  GroupScrubRoutes(Copies copies, CopyKeeper keeper, Scrubs scrubs) {
-    this.copies = copies;
+  GroupScrubRoutes(Replicas replicas, ReplicaManager keeper, Scrubs scrubs) {
+    this.replicas = replicas;
     this.keeper = keeper;
     this.scrubs = scrubs;
   }
@@ -39,8 +39,8 @@ final class GroupScrubRoutes {
     Json.write(
         exchange,
         200,
-        CopyReports.contents(
-            copies.ofReplicated(NamedIds.groupInPath(exchange), ErrorCode.NOT_FOUND)));
+        ReplicaReports.contents(
+            replicas.ofReplicated(NamedIds.groupInPath(exchange), ErrorCode.NOT_FOUND)));
   }
 
   /**
@@ -54,7 +54,7 @@ final class GroupScrubRoutes {
     Json.write(
         exchange,
         200,
-        CopyReports.digest(copies.ofReplicated(group, ErrorCode.UNAVAILABLE), checkpoint));
+        ReplicaReports.digest(replicas.ofReplicated(group, ErrorCode.UNAVAILABLE), checkpoint));
   }
 
   /**

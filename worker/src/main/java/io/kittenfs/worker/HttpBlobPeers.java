@@ -49,7 +49,7 @@ final class HttpBlobPeers implements BlobPeers {
 
   private final NodeHttp http;
   private final int group;
-  private final Supplier<CopyAddresses> others;
+  private final Supplier<ReplicaAddresses> others;
   private final Supplier<Optional<NodeAddress>> leader;
   private final Executor executor;
   private final ReplicationLimits limits;
@@ -69,7 +69,7 @@ final class HttpBlobPeers implements BlobPeers {
   HttpBlobPeers(
       NodeHttp http,
       int group,
-      Supplier<CopyAddresses> others,
+      Supplier<ReplicaAddresses> others,
       Supplier<Optional<NodeAddress>> leader,
       Executor executor,
       ReplicationLimits limits,
@@ -95,7 +95,7 @@ final class HttpBlobPeers implements BlobPeers {
 
   @Override
   public void replicate(BlobContent blob, Source file) {
-    CopyAddresses copies;
+    ReplicaAddresses copies;
     do {
       copies = others.get();
       send(copies, blob, file);
@@ -103,7 +103,7 @@ final class HttpBlobPeers implements BlobPeers {
     } while (!copies.members().equals(others.get().members()));
   }
 
-  private void send(CopyAddresses copies, BlobContent blob, Source file) {
+  private void send(ReplicaAddresses copies, BlobContent blob, Source file) {
     BlobFanOut fanOut = new BlobFanOut(limits, blob.size(), copies.needed(), http.scheduler());
     for (NodeAddress worker : copies.copies()) {
       fanOut.start(
@@ -161,7 +161,7 @@ final class HttpBlobPeers implements BlobPeers {
 
   @Override
   public boolean fetch(BlobId id, Receiver receiver) {
-    CopyAddresses workers = others.get();
+    ReplicaAddresses workers = others.get();
     silent.retainAll(workers.copies());
     return Stream.concat(
             workers.copies().stream().sorted(Comparator.comparing(silent::contains)),

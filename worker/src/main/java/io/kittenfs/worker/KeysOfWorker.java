@@ -14,8 +14,8 @@ import io.kittenfs.store.Store;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
-import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
@@ -32,22 +32,22 @@ import java.util.stream.Stream;
  *
  * @param requests counts the requests for keys
  */
-record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
+record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder requests)
     implements LocalKeys {
   @Override
   public boolean answersFor(int slot) {
-    return copies.answerFor(slot);
+    return replicas.answerFor(slot);
   }
 
   @Override
-  public boolean hasCopyOf(int slot) {
-    return copies.withSlot(slot).isPresent();
+  public boolean hasReplicaOf(int slot) {
+    return replicas.withSlot(slot).isPresent();
   }
 
   @Override
   public ValueRoutes values(int slot) {
     requests.increment();
-    return copies.forSlot(slot).values();
+    return replicas.forSlot(slot).values();
   }
 
   @Override
@@ -61,9 +61,9 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
   @Override
   public KeyReplica explain(Key key, OptionalInt group) throws IOException {
     int slot = key.slot();
-    Copy copy = group.isPresent() ? copies.ofGroup(group) : copies.forSlot(slot);
-    boolean isShared = copy.group().isReplicated();
-    return copy.call(
+    Replica replica = group.isPresent() ? replicas.ofGroup(group) : replicas.forSlot(slot);
+    boolean isShared = replica.group().isReplicated();
+    return replica.call(
         store -> {
           Optional<Metadata> metadata =
               isShared && group.isPresent() ? store.copyOf(key) : store.metadata(key);
@@ -99,7 +99,7 @@ record KeysOfWorker(Copies copies, WorkerIdentity identity, LongAdder requests)
   @Override
   public ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
       throws IOException {
-    return copies
+    return replicas
         .ofGroup(OptionalInt.of(group))
         .call(store -> page(store, scope, after, limit, bytes));
   }

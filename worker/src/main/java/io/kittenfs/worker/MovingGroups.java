@@ -7,8 +7,8 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.moves.Destination;
 import io.kittenfs.worker.moves.HttpDestination;
 import io.kittenfs.worker.moves.SlotMover;
@@ -23,12 +23,18 @@ import java.util.TreeMap;
  * threads.
  */
 record MovingGroups(
-    Copies copies, WorkerIdentity identity, MapCache maps, NodeHttp http, CancellableCalls running)
+    Replicas replicas,
+    WorkerIdentity identity,
+    MapCache maps,
+    NodeHttp http,
+    CancellableCalls running)
     implements SlotMover.Groups {
   @Override
   public SortedMap<Integer, StoreAccess> led() {
     SortedMap<Integer, StoreAccess> led = new TreeMap<>();
-    copies.all().stream().filter(Copy::leads).forEach(copy -> led.put(copy.group().id(), copy));
+    replicas.all().stream()
+        .filter(Replica::leads)
+        .forEach(replica -> led.put(replica.group().id(), replica));
     return led;
   }
 

@@ -193,7 +193,7 @@ final class PeerRoutes {
     ListQuery query = ListQuery.of(exchange);
     int limit = Math.min(MAX_PAGE, query.limit(MAX_PAGE));
     long bytes = pageBytes(exchange);
-    StoreAccess copy = keys.copies().ofGroup(NamedIds.group(exchange));
+    StoreAccess copy = keys.replicas().ofGroup(NamedIds.group(exchange));
     pages.run(
         () ->
             copy.with(
@@ -218,7 +218,7 @@ final class PeerRoutes {
   }
 
   private void slots(Exchange exchange) throws IOException {
-    keys.copies()
+    keys.replicas()
         .ofGroup(NamedIds.group(exchange))
         .with(store -> Json.write(exchange, 200, store.slots().all()));
   }

@@ -8,8 +8,8 @@ import io.kittenfs.model.WireName;
 import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.WorkerEntries;
-import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
 import io.kittenfs.worker.registration.Registration;
@@ -56,18 +56,20 @@ record WorkerFacts(
         own.ask(store -> WorkerStats.NodeLocal.of(store.stats()))
             .orElse(WorkerStats.NodeLocal.CLOSED),
         cluster
-            .copies()
+            .replicas()
             .solo()
             .flatMap(solo -> solo.ask(store -> WorkerStats.Cluster.of(store.slots().all())))
             .orElse(WorkerStats.Cluster.CLOSED),
         identity.view().copies(),
         stores.clock().skew().map(ClockSkew::millis).orElse(null),
-        cluster.copies().replicated().stream().map(copy -> stats(copy, cluster.keeper())).toList());
+        cluster.replicas().replicated().stream()
+            .map(replica -> stats(replica, cluster.keeper()))
+            .toList());
   }
 
-  private static WorkerStats.Copy stats(Copy copy, CopyKeeper keeper) {
-    return new WorkerStats.Copy(
-        copy.describe(), keeper.logBytes(copy.group().id()), copy.divergentSlots());
+  private static WorkerStats.ReplicaStats stats(Replica replica, ReplicaManager keeper) {
+    return new WorkerStats.ReplicaStats(
+        replica.describe(), keeper.logBytes(replica.group().id()), replica.divergentSlots());
   }
 
   /** The worker's entry in {@code GET /gets}, in the same form as from a master. */

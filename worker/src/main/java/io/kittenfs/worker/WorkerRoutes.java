@@ -18,7 +18,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WorkerEntries;
-import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.RegistrationStatus;
 import io.kittenfs.worker.registration.WorkerIdentity;
@@ -122,14 +122,14 @@ final class WorkerRoutes {
       return "This worker has no index from its master yet. GET /stats shows the state of its"
           + " registration.";
     }
-    if (cluster.copies().solo().filter(Copy::isOpen).isEmpty()) {
+    if (cluster.replicas().solo().filter(Replica::isOpen).isEmpty()) {
       return "This worker's store of cluster keys is not open. If this lasts, see the worker's log"
           + " for the cause.";
     }
     if (identity.view().slots().count(SlotTable.NOBODY) > 0) {
       return "Some slots of the cluster have no owner yet.";
     }
-    List<Integer> closed = cluster.closedCopies();
+    List<Integer> closed = cluster.closedReplicas();
     return closed.isEmpty()
         ? null
         : "This worker's copies of groups " + closed + " are not open. GET /stats shows why.";
@@ -190,7 +190,7 @@ final class WorkerRoutes {
 
   private void close(Exchange exchange) throws IOException {
     own.close();
-    cluster.keeper().closeCopies();
+    cluster.keeper().closeReplicas();
     Map<String, Object> document = new HashMap<>();
     document.put("index", identity.index().orElse(null));
     document.put("state", "closed");

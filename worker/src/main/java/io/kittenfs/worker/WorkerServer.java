@@ -15,7 +15,7 @@ import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
-import io.kittenfs.worker.groups.Copies;
+import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.LogMetrics;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
@@ -204,8 +204,8 @@ public final class WorkerServer implements Closeable {
   }
 
   /** Its stores of cluster keys. */
-  Copies copies() {
-    return cluster.copies();
+  Replicas replicas() {
+    return cluster.replicas();
   }
 
   /** The port on which it listens. */

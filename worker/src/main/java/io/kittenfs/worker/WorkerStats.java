@@ -53,7 +53,7 @@ record WorkerStats(
     @JsonUnwrapped Cluster cluster,
     int replicas,
     Long clockSkewMs,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Copy> groups) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReplicaStats> groups) {
 
   /**
    * Figures of a copy of a replicated group.
@@ -63,7 +63,7 @@ record WorkerStats(
    * @param divergentSlots in how many slots copies of the group differed when this worker last
    *     compared them as the leader
    */
-  record Copy(@JsonUnwrapped GroupStatus status, long logBytes, int divergentSlots) {}
+  record ReplicaStats(@JsonUnwrapped GroupStatus status, long logBytes, int divergentSlots) {}
 
   /**
    * Figures of the store of node-local keys.

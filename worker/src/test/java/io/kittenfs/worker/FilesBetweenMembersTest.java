@@ -84,7 +84,7 @@ class FilesBetweenMembersTest {
         client.http(),
         GroupMember.GROUP,
         () ->
-            new CopyAddresses(
+            new ReplicaAddresses(
                 Math.max(1, (members.length + 1) / 2), List.of(members), List.of(), List.of()),
         () -> List.of(members).stream().findFirst(),
         on,
@@ -176,7 +176,7 @@ class FilesBetweenMembersTest {
             null,
             0,
             0);
-    assertThat(CopyAddresses.of(four, ClusterView.EMPTY, 0).needed()).isEqualTo(2);
+    assertThat(ReplicaAddresses.of(four, ClusterView.EMPTY, 0).needed()).isEqualTo(2);
   }
 
   @Test

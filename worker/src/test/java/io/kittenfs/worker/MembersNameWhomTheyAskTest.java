@@ -77,7 +77,7 @@ class MembersNameWhomTheyAskTest {
             new HttpBlobPeers(
                 client.http(),
                 GroupMember.GROUP,
-                () -> new CopyAddresses(1, List.of(node), List.of(), List.of()),
+                () -> new ReplicaAddresses(1, List.of(node), List.of(), List.of()),
                 () -> Optional.of(node),
                 MoreExecutors.directExecutor(),
                 ReplicationLimits.DEFAULT,

@@ -110,7 +110,7 @@ final class TestWorker implements AutoCloseable {
   /** Uses the store of its solo group directly, without HTTP. */
   void withCluster(Openable.Use<Store> use) {
     try {
-      server.copies().ofGroup(OptionalInt.empty()).with(use);
+      server.replicas().ofGroup(OptionalInt.empty()).with(use);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -118,7 +118,7 @@ final class TestWorker implements AutoCloseable {
 
   /** How many slots its solo group owns; 0 until it is open. */
   long ownedSlots() {
-    return server.copies().solo().flatMap(solo -> solo.ask(store -> store.slots().all())).stream()
+    return server.replicas().solo().flatMap(solo -> solo.ask(store -> store.slots().all())).stream()
         .flatMap(List::stream)
         .filter(slot -> slot.role() == SlotRole.OWNED)
         .count();

@@ -79,7 +79,7 @@ final class FirstAttempt {
 
   private Optional<SlotRoute> route(KvRequest request) {
     Optional<SlotRoute> toLeader = known.maps().route(request.slot());
-    return request.takesAnyCopy()
+    return request.takesAnyReplica()
         ? toLeader.flatMap(
             route ->
                 new MembersInTurn(known, true)

@@ -70,7 +70,7 @@ public record KvRequest(
   }
 
   /** Whether any copy may answer it, not only the leader's. */
-  public boolean takesAnyCopy() {
+  public boolean takesAnyReplica() {
     return KvProtocol.STALE.equals(parameters.get(KvProtocol.CONSISTENCY));
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class MembersInTurn {
   private final KnownCluster known;
-  private final boolean takesAnyCopy;
+  private final boolean takesAnyReplica;
 
   private final Set<Integer> asked = new HashSet<>();
   private final Set<Integer> silent = new HashSet<>();
@@ -27,11 +27,11 @@ final class MembersInTurn {
   private int group = SlotTable.NOBODY;
 
   /**
-   * @param takesAnyCopy whether any member may answer, so that the leader is spared
+   * @param takesAnyReplica whether any member may answer, so that the leader is spared
    */
-  MembersInTurn(KnownCluster known, boolean takesAnyCopy) {
+  MembersInTurn(KnownCluster known, boolean takesAnyReplica) {
     this.known = known;
-    this.takesAnyCopy = takesAnyCopy;
+    this.takesAnyReplica = takesAnyReplica;
   }
 
   /** The member of this group to ask now; empty when the round is over, or no member is known. */
@@ -49,7 +49,7 @@ final class MembersInTurn {
     if (known.isSilent(member.worker(), member.address())) {
       return Rank.SILENT;
     }
-    if (member.leads() && !takesAnyCopy) {
+    if (member.leads() && !takesAnyReplica) {
       return Rank.LEADER;
     }
     if (known.local().contains(member.worker())) {

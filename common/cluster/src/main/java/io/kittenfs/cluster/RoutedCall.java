@@ -61,7 +61,7 @@ final class RoutedCall {
     this.handler = handler;
     this.deadline = deadline;
     this.slot = request.slot();
-    this.members = new MembersInTurn(known, request.takesAnyCopy());
+    this.members = new MembersInTurn(known, request.takesAnyReplica());
   }
 
   /** The response of the slot's group; throws as {@link ClusterClient#send} does. */
@@ -197,11 +197,11 @@ final class RoutedCall {
     }
     requireReplayable();
     // Another copy may be new enough by the next round: the leader is being asked meanwhile.
-    pass(member, text, !request.takesAnyCopy());
+    pass(member, text, !request.takesAnyReplica());
   }
 
   private void pass(GroupMember member, String said, boolean isClosed) {
-    if (member.leads() || request.takesAnyCopy()) {
+    if (member.leads() || request.takesAnyReplica()) {
       whyNot = said;
       leaderIsClosed = isClosed;
     }
@@ -286,7 +286,7 @@ final class RoutedCall {
               + "). Check that the workers are running and were started with --master.");
       return;
     }
-    if (request.takesAnyCopy() && whyNot != null && members.isWithoutMajority()) {
+    if (request.takesAnyReplica() && whyNot != null && members.isWithoutMajority()) {
       throw unavailable(whyNot);
     }
     if (members.isWithoutMajority()) {
@@ -299,7 +299,7 @@ final class RoutedCall {
     whyNot = null;
     // Between rounds this request waits for no worker.
     stopWaiting();
-    boolean isForItself = request.takesAnyCopy() || isBetweenGroups;
+    boolean isForItself = request.takesAnyReplica() || isBetweenGroups;
     isBetweenGroups = false;
     if (isForItself || search.tryBecomeSearcher(this, known.maps().group(slot))) {
       tryAgainOr(why);

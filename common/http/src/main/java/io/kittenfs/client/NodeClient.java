@@ -7,7 +7,6 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ClusterMap;
-import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
@@ -15,6 +14,7 @@ import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.NodeHealth;
+import io.kittenfs.wire.ReplicaContents;
 import io.kittenfs.wire.SlotFigures;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.Closeable;
@@ -222,9 +222,9 @@ public final class NodeClient implements Closeable {
    * The contents of a worker's copy of a replicated group: {@code GET
    * /local/groups/{group}/contents}.
    */
-  public CopyContents contents(NodeAddress worker, int group, Duration deadline) {
+  public ReplicaContents contents(NodeAddress worker, int group, Duration deadline) {
     RequestTarget url = RequestTarget.ofGroup(group, "contents");
-    return http.call(get(worker, url), deadline, CopyContents.class);
+    return http.call(get(worker, url), deadline, ReplicaContents.class);
   }
 
   /**

@@ -28,7 +28,7 @@ public record GroupSummary(
     int id,
     Group.Kind kind,
     @JsonInclude(JsonInclude.Include.NON_NULL) UUID uuid,
-    List<Copy> members,
+    List<Replica> members,
     Integer leader,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long term,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer preferred,
@@ -57,7 +57,7 @@ public record GroupSummary(
    * @param problem why its copy does not take part now, human-readable; omitted when it does
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Copy(
+  public record Replica(
       int worker, MemberState state, Role role, Long applied, Long missingBlobs, String problem) {}
 
   /** The replicated groups, and those solo groups that own slots, by rising id. */
@@ -83,10 +83,10 @@ public record GroupSummary(
         problem(facts, group).orElse(null));
   }
 
-  private static Copy copy(ClusterFacts facts, Group group, int worker) {
+  private static Replica copy(ClusterFacts facts, Group group, int worker) {
     Optional<MemberFacts> member = facts.member(worker);
     Optional<GroupReport> report = member.flatMap(known -> known.reportOf(group.id()));
-    return new Copy(
+    return new Replica(
         worker,
         member.map(MemberFacts::state).orElse(null),
         group.isLedBy(worker) ? Role.LEADER : Role.FOLLOWER,

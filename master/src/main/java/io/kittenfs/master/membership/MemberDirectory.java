@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class MemberDirectory {
   private final Registry registry;
   private final Liveness liveness;
-  private final StalledCopies stalled = new StalledCopies();
+  private final StalledReplicas stalled = new StalledReplicas();
   private final Mutex changing;
   private final Supplier<UUID> newUuid;
   private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);

@@ -4,7 +4,7 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.CopyContents;
+import io.kittenfs.wire.ReplicaContents;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +24,7 @@ public record DoubtfulSlots(List<Integer> missing, List<Integer> elsewhere, List
     moving = List.copyOf(moving);
   }
 
-  static DoubtfulSlots of(ClusterFacts facts, int group, CopyContents.Stored copy) {
+  static DoubtfulSlots of(ClusterFacts facts, int group, ReplicaContents.Stored copy) {
     SlotTable table = facts.table();
     List<Integer> owned =
         copy.owned().stream().flatMap(SlotRange::each).map(SlotRange::from).toList();

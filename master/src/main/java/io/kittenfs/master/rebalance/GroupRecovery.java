@@ -9,8 +9,8 @@ import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.ReplicaContents;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param recovered whether the recovery was done, not only examined
  */
 public record GroupRecovery(
-    int group, int worker, List<Integer> lost, int slots, Copy copy, boolean recovered) {
+    int group, int worker, List<Integer> lost, int slots, Replica copy, boolean recovered) {
   /** Copies the list. */
   public GroupRecovery {
     lost = List.copyOf(lost);
@@ -48,7 +48,7 @@ public record GroupRecovery(
    * @param missingBlobs how many large values are missing, because only the other copies had them
    * @param doubtful slots for which the copy may have no data, or old data
    */
-  public record Copy(
+  public record Replica(
       long keys,
       long bytes,
       Instant lastChange,
@@ -66,7 +66,8 @@ public record GroupRecovery(
    *     member has a later copy than the given former member, or when the worker's copy is not
    *     usable
    */
-  static GroupRecovery of(ClusterFacts facts, int id, int worker, Optional<CopyContents> contents) {
+  static GroupRecovery of(
+      ClusterFacts facts, int id, int worker, Optional<ReplicaContents> contents) {
     Group group =
         facts.snapshot().view().groups().stream()
             .filter(known -> known.id() == id && !known.isDissolved())
@@ -105,7 +106,7 @@ public record GroupRecovery(
         worker,
         lost(facts, group),
         facts.table().count(id),
-        isFormer ? null : copy(facts, group, worker, contents.map(CopyContents::stored)),
+        isFormer ? null : copy(facts, group, worker, contents.map(ReplicaContents::stored)),
         false);
   }
 
@@ -126,8 +127,8 @@ public record GroupRecovery(
     }
   }
 
-  private static Copy copy(
-      ClusterFacts facts, Group group, int worker, Optional<CopyContents.Stored> contents) {
+  private static Replica copy(
+      ClusterFacts facts, Group group, int worker, Optional<ReplicaContents.Stored> contents) {
     Optional<GroupReport> report = report(facts, group, worker);
     if (report.isEmpty() || contents.isEmpty()) {
       throw new KittenException(
@@ -138,8 +139,8 @@ public record GroupRecovery(
               + group.id()
               + " that can be used. GET /groups shows why.");
     }
-    CopyContents.Stored stored = contents.get();
-    return new Copy(
+    ReplicaContents.Stored stored = contents.get();
+    return new Replica(
         stored.keys(),
         stored.bytes(),
         stored.lastChange(),

@@ -130,7 +130,7 @@ public record RebalanceStatus(
             .or(() -> Obstacles.toMoves(facts, left))
             .or(() -> Obstacles.toShares(facts))
             .orElse(null),
-        MissingCopies.of(facts).orElse(null),
+        MissingReplicas.of(facts).orElse(null),
         rebalance.startedAt(),
         rebalance.endedAt(),
         rebalance.isRunning() ? done + left.size() : rebalance.planned(),

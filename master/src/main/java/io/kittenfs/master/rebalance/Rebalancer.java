@@ -24,8 +24,8 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.wire.ReplicaContents;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -308,12 +308,12 @@ public final class Rebalancer {
    *     throws them
    */
   public GroupRecovery recover(
-      int group, int worker, Optional<CopyContents> copy, boolean acceptLoss) {
+      int group, int worker, Optional<ReplicaContents> copy, boolean acceptLoss) {
     return deciding.call(() -> recoverNow(group, worker, copy, acceptLoss));
   }
 
   private GroupRecovery recoverNow(
-      int group, int worker, Optional<CopyContents> copy, boolean acceptLoss) {
+      int group, int worker, Optional<ReplicaContents> copy, boolean acceptLoss) {
     ClusterFacts facts = directory.consistentFacts();
     GroupRecovery recovery = GroupRecovery.of(facts, group, worker, copy);
     if (!acceptLoss) {

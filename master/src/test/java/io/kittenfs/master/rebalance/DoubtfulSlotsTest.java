@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.CopyContents;
+import io.kittenfs.wire.ReplicaContents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +25,8 @@ class DoubtfulSlotsTest {
     int missing = own.remove(0);
     int elsewhere = cluster.facts().table().slotsOf(FIRST_GROUP + 1).findFirst().orElseThrow();
     own.add(elsewhere);
-    CopyContents.Stored copy =
-        new CopyContents.Stored(
+    ReplicaContents.Stored copy =
+        new ReplicaContents.Stored(
             1,
             1,
             Instant.EPOCH,

@@ -8,8 +8,8 @@ import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.RecoverGroup;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
-import io.kittenfs.wire.CopyContents;
 import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.ReplicaContents;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,12 +23,12 @@ class GroupRecoveryTest {
   private static final UUID NAME = new UUID(7, 7);
 
   private final ClusterFactsFixture cluster = ClusterFactsFixture.withThreeCopies();
-  private CopyContents former;
+  private ReplicaContents former;
 
   @BeforeEach
   void recover() {
     Group before = cluster.snapshot().view().group(FIRST_GROUP).orElseThrow();
-    former = new CopyContents(before.uuid(), null);
+    former = new ReplicaContents(before.uuid(), null);
     Void unused = cluster.apply(new RecoverGroup(before, before.peerOf(0).orElseThrow(), NAME));
     Configuration two = new Configuration(50, before.peers().subList(0, 2));
     for (int worker = 0; worker < 2; worker++) {

@@ -41,12 +41,12 @@ class FirstAnswerAfterARecoveryTest {
           0);
 
   @TempDir private Path directory;
-  private Copy copy;
+  private Replica copy;
 
   @BeforeEach
   void open() {
     copy =
-        new Copy(
+        new Replica(
             BEFORE.recovered(new UUID(0, 2), SELF),
             () ->
                 TestStores.open(

@@ -18,8 +18,8 @@ class OverlappingClosesTest {
   @Test
   void theFirstToEndDoesNotSpeakForTheOther() throws IOException {
     VirtualScheduler scheduler = new VirtualScheduler();
-    Copy copy =
-        new Copy(
+    Replica copy =
+        new Replica(
             Group.solo(0),
             () -> {
               throw new IOException("never opened");
@@ -31,8 +31,8 @@ class OverlappingClosesTest {
 
     copy.close();
 
-    assertThat(copy.state()).isEqualTo(CopyState.CLOSING);
+    assertThat(copy.state()).isEqualTo(ReplicaState.CLOSING);
     scheduler.join(slow);
-    assertThat(copy.state()).isEqualTo(CopyState.CLOSED);
+    assertThat(copy.state()).isEqualTo(ReplicaState.CLOSED);
   }
 }

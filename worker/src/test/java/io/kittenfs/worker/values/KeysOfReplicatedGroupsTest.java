@@ -228,7 +228,7 @@ class KeysOfReplicatedGroupsTest {
     }
 
     @Override
-    public boolean hasCopyOf(int slot) {
+    public boolean hasReplicaOf(int slot) {
       return false;
     }
 

@@ -1,10 +1,10 @@
 package io.kittenfs.store.database;
 
-import io.kittenfs.store.transfer.StoreRenewal;
+import io.kittenfs.store.transfer.StoreResync;
 import java.io.IOException;
 
 /**
- * Thrown when a store differs from its other copies. It cannot be used until {@link StoreRenewal}
+ * Thrown when a store differs from its other copies. It cannot be used until {@link StoreResync}
  * has replaced it.
  */
 public final class QuarantinedException extends IOException {

@@ -1,8 +1,8 @@
 package io.kittenfs.worker.groups.lifecycle;
 
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.Copy;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 final class Successors {
   private static final Duration STEP = Duration.ofMillis(10);
 
-  private final Copies copies;
+  private final Replicas replicas;
   private final WorkerIdentity identity;
   private final Scheduler scheduler;
   private final Duration timeout;
@@ -26,8 +26,8 @@ final class Successors {
   /**
    * @param timeout how long to wait until other members lead
    */
-  Successors(Copies copies, WorkerIdentity identity, Scheduler scheduler, Duration timeout) {
-    this.copies = copies;
+  Successors(Replicas replicas, WorkerIdentity identity, Scheduler scheduler, Duration timeout) {
+    this.replicas = replicas;
     this.identity = identity;
     this.scheduler = scheduler;
     this.timeout = timeout;
@@ -43,19 +43,19 @@ final class Successors {
    * @param transfer begins to hand a group to a worker
    */
   void handOver(BiConsumer<Integer, Integer> transfer) {
-    List<Copy> led = new ArrayList<>();
-    for (Copy copy : copies.replicated()) {
+    List<Replica> led = new ArrayList<>();
+    for (Replica replica : replicas.replicated()) {
       Optional<Integer> successor =
-          copy.group().members().stream()
+          replica.group().members().stream()
               .filter(member -> !identity.hasIndex(member) && !down.contains(member))
               .findFirst();
-      if (copy.leads() && successor.isPresent()) {
-        transfer.accept(copy.group().id(), successor.get());
-        led.add(copy);
+      if (replica.leads() && successor.isPresent()) {
+        transfer.accept(replica.group().id(), successor.get());
+        led.add(replica);
       }
     }
     long end = scheduler.nanoTime() + timeout.toNanos();
-    while (led.stream().anyMatch(Copy::leads) && scheduler.nanoTime() - end < 0) {
+    while (led.stream().anyMatch(Replica::leads) && scheduler.nanoTime() - end < 0) {
       scheduler.sleepUninterruptibly(STEP);
     }
   }

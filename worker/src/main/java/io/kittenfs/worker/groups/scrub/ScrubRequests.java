@@ -3,7 +3,7 @@ package io.kittenfs.worker.groups.scrub;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.RequestTarget;
 import io.kittenfs.model.NodeAddress;
-import io.kittenfs.wire.CopyDigest;
+import io.kittenfs.wire.ReplicaDigest;
 import java.time.Duration;
 
 /** The requests by which members of a group compare their copies. Thread-safe. */
@@ -11,9 +11,9 @@ record ScrubRequests(NodeHttp http) {
   private static final Duration DEADLINE = Duration.ofSeconds(2);
 
   /** The digest of a member's copy at a checkpoint. */
-  CopyDigest digest(NodeAddress member, int group, long checkpoint) {
+  ReplicaDigest digest(NodeAddress member, int group, long checkpoint) {
     RequestTarget digest = RequestTarget.ofGroup(group, "digest").with("checkpoint", checkpoint);
-    return http.call(http.request(member, "GET", digest), DEADLINE, CopyDigest.class);
+    return http.call(http.request(member, "GET", digest), DEADLINE, ReplicaDigest.class);
   }
 
   /** Tells a member that its copy was wrong at a checkpoint. */

@@ -8,11 +8,11 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
-import io.kittenfs.wire.CopyDigest;
-import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.CopyReports;
-import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
+import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.ReplicaReports;
+import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.time.Duration;
@@ -47,8 +47,8 @@ public final class Scrubs implements Closeable {
   private static final Duration ANSWERS_PACE = Duration.ofMillis(200);
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrubs.class);
 
-  private final Copies copies;
-  private final CopyKeeper keeper;
+  private final Replicas replicas;
+  private final ReplicaManager keeper;
   private final WorkerIdentity identity;
   private final ScrubRequests members;
   private final Scheduler scheduler;
@@ -71,18 +71,18 @@ public final class Scrubs implements Closeable {
 
   /** Starts to compare the copies. */
   public Scrubs(
-      Copies copies,
-      CopyKeeper keeper,
+      Replicas replicas,
+      ReplicaManager keeper,
       WorkerIdentity identity,
       NodeHttp http,
       Scheduler scheduler) {
-    this.copies = copies;
+    this.replicas = replicas;
     this.keeper = keeper;
     this.identity = identity;
     this.members = new ScrubRequests(http);
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
-    queue.every(POLL_INTERVAL, () -> copies.replicated().forEach(this::tryToPoll));
+    queue.every(POLL_INTERVAL, () -> replicas.replicated().forEach(this::tryToPoll));
   }
 
   /**
@@ -93,51 +93,51 @@ public final class Scrubs implements Closeable {
    *     the group
    */
   public void begin(int group, boolean verify) {
-    Copy copy = copies.ofReplicated(group, ErrorCode.NOT_FOUND);
-    if (!copy.leads()) {
+    Replica replica = replicas.ofReplicated(group, ErrorCode.NOT_FOUND);
+    if (!replica.leads()) {
       throw new KittenException(
           ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
     }
     asked.merge(group, verify, Boolean::logicalOr);
-    queue.execute(() -> tryToPoll(copy));
+    queue.execute(() -> tryToPoll(replica));
   }
 
-  private void tryToPoll(Copy copy) {
+  private void tryToPoll(Replica replica) {
     try {
       if (!queue.isStopped()) {
-        poll(copy);
+        poll(replica);
       }
     } catch (KittenException e) {
       // Leadership was lost, or no majority answers: the next check tries again.
-      LOGGER.debug("Group {} is compared later", copy.group().id(), e);
+      LOGGER.debug("Group {} is compared later", replica.group().id(), e);
     } catch (RuntimeException | Error e) {
-      LOGGER.error("The copies of group {} could not be compared", copy.group().id(), e);
+      LOGGER.error("The copies of group {} could not be compared", replica.group().id(), e);
     }
   }
 
-  private void poll(Copy copy) {
-    int group = copy.group().id();
-    if (copy.leads()) {
+  private void poll(Replica replica) {
+    int group = replica.group().id();
+    if (replica.leads()) {
       Last last =
           lasts.computeIfAbsent(group, begun -> new Last(scheduler.nanoTime(), Map.of(), PACE));
-      if (asked.containsKey(group) || isDue(last, copy)) {
+      if (asked.containsKey(group) || isDue(last, replica)) {
         Boolean verify = asked.remove(group);
         // Set first, so that a comparison that fails is not repeated at once.
         lasts.put(group, new Last(scheduler.nanoTime(), last.wrong(), PACE_WITHOUT_ALL));
-        compare(copy, Boolean.TRUE.equals(verify), last.wrong());
+        compare(replica, Boolean.TRUE.equals(verify), last.wrong());
       }
       return;
     }
     lasts.remove(group);
     asked.remove(group);
-    copy.setDivergentSlots(0);
-    if (copy.damage().isPresent()) {
-      copies.leaderElsewhere(group).ifPresent(leader -> members.scrub(leader, group));
+    replica.setDivergentSlots(0);
+    if (replica.damage().isPresent()) {
+      replicas.leaderElsewhere(group).ifPresent(leader -> members.scrub(leader, group));
     }
   }
 
-  private boolean isDue(Last last, Copy copy) {
-    return (last.wrong().isEmpty() && copy.damage().isPresent())
+  private boolean isDue(Last last, Replica replica) {
+    return (last.wrong().isEmpty() && replica.damage().isPresent())
         || scheduler.nanoTime() - last.nanos() >= last.pace().toNanos();
   }
 
@@ -145,20 +145,20 @@ public final class Scrubs implements Closeable {
     return identity.view().member(worker).map(Member::address);
   }
 
-  private void compare(Copy copy, boolean verify, Map<Integer, String> wrongBefore) {
-    int group = copy.group().id();
+  private void compare(Replica replica, boolean verify, Map<Integer, String> wrongBefore) {
+    int group = replica.group().id();
     int self = identity.index().orElseThrow();
-    Optional<Checkpoint> made = copy.ask(store -> store.newCheckpoint(verify));
+    Optional<Checkpoint> made = replica.ask(store -> store.newCheckpoint(verify));
     if (made.isEmpty()) {
       return;
     }
     long checkpoint = made.get().number();
-    Map<Integer, CopyDigest> answers = answers(copy, checkpoint);
-    CopyComparison found = CopyComparison.of(copy.group().members().size(), answers);
-    boolean areAll = answers.keySet().containsAll(copy.group().members());
+    Map<Integer, ReplicaDigest> answers = answers(replica, checkpoint);
+    ReplicaComparison found = ReplicaComparison.of(replica.group().members().size(), answers);
+    boolean areAll = answers.keySet().containsAll(replica.group().members());
     Duration pace = !found.wrong().isEmpty() ? PACE_WHILE_WRONG : areAll ? PACE : PACE_WITHOUT_ALL;
     lasts.put(group, new Last(scheduler.nanoTime(), found.wrong(), pace));
-    copy.setDivergentSlots(found.divergentSlots());
+    replica.setDivergentSlots(found.divergentSlots());
     report(group, wrongBefore, found.wrong(), answers.keySet());
     if (found.agreeing().isEmpty()) {
       return;
@@ -166,7 +166,7 @@ public final class Scrubs implements Closeable {
     String own = found.wrong().get(self);
     if (own != null) {
       // As a follower it then asks the next leader to compare.
-      copy.run(store -> store.noteDamage(own));
+      replica.run(store -> store.noteDamage(own));
       keeper.handOver(group, found.agreeing().first());
     } else {
       found.wrong().keySet().stream()
@@ -177,16 +177,16 @@ public final class Scrubs implements Closeable {
   }
 
   /** The digests of the members that reach the checkpoint in time. */
-  private Map<Integer, CopyDigest> answers(Copy copy, long checkpoint) {
-    Map<Integer, CopyDigest> answers = new TreeMap<>();
-    Set<Integer> missing = new TreeSet<>(copy.group().members());
+  private Map<Integer, ReplicaDigest> answers(Replica replica, long checkpoint) {
+    Map<Integer, ReplicaDigest> answers = new TreeMap<>();
+    Set<Integer> missing = new TreeSet<>(replica.group().members());
     long begun = scheduler.nanoTime();
     while (!missing.isEmpty()
         && !queue.isStopped()
         && scheduler.nanoTime() - begun < ANSWERS.toNanos()) {
       for (int worker : List.copyOf(missing)) {
         try {
-          answer(copy, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
+          answer(replica, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
           missing.remove(worker);
         } catch (KittenException e) {
           LOGGER.debug("Worker {} did not answer for checkpoint {} yet", worker, checkpoint, e);
@@ -200,10 +200,10 @@ public final class Scrubs implements Closeable {
   }
 
   /** Empty when the address of the worker is not known. */
-  private Optional<CopyDigest> answer(Copy copy, int worker, long checkpoint) {
+  private Optional<ReplicaDigest> answer(Replica replica, int worker, long checkpoint) {
     return identity.hasIndex(worker)
-        ? Optional.of(CopyReports.digest(copy, checkpoint))
-        : address(worker).map(member -> members.digest(member, copy.group().id(), checkpoint));
+        ? Optional.of(ReplicaReports.digest(replica, checkpoint))
+        : address(worker).map(member -> members.digest(member, replica.group().id(), checkpoint));
   }
 
   /** Logs only what is new, so that a copy that is being replaced is not logged again and again. */

@@ -10,7 +10,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
-import io.kittenfs.store.transfer.StoreRenewal;
+import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.worker.registration.WorkerClock;
 import java.io.IOException;
@@ -73,8 +73,8 @@ public record StoreOpener(
   }
 
   /** Replaces the database of a copy that is not open. */
-  StoreRenewal renewal(int group) {
-    return new StoreRenewal(place(group), engine, space, clock, random);
+  StoreResync resync(int group) {
+    return new StoreResync(place(group), engine, space, clock, random);
   }
 
   private Store open(Path directory, StoreOptions options, String log) throws IOException {

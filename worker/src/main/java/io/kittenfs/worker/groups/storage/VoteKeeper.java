@@ -48,7 +48,7 @@ public final class VoteKeeper {
   }
 
   /** A copy of a group in a directory. */
-  public record OnDisk(Path directory, CopyFile file) {}
+  public record OnDisk(Path directory, GroupFile file) {}
 
   /**
    * What a start finds on the disk.
@@ -102,7 +102,7 @@ public final class VoteKeeper {
   }
 
   private boolean hasDamagedVote(OnDisk copy) {
-    CopyFile file = copy.file();
+    GroupFile file = copy.file();
     return RatisNode.hasDamagedVote(logs(file.peer()), file.group().uuid());
   }
 
@@ -148,7 +148,7 @@ public final class VoteKeeper {
     if (Files.isDirectory(cluster)) {
       try (DirectoryStream<Path> directories = Files.newDirectoryStream(cluster)) {
         for (Path directory : directories) {
-          CopyFile.load(directory).ifPresent(file -> copies.add(new OnDisk(directory, file)));
+          GroupFile.load(directory).ifPresent(file -> copies.add(new OnDisk(directory, file)));
         }
       }
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Failed hand-overs, which stop writes, are repeated less and less often. */
 class HandOverPausesTest {
   private long now;
-  private final ReopenBackoff pauses = new ReopenBackoff(CopyOrders.MAX_PAUSE, () -> now);
+  private final ReopenBackoff pauses = new ReopenBackoff(ReplicaOrders.MAX_PAUSE, () -> now);
 
   @Test
   void eachPauseIsTwiceTheOneBeforeUpToTenMinutes() {

@@ -46,7 +46,7 @@ class VoteAfterRestartTest {
     List<PeerId> peers =
         List.of(first.peer(), new PeerId(1, "0000000b"), new PeerId(2, "0000000c"));
     Group group = Group.replicated(GROUP, new UUID(0, 1), peers, 0);
-    new CopyFile(group, first.peer(), first.incarnation(), true)
+    new GroupFile(group, first.peer(), first.incarnation(), true)
         .save(data.resolve("cluster/" + GROUP));
   }
 

@@ -1,6 +1,6 @@
 package io.kittenfs.worker.groups.scrub;
 
-import io.kittenfs.wire.CopyDigest;
+import io.kittenfs.wire.ReplicaDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *     human-readable reason. Without a majority, all copies that differ from one another
  * @param divergentSlots in how many slots copies differ; at least 1 if they differ at all
  */
-record CopyComparison(
+record ReplicaComparison(
     SortedSet<Integer> agreeing, SortedMap<Integer, String> wrong, int divergentSlots) {
 
   /**
@@ -28,7 +28,7 @@ record CopyComparison(
    * @param members number of members
    * @param answers the digests by worker, of those that answered for this checkpoint
    */
-  static CopyComparison of(int members, Map<Integer, CopyDigest> answers) {
+  static ReplicaComparison of(int members, Map<Integer, ReplicaDigest> answers) {
     SortedSet<Integer> largest = new TreeSet<>();
     answers.forEach(
         (worker, answer) -> {
@@ -40,7 +40,8 @@ record CopyComparison(
         });
     boolean isMajority = largest.size() > members / 2;
     SortedSet<Integer> agreeing = isMajority ? largest : new TreeSet<>();
-    List<CopyDigest> compared = answers.values().stream().filter(CopyDigest::isThere).toList();
+    List<ReplicaDigest> compared =
+        answers.values().stream().filter(ReplicaDigest::isThere).toList();
     boolean differ = compared.stream().anyMatch(copy -> !copy.isSameAs(compared.get(0)));
     SortedMap<Integer, String> wrong = new TreeMap<>();
     answers.forEach(
@@ -48,18 +49,18 @@ record CopyComparison(
           if (answer.damage() != null) {
             wrong.put(worker, "it is damaged: " + answer.damage());
           } else if (isMajority && !agreeing.contains(worker)) {
-            CopyDigest right = answers.get(agreeing.first());
+            ReplicaDigest right = answers.get(agreeing.first());
             wrong.put(worker, "it differs from the majority in " + difference(answer, right));
           } else if (!isMajority && differ && answer.isThere()) {
             wrong.put(
                 worker, "it differs from another copy, and no majority shows which one is right");
           }
         });
-    return new CopyComparison(agreeing, wrong, differ ? Math.max(1, slots(compared)) : 0);
+    return new ReplicaComparison(agreeing, wrong, differ ? Math.max(1, slots(compared)) : 0);
   }
 
   /** The workers whose copies equal this one, including its own; none when it is damaged. */
-  private static SortedSet<Integer> same(CopyDigest one, Map<Integer, CopyDigest> answers) {
+  private static SortedSet<Integer> same(ReplicaDigest one, Map<Integer, ReplicaDigest> answers) {
     SortedSet<Integer> same = new TreeSet<>();
     answers.forEach(
         (worker, answer) -> {
@@ -70,16 +71,16 @@ record CopyComparison(
     return same;
   }
 
-  private static boolean isSound(CopyDigest answer) {
+  private static boolean isSound(ReplicaDigest answer) {
     return answer.damage() == null && answer.isThere();
   }
 
-  private static String difference(CopyDigest one, CopyDigest other) {
+  private static String difference(ReplicaDigest one, ReplicaDigest other) {
     int slots = slots(List.of(one, other));
     return slots == 0 ? "data that belongs to no slot" : slots + " of its slots";
   }
 
-  private static int slots(List<CopyDigest> copies) {
+  private static int slots(List<ReplicaDigest> copies) {
     return (int)
         copies.stream()
             .flatMap(copy -> copy.slots().keySet().stream())
@@ -88,7 +89,7 @@ record CopyComparison(
             .count();
   }
 
-  private static long distinct(List<CopyDigest> copies, int slot) {
+  private static long distinct(List<ReplicaDigest> copies, int slot) {
     Stream<String> digests = copies.stream().map(copy -> Objects.toString(copy.slots().get(slot)));
     return digests.distinct().count();
   }

@@ -13,8 +13,8 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.GroupStatus;
 import io.kittenfs.wire.SlotReport;
-import io.kittenfs.worker.groups.storage.LocalCopies;
 import io.kittenfs.worker.groups.storage.OpenableStore;
+import io.kittenfs.worker.groups.storage.ReplicaStorage;
 import io.kittenfs.worker.values.BodyRules;
 import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
@@ -31,12 +31,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This worker's store of a group's keys, and its {@link CopyState}. The log of a solo group is
+ * This worker's store of a group's keys, and its {@link ReplicaState}. The log of a solo group is
  * local; that of a replicated group is shared with the other members. Safe for use by many threads.
  */
-public final class Copy implements StoreAccess {
+public final class Replica implements StoreAccess {
   public static final String LOG_STOPPED = "The group's Raft log stopped; see the worker's log.";
-  private static final Logger LOGGER = LoggerFactory.getLogger(Copy.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(Replica.class);
 
   private final OpenableStore store;
   private final ValueRoutes values;
@@ -47,7 +47,7 @@ public final class Copy implements StoreAccess {
   private final Supplier<Optional<String>> lackOfSpace;
 
   /** Of the last time when it was closed, or could not be opened. */
-  private volatile WhyClosed why = WhyClosed.because(null);
+  private volatile CloseReason why = CloseReason.because(null);
 
   /** The result of the last comparison by this worker as the leader. */
   private volatile int divergentSlots;
@@ -55,7 +55,7 @@ public final class Copy implements StoreAccess {
   /** How many threads close it. They may overlap, and each waits for a renewal that it cancels. */
   private final AtomicInteger closings = new AtomicInteger();
 
-  private volatile CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<Void> resync = CompletableFuture.completedFuture(null);
 
   /** Whether it is being given up and must not be opened. */
   private volatile boolean isLeaving;
@@ -74,7 +74,7 @@ public final class Copy implements StoreAccess {
    * @param lackOfSpace returns a message when the disk has too little space for it; empty while
    *     there is enough
    */
-  public Copy(
+  public Replica(
       Group group,
       Openable.Opener<Store> opener,
       BodyRules bodies,
@@ -121,26 +121,26 @@ public final class Copy implements StoreAccess {
   }
 
   /** Its state now. */
-  public CopyState state() {
+  public ReplicaState state() {
     if (isLeaving) {
-      return isClosing() || !renewal.isDone() || store.isOpen()
-          ? CopyState.LEAVING
-          : CopyState.LEFT;
+      return isClosing() || !resync.isDone() || store.isOpen()
+          ? ReplicaState.LEAVING
+          : ReplicaState.LEFT;
     }
     if (isClosing()) {
-      return CopyState.CLOSING;
+      return ReplicaState.CLOSING;
     }
-    if (!renewal.isDone()) {
-      return CopyState.RENEWING;
+    if (!resync.isDone()) {
+      return ReplicaState.RESYNCING;
     }
     if (store.isOpen()) {
-      return store.hasFailed() ? CopyState.STOPPED : CopyState.OPEN;
+      return store.hasFailed() ? ReplicaState.STOPPED : ReplicaState.OPEN;
     }
-    WhyClosed cause = why;
+    CloseReason cause = why;
     if (cause.isQuarantined()) {
-      return CopyState.QUARANTINED;
+      return ReplicaState.QUARANTINED;
     }
-    return cause.hasFailed() ? CopyState.FAILED : CopyState.CLOSED;
+    return cause.hasFailed() ? ReplicaState.FAILED : ReplicaState.CLOSED;
   }
 
   /** The routes that answer requests for the group's keys, or name the leader. */
@@ -167,19 +167,19 @@ public final class Copy implements StoreAccess {
 
   /** Opens it, unless it is open, given up or being renewed. A failure is kept for its reports. */
   public void open() throws IOException {
-    if (isLeaving || !renewal.isDone()) {
+    if (isLeaving || !resync.isDone()) {
       return;
     }
     try {
       store.open();
     } catch (IOException | RuntimeException | Error e) {
-      why = WhyClosed.after(e);
+      why = CloseReason.after(e);
       throw e;
     }
     if (why.problem() != null) {
       LOGGER.info("This worker's copy of group {} is open again", group.id());
     }
-    why = WhyClosed.because(null);
+    why = CloseReason.because(null);
   }
 
   /**
@@ -238,13 +238,13 @@ public final class Copy implements StoreAccess {
    * Begins to replace its database, so that it can be opened. Closing cancels that. Used by one
    * thread.
    */
-  public void renewSoon(LocalCopies files) {
-    renewal = inBackground("renew", () -> renew(files));
+  public void resyncSoon(ReplicaStorage files) {
+    resync = inBackground("renew", () -> resync(files));
   }
 
-  private void renew(LocalCopies files) {
-    if (files.renew(group, this::isClosing)) {
-      why = WhyClosed.because(why.problem());
+  private void resync(ReplicaStorage files) {
+    if (files.resync(group, this::isClosing)) {
+      why = CloseReason.because(why.problem());
     }
   }
 
@@ -263,7 +263,7 @@ public final class Copy implements StoreAccess {
   }
 
   private GroupStatus status(Store opened) {
-    return CopyReports.status(group.id(), opened);
+    return ReplicaReports.status(group.id(), opened);
   }
 
   private String whyClosed() {
@@ -302,8 +302,8 @@ public final class Copy implements StoreAccess {
         .ask(opened -> report(opened, view, agreed, sendingTo))
         .orElseGet(
             () ->
-                CopyReports.ofClosed(
-                    group, last, why.problem(), lackOfSpace.get(), agreed, !renewal.isDone()));
+                ReplicaReports.ofClosed(
+                    group, last, why.problem(), lackOfSpace.get(), agreed, !resync.isDone()));
   }
 
   /** The shorter report about a solo group; empty while it is closed. */
@@ -378,9 +378,9 @@ public final class Copy implements StoreAccess {
 
   private void finishClosing(String reason) throws IOException {
     try {
-      scheduler.join(renewal);
+      scheduler.join(resync);
       store.ask(this::status).ifPresent(status -> last = status);
-      why = WhyClosed.because(reason);
+      why = CloseReason.because(reason);
       store.close();
     } finally {
       closings.decrementAndGet();

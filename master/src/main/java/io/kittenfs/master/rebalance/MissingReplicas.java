@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * Describes which copies of values are missing, human-readable: a pure function of the cluster's
  * facts.
  */
-public final class MissingCopies {
-  private MissingCopies() {}
+public final class MissingReplicas {
+  private MissingReplicas() {}
 
   /**
    * A description of the missing copies; empty when every value has the configured number of

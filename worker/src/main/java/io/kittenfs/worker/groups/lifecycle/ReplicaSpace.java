@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * {@code --min-free} is free, and enough again from three quarters on; the gap keeps copies from
  * closing and opening all the time. Enough before the first check. One thread checks; many may ask.
  */
-public final class SpaceForCopies {
+public final class ReplicaSpace {
   private static final long MEBIBYTE = 1 << 20;
 
   private final LongSupplier usableBytes;
@@ -25,7 +25,7 @@ public final class SpaceForCopies {
    * @param deadBytes returns the bytes that open stores are about to free
    * @param minFree free bytes below which writes are refused; 0 for never
    */
-  public SpaceForCopies(LongSupplier usableBytes, LongSupplier deadBytes, long minFree) {
+  public ReplicaSpace(LongSupplier usableBytes, LongSupplier deadBytes, long minFree) {
     this.usableBytes = usableBytes;
     this.deadBytes = deadBytes;
     this.minFree = minFree;

@@ -14,11 +14,11 @@ import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
-import io.kittenfs.worker.groups.Copies;
-import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.CopyState;
-import io.kittenfs.worker.groups.storage.CopyDirectories;
-import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.ReplicaState;
+import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.groups.storage.ReplicaDirectories;
+import io.kittenfs.worker.groups.storage.ReplicaStorage;
 import io.kittenfs.worker.groups.storage.StoreOpener;
 import io.kittenfs.worker.groups.storage.VoteKeeper;
 import io.kittenfs.worker.groups.storage.VotingNodes;
@@ -37,12 +37,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes this worker's {@link Copies}, reports them to the master, and applies its
+ * Opens and closes this worker's {@link Replicas}, reports them to the master, and applies its
  * replies. The worker votes only after a master has accepted this start, because the master knows a
  * later one if the data directory is from a backup. One queue keeps the copies of replicated
  * groups, so that heartbeats go on meanwhile. Safe for use by many threads.
  */
-public final class CopyKeeper implements Closeable {
+public final class ReplicaManager implements Closeable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
   /** How long a stopping worker waits until others lead its groups. */
@@ -51,11 +51,11 @@ public final class CopyKeeper implements Closeable {
   /** Between two checks of the space on the disk and of copies that failed. */
   private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(1);
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(CopyKeeper.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaManager.class);
 
-  private final Copies copies;
+  private final Replicas replicas;
   private final WorkerIdentity identity;
-  private final SpaceForCopies space;
+  private final ReplicaSpace space;
   private final VotingNodes nodes;
   private final StoreOpener stores;
   private final BodyRules bodies;
@@ -71,11 +71,11 @@ public final class CopyKeeper implements Closeable {
   private volatile boolean wanted = true;
 
   private volatile ConsensusNode node;
-  private volatile LocalCopies files;
+  private volatile ReplicaStorage files;
 
   // Only the queue uses these.
-  private CopyOrders orders;
-  private CopyUpkeep upkeep;
+  private ReplicaOrders orders;
+  private ReplicaSupervisor upkeep;
   private VoteKeeper.Found found;
 
   /** The last logged reason why this worker takes no part. */
@@ -88,15 +88,16 @@ public final class CopyKeeper implements Closeable {
    * @param nodes starts this worker's Raft node
    * @param bodies how the body of a PUT is read
    */
-  public CopyKeeper(Copies copies, SpaceForCopies space, VotingNodes nodes, BodyRules bodies) {
-    this.copies = copies;
+  public ReplicaManager(
+      Replicas replicas, ReplicaSpace space, VotingNodes nodes, BodyRules bodies) {
+    this.replicas = replicas;
     this.identity = nodes.identity();
     this.space = space;
     this.nodes = nodes;
     this.stores = nodes.stores();
     this.bodies = bodies;
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
-    this.successors = new Successors(copies, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
+    this.successors = new Successors(replicas, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
     this.soloChange = new Mutex(stores.scheduler());
   }
 
@@ -114,7 +115,7 @@ public final class CopyKeeper implements Closeable {
   }
 
   private Optional<Consensus> openLog(int group) {
-    return copies.find(group).filter(Copy::isOpen).flatMap(copy -> files.log(group));
+    return replicas.find(group).filter(Replica::isOpen).flatMap(replica -> files.log(group));
   }
 
   /** The committed members of a group whose copy here is open; empty while they are unknown. */
@@ -129,30 +130,31 @@ public final class CopyKeeper implements Closeable {
    */
   public List<GroupReport> reports(IntFunction<Set<Integer>> sendingTo) {
     ClusterView view = identity.view();
-    return copies.replicated().stream().map(copy -> report(copy, view, sendingTo)).toList();
+    return replicas.replicated().stream().map(replica -> report(replica, view, sendingTo)).toList();
   }
 
-  private GroupReport report(Copy copy, ClusterView view, IntFunction<Set<Integer>> sendingTo) {
-    int group = copy.group().id();
+  private GroupReport report(
+      Replica replica, ClusterView view, IntFunction<Set<Integer>> sendingTo) {
+    int group = replica.group().id();
     // Both are read before the store: files that were missing when the members agreed may have
     // arrived since, but not the reverse, and the store has the moves that finished in between.
     Configuration agreed = agreed(group).orElse(null);
     Set<Integer> receivers = sendingTo.apply(group);
-    return copy.report(view, agreed, receivers);
+    return replica.report(view, agreed, receivers);
   }
 
   /** The same about the solo group; empty while its copy is closed. */
   public Optional<SlotReport> soloReport(IntFunction<Set<Integer>> sendingTo) {
-    return copies
+    return replicas
         .solo()
         .flatMap(solo -> solo.reportSlots(identity.view(), sendingTo.apply(solo.group().id())));
   }
 
   /** Opens the copy of the solo group, and changes its slots as the master orders. */
   public void changeSolo(HeartbeatReply reply) {
-    Copy solo = solo().orElseThrow();
+    Replica solo = solo().orElseThrow();
     // Not while it is closing, which takes as long as its slowest request.
-    if (solo.state() == CopyState.CLOSED || solo.state() == CopyState.FAILED) {
+    if (solo.state() == ReplicaState.CLOSED || solo.state() == ReplicaState.FAILED) {
       soloChange.run(
           () -> {
             if (wanted) {
@@ -170,17 +172,17 @@ public final class CopyKeeper implements Closeable {
   }
 
   /** The copy of the solo group, which is added once the worker has an index. */
-  private Optional<Copy> solo() {
+  private Optional<Replica> solo() {
     return identity
         .index()
         .map(
             index ->
-                copies
+                replicas
                     .byGroup()
                     .computeIfAbsent(
                         index,
                         id ->
-                            new Copy(
+                            new Replica(
                                 Group.solo(id),
                                 () -> stores.solo(id),
                                 bodies,
@@ -201,13 +203,15 @@ public final class CopyKeeper implements Closeable {
             .map(order -> order.group().id())
             .collect(Collectors.toSet());
     for (Group group : identity.view().groups()) {
-      copies.find(group.id()).ifPresent(copy -> copy.answered(group, losing.contains(group.id())));
+      replicas
+          .find(group.id())
+          .ifPresent(replica -> replica.answered(group, losing.contains(group.id())));
     }
     if (reply.view() != null) {
       // All groups, also unchanged ones: a copy may have been closed when its group changed.
       queue.execute(() -> identity.view().groups().forEach(this::updateGroup));
     }
-    if (!reply.groups().isEmpty() || copies.all().stream().anyMatch(Copy::isLeaving)) {
+    if (!reply.groups().isEmpty() || replicas.all().stream().anyMatch(Replica::isLeaving)) {
       queue.execute(() -> follow(reply.groups()));
     }
   }
@@ -220,18 +224,18 @@ public final class CopyKeeper implements Closeable {
 
   /** Updates the members of a group, if a copy of it is here. */
   private void updateGroup(Group group) {
-    Optional<Copy> copy = copies.find(group.id()).filter(it -> group.isReplicated());
-    if (copy.isEmpty()) {
+    Optional<Replica> replica = replicas.find(group.id()).filter(it -> group.isReplicated());
+    if (replica.isEmpty()) {
       return;
     }
-    if (!copy.get().isOf(group)) {
-      copy.get().leave();
+    if (!replica.get().isOf(group)) {
+      replica.get().leave();
       return;
     }
     if (group.isDissolved()) {
       return;
     }
-    copy.get().updateGroup(group);
+    replica.get().updateGroup(group);
     try {
       files.updateGroup(group);
     } catch (IOException e) {
@@ -254,21 +258,21 @@ public final class CopyKeeper implements Closeable {
         prepare(begun);
       }
       upkeep.poll();
-      for (VoteKeeper.OnDisk copy : found.copies()) {
-        Group group = copy.file().group();
+      for (VoteKeeper.OnDisk replica : found.copies()) {
+        Group group = replica.file().group();
         // An earlier attempt may have opened it.
-        if (copies.find(group.id()).isEmpty()) {
-          copies.byGroup().put(group.id(), open(group));
+        if (replicas.find(group.id()).isEmpty()) {
+          replicas.byGroup().put(group.id(), open(group));
         }
       }
-      for (VoteKeeper.OnDisk copy : found.retired()) {
+      for (VoteKeeper.OnDisk replica : found.retired()) {
         LOGGER.warn(
             "The copy of group {} waits until the group adds this worker as a new member",
-            copy.file().group().id());
+            replica.file().group().id());
       }
       vote = begun;
       queue.every(UPKEEP_INTERVAL, upkeep::poll);
-      Runnable removeFormer = () -> upkeep.removeFormer(CopyUpkeep.FORMER_KEPT);
+      Runnable removeFormer = () -> upkeep.removeFormer(ReplicaSupervisor.FORMER_KEPT);
       queue.execute(removeFormer);
       queue.every(Duration.ofHours(1), removeFormer);
       nodes.tellMaster().run();
@@ -284,26 +288,36 @@ public final class CopyKeeper implements Closeable {
 
   private void prepare(Member.Vote begun) {
     files =
-        new LocalCopies(
-            new CopyDirectories(stores.data(), stores::place, stores.clock()), node, nodes, begun);
+        new ReplicaStorage(
+            new ReplicaDirectories(stores.data(), stores::place, stores.clock()),
+            node,
+            nodes,
+            begun);
     Runnable tellMaster = nodes.tellMaster();
     LongSupplier nanoTime = stores.scheduler()::nanoTime;
     orders =
-        new CopyOrders(identity, files, copies.byGroup(), this::open, space, nanoTime, tellMaster);
+        new ReplicaOrders(
+            identity, files, replicas.byGroup(), this::open, space, nanoTime, tellMaster);
     upkeep =
-        new CopyUpkeep(
-            copies.replicated(), files, space, nanoTime, () -> wanted, this::handOver, tellMaster);
+        new ReplicaSupervisor(
+            replicas.replicated(),
+            files,
+            space,
+            nanoTime,
+            () -> wanted,
+            this::handOver,
+            tellMaster);
   }
 
-  private Copy open(Group group) {
-    Copy copy =
-        new Copy(
+  private Replica open(Group group) {
+    Replica replica =
+        new Replica(
             group, () -> files.open(group.id()), bodies, this::lackOfSpace, stores.scheduler());
     if (orders.isReplaced(group)) {
-      copy.leave();
+      replica.leave();
     }
-    upkeep.open(copy);
-    return copy;
+    upkeep.open(replica);
+    return replica;
   }
 
   private Optional<String> lackOfSpace() {
@@ -320,9 +334,9 @@ public final class CopyKeeper implements Closeable {
    *     as after a restart, or when it leads; NOT_FOUND when there is no copy
    */
   public void quarantine(int group, long checkpoint) {
-    Copy copy = copies.ofReplicated(group, ErrorCode.NOT_FOUND);
-    String why = CopyUpkeep.whyQuarantined(copy, checkpoint);
-    queue.execute(() -> upkeep.quarantine(copy, checkpoint, why));
+    Replica replica = replicas.ofReplicated(group, ErrorCode.NOT_FOUND);
+    String why = ReplicaSupervisor.whyQuarantined(replica, checkpoint);
+    queue.execute(() -> upkeep.quarantine(replica, checkpoint, why));
   }
 
   /** Hands a group that this worker leads to another member, if that one is not far behind. */
@@ -333,14 +347,14 @@ public final class CopyKeeper implements Closeable {
   /** Opens the copies: that of the solo group now, the others soon. */
   public void open() throws IOException {
     want(true);
-    queue.execute(() -> copies.replicated().forEach(copy -> upkeep.open(copy)));
+    queue.execute(() -> replicas.replicated().forEach(replica -> upkeep.open(replica)));
   }
 
   private void want(boolean isWanted) throws IOException {
     soloChange.run(
         () -> {
           wanted = isWanted;
-          Optional<Copy> solo = solo();
+          Optional<Replica> solo = solo();
           if (solo.isPresent() && isWanted) {
             solo.get().open();
           } else if (solo.isPresent()) {
@@ -368,7 +382,7 @@ public final class CopyKeeper implements Closeable {
    * Hands leadership over, waits for requests that use the copies, and closes them. They can be
    * opened again.
    */
-  public void closeCopies() throws IOException {
+  public void closeReplicas() throws IOException {
     try {
       want(false);
     } finally {
@@ -379,8 +393,8 @@ public final class CopyKeeper implements Closeable {
   private void closeReplicated() {
     handOver();
     // In parallel, because each log takes up to a second to close.
-    copies.replicated().stream()
-        .map(copy -> copy.closeSoon(null))
+    replicas.replicated().stream()
+        .map(replica -> replica.closeSoon(null))
         .toList()
         .forEach(stores.scheduler()::join);
   }
@@ -392,7 +406,7 @@ public final class CopyKeeper implements Closeable {
     queue.close(CLOSE_TIMEOUT);
     ConsensusNode started = node;
     try (started) {
-      closeCopies();
+      closeReplicas();
     }
   }
 }

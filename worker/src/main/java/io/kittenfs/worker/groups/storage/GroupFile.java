@@ -20,11 +20,11 @@ import java.util.Optional;
  * @param begun whether its log must exist. Before that, a crash may have come between this file and
  *     the log
  */
-public record CopyFile(Group group, PeerId peer, long incarnation, boolean begun) {
+public record GroupFile(Group group, PeerId peer, long incarnation, boolean begun) {
   private static final String NAME = "group.json";
 
   /** Checks what is read. */
-  public CopyFile {
+  public GroupFile {
     Objects.requireNonNull(group, "group");
     Objects.requireNonNull(peer, "peer");
   }
@@ -34,8 +34,8 @@ public record CopyFile(Group group, PeerId peer, long incarnation, boolean begun
    *
    * @throws IOException when it cannot be read
    */
-  public static Optional<CopyFile> load(Path directory) throws IOException {
-    return VoteKeeper.read(directory.resolve(NAME), CopyFile.class);
+  public static Optional<GroupFile> load(Path directory) throws IOException {
+    return VoteKeeper.read(directory.resolve(NAME), GroupFile.class);
   }
 
   /** Replaces the file, durably when this returns. */
@@ -44,15 +44,15 @@ public record CopyFile(Group group, PeerId peer, long incarnation, boolean begun
     SyncedFile.replace(directory.resolve(NAME), WireJson.write(this));
   }
 
-  CopyFile whenBegun() {
-    return new CopyFile(group, peer, incarnation, true);
+  GroupFile whenBegun() {
+    return new GroupFile(group, peer, incarnation, true);
   }
 
-  CopyFile of(Group changed) {
-    return new CopyFile(changed, peer, incarnation, begun);
+  GroupFile of(Group changed) {
+    return new GroupFile(changed, peer, incarnation, begun);
   }
 
-  CopyFile startedAs(long start) {
-    return new CopyFile(group, peer, start, begun);
+  GroupFile startedAs(long start) {
+    return new GroupFile(group, peer, start, begun);
   }
 }

@@ -13,14 +13,14 @@ import java.util.SortedMap;
  * @param damage a description of the copy's damage; null, and not written, when none is known
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record CopyDigest(Long rest, SortedMap<Integer, Long> slots, String damage) {
+public record ReplicaDigest(Long rest, SortedMap<Integer, Long> slots, String damage) {
   /** Whether the copy has the checkpoint, so that it can be compared. */
   public boolean isThere() {
     return rest != null && slots != null;
   }
 
   /** Whether both copies have the same content. Both must have the checkpoint. */
-  public boolean isSameAs(CopyDigest other) {
+  public boolean isSameAs(ReplicaDigest other) {
     return rest.equals(other.rest) && slots.equals(other.slots);
   }
 }

@@ -16,15 +16,15 @@ import java.util.stream.Stream;
  * @param joining the worker that is joining the group, if any; it already receives new files
  * @param others all other workers: a former member may have a file that the members lack
  */
-record CopyAddresses(
+record ReplicaAddresses(
     int needed, List<NodeAddress> members, List<NodeAddress> joining, List<NodeAddress> others) {
   /**
    * The addresses for a group, from a worker's view of its cluster.
    *
    * @param self the index of that worker; null while it has none
    */
-  static CopyAddresses of(Group group, ClusterView view, Integer self) {
-    return new CopyAddresses(
+  static ReplicaAddresses of(Group group, ClusterView view, Integer self) {
+    return new ReplicaAddresses(
         group.members().size() / 2,
         addresses(group.members().stream(), view, self),
         addresses(group.joining().map(PeerId::worker).stream(), view, self),

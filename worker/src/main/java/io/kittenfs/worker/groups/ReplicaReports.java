@@ -11,16 +11,16 @@ import io.kittenfs.store.StoreStats;
 import io.kittenfs.store.database.SlotOverview;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.record.Checkpoint;
-import io.kittenfs.wire.CopyContents;
-import io.kittenfs.wire.CopyDigest;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.GroupStatus;
-import io.kittenfs.worker.groups.lifecycle.SpaceForCopies;
+import io.kittenfs.wire.ReplicaContents;
+import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.worker.groups.lifecycle.ReplicaSpace;
 import java.util.Optional;
 
 /** Describes this worker's copy of a group to other nodes. */
-public final class CopyReports {
-  private CopyReports() {}
+public final class ReplicaReports {
+  private ReplicaReports() {}
 
   /**
    * The state of a copy.
@@ -43,14 +43,15 @@ public final class CopyReports {
   }
 
   /** A summary of its contents. */
-  public static CopyContents contents(Copy copy) {
-    return new CopyContents(copy.group().uuid(), copy.ask(CopyReports::stored).orElse(null));
+  public static ReplicaContents contents(Replica replica) {
+    return new ReplicaContents(
+        replica.group().uuid(), replica.ask(ReplicaReports::stored).orElse(null));
   }
 
-  private static CopyContents.Stored stored(Store opened) {
+  private static ReplicaContents.Stored stored(Store opened) {
     StoreStats stats = opened.stats();
     SlotOverview slots = opened.slots().overview();
-    return new CopyContents.Stored(
+    return new ReplicaContents.Stored(
         stats.keys(),
         stats.bytes(),
         opened.lastChange(),
@@ -63,18 +64,18 @@ public final class CopyReports {
    *
    * @throws KittenException NOT_FOUND while it has neither, UNAVAILABLE while it is closed
    */
-  public static CopyDigest digest(Copy copy, long checkpoint) {
+  public static ReplicaDigest digest(Replica replica, long checkpoint) {
     Optional<Checkpoint> reached =
-        copy.ask(opened -> opened.checkpoint(checkpoint)).flatMap(found -> found);
-    Optional<String> damage = copy.damage();
+        replica.ask(opened -> opened.checkpoint(checkpoint)).flatMap(found -> found);
+    Optional<String> damage = replica.damage();
     if (reached.isEmpty() && damage.isEmpty()) {
-      throw copy.isOpen()
+      throw replica.isOpen()
           ? new KittenException(
               ErrorCode.NOT_FOUND,
               "This copy has not reached that checkpoint, or has restarted since.")
           : new KittenException(ErrorCode.UNAVAILABLE, "This copy is closed.");
     }
-    return new CopyDigest(
+    return new ReplicaDigest(
         reached.map(Checkpoint::rest).orElse(null),
         reached.map(Checkpoint::slots).orElse(null),
         damage.orElse(null));
@@ -85,7 +86,7 @@ public final class CopyReports {
    *
    * @param last its state when it was closed
    * @param problem why it is closed; null if that was requested
-   * @param lack as {@link SpaceForCopies#problem}
+   * @param lack as {@link ReplicaSpace#problem}
    */
   static GroupReport ofClosed(
       Group group,

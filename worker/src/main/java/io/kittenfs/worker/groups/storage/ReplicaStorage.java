@@ -9,9 +9,9 @@ import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ConsensusNode;
-import io.kittenfs.raft.CopySource;
 import io.kittenfs.raft.LogRuntime;
 import io.kittenfs.raft.RaftLog;
+import io.kittenfs.raft.SnapshotSource;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.command.StoreCodec;
@@ -30,13 +30,13 @@ import org.slf4j.LoggerFactory;
  * The files of this worker's copies of replicated groups: a store and a Raft log for each, which
  * are created, opened and given up together. One thread changes them; many may ask.
  */
-public final class LocalCopies {
-  private static final Logger LOGGER = LoggerFactory.getLogger(LocalCopies.class);
+public final class ReplicaStorage {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaStorage.class);
 
   /** More than the number of elections of a group between two recoveries. */
   private static final long TERMS = 1_000_000_000;
 
-  private final CopyDirectories directories;
+  private final ReplicaDirectories directories;
   private final ConsensusNode node;
   private final VotingNodes nodes;
   private final PeerId self;
@@ -51,8 +51,8 @@ public final class LocalCopies {
    * @param node has the logs
    * @param vote the peer ID that votes with the copies, and the number of this start
    */
-  public LocalCopies(
-      CopyDirectories directories, ConsensusNode node, VotingNodes nodes, Member.Vote vote) {
+  public ReplicaStorage(
+      ReplicaDirectories directories, ConsensusNode node, VotingNodes nodes, Member.Vote vote) {
     this.directories = directories;
     this.node = node;
     this.nodes = nodes;
@@ -123,9 +123,9 @@ public final class LocalCopies {
 
   /** Opens the copy of a group. Its log may be missing only before the first opening. */
   public Store open(int group) throws IOException {
-    CopyFile file = directories.file(group);
+    GroupFile file = directories.file(group);
     BlobPeers others = nodes.blobPeers().apply(file.group());
-    CopyOfLeader source = copyOfLeader(group, others);
+    SnapshotDownload source = snapshotDownload(group, others);
     Store store =
         nodes
             .stores()
@@ -144,7 +144,7 @@ public final class LocalCopies {
   }
 
   private CommandLog log(
-      CopyFile file, Database database, StateMachine machine, CopySource source) {
+      GroupFile file, Database database, StateMachine machine, SnapshotSource source) {
     int group = file.group().id();
     configuration(group).ifPresent(known -> lastWords.put(group, known));
     Consensus consensus = node.group(file.group(), !file.begun(), nodes.tellMaster());
@@ -155,13 +155,13 @@ public final class LocalCopies {
     return RaftLog.open(group, database, machine, new StoreCodec(), consensus, source, runtime);
   }
 
-  private CopyOfLeader copyOfLeader(int group, BlobPeers others) {
-    return new CopyOfLeader(group, others, copying, nodes.stores().scheduler());
+  private SnapshotDownload snapshotDownload(int group, BlobPeers others) {
+    return new SnapshotDownload(group, others, copying, nodes.stores().scheduler());
   }
 
   /** Prevents a copy from being opened until its database was replaced. */
   public void quarantine(int group, String why) throws IOException {
-    nodes.stores().renewal(group).quarantine(why);
+    nodes.stores().resync(group).quarantine(why);
   }
 
   /**
@@ -170,12 +170,12 @@ public final class LocalCopies {
    *
    * @return whether it succeeded; a failure is logged
    */
-  public boolean renew(Group group, BooleanSupplier isCancelled) {
+  public boolean resync(Group group, BooleanSupplier isCancelled) {
     int id = group.id();
     try {
       LOGGER.info("Replacing this worker's copy of group {} by that of its leader", id);
-      copyOfLeader(id, nodes.blobPeers().apply(group))
-          .renew(nodes.stores().renewal(id), isCancelled);
+      snapshotDownload(id, nodes.blobPeers().apply(group))
+          .resync(nodes.stores().resync(id), isCancelled);
       LOGGER.info("This worker's copy of group {} was replaced", id);
       return true;
     } catch (IOException | RuntimeException | Error e) {
@@ -196,7 +196,7 @@ public final class LocalCopies {
     // Later terms than any before, so that an earlier leader is never taken for the present one.
     node.beginVoting(successor.uuid(), successor.recoveries() * TERMS);
     forget(successor.id());
-    directories.save(new CopyFile(successor, self, incarnation, false));
+    directories.save(new GroupFile(successor, self, incarnation, false));
   }
 
   /** Updates the members of a group, including the one that joins. */

@@ -17,7 +17,7 @@ import java.util.function.IntFunction;
  * applying anything. Only the master can see that, because it has the reports of both. Safe for use
  * by many threads.
  */
-final class StalledCopies {
+final class StalledReplicas {
   /** Far longer than an election, or than a leader takes to reach a member that has restarted. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

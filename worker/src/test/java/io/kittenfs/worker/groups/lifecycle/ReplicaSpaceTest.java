@@ -6,11 +6,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Copies close when less than half of --min-free is free, and open again at three quarters. */
-class SpaceForCopiesTest {
+class ReplicaSpaceTest {
   private static final long MIN_FREE = 400 << 20;
 
   private final AtomicLong free = new AtomicLong(MIN_FREE);
-  private final SpaceForCopies space = new SpaceForCopies(free::get, () -> 0, MIN_FREE);
+  private final ReplicaSpace space = new ReplicaSpace(free::get, () -> 0, MIN_FREE);
 
   private void assertUnchangedAt(long bytes) {
     boolean before = space.isEnough();
@@ -73,14 +73,14 @@ class SpaceForCopiesTest {
 
   @Test
   void withoutAFloorThereIsAlwaysEnough() {
-    SpaceForCopies always = new SpaceForCopies(() -> 0, () -> 0, 0);
+    ReplicaSpace always = new ReplicaSpace(() -> 0, () -> 0, 0);
     assertThat(always.poll(() -> false)).isFalse();
     assertThat(always.isEnough()).isTrue();
   }
 
   @Test
   void copiesWithDeadRowsStayOpenDownToAQuarter() {
-    SpaceForCopies reclaiming = new SpaceForCopies(free::get, () -> MIN_FREE, MIN_FREE);
+    ReplicaSpace reclaiming = new ReplicaSpace(free::get, () -> MIN_FREE, MIN_FREE);
     free.set(MIN_FREE / 4);
     assertThat(reclaiming.poll(() -> false)).isFalse();
     free.decrementAndGet();

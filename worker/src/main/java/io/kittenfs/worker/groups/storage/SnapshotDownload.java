@@ -2,13 +2,13 @@ package io.kittenfs.worker.groups.storage;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.raft.CopySource;
+import io.kittenfs.raft.SnapshotSource;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.CancellableStream;
 import io.kittenfs.store.transfer.SnapshotInstall;
-import io.kittenfs.store.transfer.StoreRenewal;
+import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * files of large values, except those that were dropped meanwhile. A transfer that fails changes
  * nothing, but files that arrived are kept for the next one. Used for one transfer at a time.
  */
-final class CopyOfLeader implements CopySource {
-  private static final Logger LOGGER = LoggerFactory.getLogger(CopyOfLeader.class);
+final class SnapshotDownload implements SnapshotSource {
+  private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotDownload.class);
 
   private static final Duration TURN_PAUSE = Duration.ofMillis(100);
 
@@ -41,7 +41,7 @@ final class CopyOfLeader implements CopySource {
    * @param turn semaphore with one permit, shared by the copies on one disk: each transfer needs
    *     space for a second copy
    */
-  CopyOfLeader(int group, BlobPeers peers, Semaphore turn, Scheduler scheduler) {
+  SnapshotDownload(int group, BlobPeers peers, Semaphore turn, Scheduler scheduler) {
     this.scheduler = scheduler;
     this.group = group;
     this.peers = peers;
@@ -66,8 +66,8 @@ final class CopyOfLeader implements CopySource {
   }
 
   /** Replaces the database of a store that is not open. */
-  void renew(StoreRenewal renewal, BooleanSupplier isCancelled) throws IOException {
-    copy(renewal::startInstall, isCancelled, SnapshotInstall::finish);
+  void resync(StoreResync resync, BooleanSupplier isCancelled) throws IOException {
+    copy(resync::startInstall, isCancelled, SnapshotInstall::finish);
   }
 
   private interface Start {

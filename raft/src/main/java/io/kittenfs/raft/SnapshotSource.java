@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
  * entries that the member lacks.
  */
 @FunctionalInterface
-public interface CopySource {
+public interface SnapshotSource {
   /**
    * Replaces the database, and everything that belongs to it, with a copy of the leader's. Blocks
    * until the transfer has ended.

@@ -16,9 +16,9 @@ import java.util.UUID;
  * @param stored the content; null, and not written, while the copy is closed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record CopyContents(UUID name, Stored stored) {
+public record ReplicaContents(UUID name, Stored stored) {
   /** Checks what arrives from other nodes. */
-  public CopyContents {
+  public ReplicaContents {
     Objects.requireNonNull(name, "name");
   }
 

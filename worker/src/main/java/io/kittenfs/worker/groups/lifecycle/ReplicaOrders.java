@@ -5,9 +5,9 @@ import io.kittenfs.model.Group;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.tasks.TaskFailures;
 import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.CopyState;
-import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.ReplicaState;
+import io.kittenfs.worker.groups.storage.ReplicaStorage;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * recovered group with one of them, and changes the slots, members and leaders of the groups that
  * this worker leads. The master repeats its orders until they are done. Used by one thread.
  */
-public final class CopyOrders {
-  private static final Logger LOGGER = LoggerFactory.getLogger(CopyOrders.class);
+public final class ReplicaOrders {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaOrders.class);
 
   /**
    * A group accepts no writes during a hand-over, so failed ones are repeated less and less often.
@@ -35,33 +35,33 @@ public final class CopyOrders {
   static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
   private final WorkerIdentity identity;
-  private final LocalCopies files;
+  private final ReplicaStorage files;
 
-  private final Map<Integer, Copy> copies;
-  private final Function<Group, Copy> opener;
-  private final SpaceForCopies space;
+  private final Map<Integer, Replica> replicas;
+  private final Function<Group, Replica> opener;
+  private final ReplicaSpace space;
   private final ReopenBackoff handOvers;
   private final Runnable tellMaster;
 
   /**
    * @param identity has the groups as the master reported them
-   * @param copies the copies that are here, by group id; changed by this class
+   * @param replicas the copies that are here, by group id; changed by this class
    * @param opener opens a new copy, if it can be opened now
    * @param space new copies are begun only while there is enough
    * @param tellMaster called to send a heartbeat soon
    */
-  CopyOrders(
+  ReplicaOrders(
       WorkerIdentity identity,
-      LocalCopies files,
-      Map<Integer, Copy> copies,
-      Function<Group, Copy> opener,
-      SpaceForCopies space,
+      ReplicaStorage files,
+      Map<Integer, Replica> replicas,
+      Function<Group, Replica> opener,
+      ReplicaSpace space,
       LongSupplier nanoTime,
       Runnable tellMaster) {
     this.identity = identity;
     this.files = files;
 
-    this.copies = copies;
+    this.replicas = replicas;
     this.opener = opener;
     this.space = space;
     this.handOvers = new ReopenBackoff(MAX_PAUSE, nanoTime);
@@ -78,14 +78,14 @@ public final class CopyOrders {
             .filter(GroupOrder::leave)
             .map(order -> order.group().id())
             .collect(Collectors.toSet());
-    copies.values().stream()
-        .filter(copy -> !leaving.contains(copy.group().id()) && !isReplaced(copy.group()))
-        .forEach(Copy::cancelRemoval);
+    replicas.values().stream()
+        .filter(replica -> !leaving.contains(replica.group().id()) && !isReplaced(replica.group()))
+        .forEach(Replica::cancelRemoval);
     // An order that fails does not stop the others.
     orders.forEach(order -> TaskFailures.logging(() -> follow(order)));
-    copies.values().stream()
-        .filter(copy -> isReplaced(copy.group()))
-        .forEach(copy -> TaskFailures.logging(() -> end(copy)));
+    replicas.values().stream()
+        .filter(replica -> isReplaced(replica.group()))
+        .forEach(replica -> TaskFailures.logging(() -> end(replica)));
   }
 
   /** Whether this group was recovered under another uuid; never a solo group. */
@@ -97,15 +97,15 @@ public final class CopyOrders {
         .isPresent();
   }
 
-  private void end(Copy copy) {
-    Group former = copy.group();
+  private void end(Replica replica) {
+    Group former = replica.group();
     Group present = identity.view().group(former.id()).orElseThrow();
-    if (copy.state() != CopyState.LEFT || !isOfNoUse(present)) {
+    if (replica.state() != ReplicaState.LEFT || !isOfNoUse(present)) {
       return;
     }
     try {
       files.giveUp(former);
-      copies.remove(former.id());
+      replicas.remove(former.id());
       LOGGER.warn("Group {} was recovered without this worker's copy", former.id());
       tellMaster.run();
     } catch (IOException e) {
@@ -125,14 +125,14 @@ public final class CopyOrders {
     return !files.isMember(present) && (hasCopies || files.isToJoin(present));
   }
 
-  private void recover(Copy copy, Group group) {
-    copy.leave();
-    if (copy.state() != CopyState.LEFT) {
+  private void recover(Replica replica, Group group) {
+    replica.leave();
+    if (replica.state() != ReplicaState.LEFT) {
       return;
     }
     try {
-      files.recover(copy.group(), group);
-      copies.put(group.id(), opener.apply(group));
+      files.recover(replica.group(), group);
+      replicas.put(group.id(), opener.apply(group));
       LOGGER.warn("Group {} was recovered and continues with this worker's copy", group.id());
       tellMaster.run();
     } catch (IOException e) {
@@ -142,8 +142,8 @@ public final class CopyOrders {
 
   private void follow(GroupOrder order) {
     Group group = order.group();
-    Optional<Copy> known = Optional.ofNullable(copies.get(group.id()));
-    if (known.filter(copy -> !copy.isOf(group)).isPresent()) {
+    Optional<Replica> known = Optional.ofNullable(replicas.get(group.id()));
+    if (known.filter(replica -> !replica.isOf(group)).isPresent()) {
       boolean isLater = group.recoveries() > known.get().group().recoveries();
       if (order.create() && isLater && files.isWanted(group)) {
         recover(known.get(), group);
@@ -151,13 +151,13 @@ public final class CopyOrders {
       return;
     }
     if (order.leave()) {
-      known.ifPresent(copy -> leave(copy, order));
+      known.ifPresent(replica -> leave(replica, order));
       return;
     }
     if (known.isEmpty() && space.isEnough()) {
       begin(order);
     }
-    known.filter(Copy::leads).ifPresent(leader -> lead(leader, order));
+    known.filter(Replica::leads).ifPresent(leader -> lead(leader, order));
   }
 
   /**
@@ -166,7 +166,7 @@ public final class CopyOrders {
    * @throws KittenException when the group does not accept commands now, or still has slots when it
    *     should be dissolved
    */
-  private void lead(Copy leader, GroupOrder order) {
+  private void lead(Replica leader, GroupOrder order) {
     Group group = order.group();
     Consensus log = files.log(group.id()).orElseThrow();
     leader.run(store -> store.slots().change(order.revoked(), order.assignments()));
@@ -201,7 +201,7 @@ public final class CopyOrders {
     try {
       files.begin(group);
       // Also when it does not open: that is tried again, as for any other copy.
-      copies.put(group.id(), opener.apply(group));
+      replicas.put(group.id(), opener.apply(group));
       tellMaster.run();
     } catch (IOException e) {
       LOGGER.error("The copy of group {} could not be created", group.id(), e);
@@ -212,7 +212,7 @@ public final class CopyOrders {
    * Closes a copy first; a later order gives it up, when no request uses it any more. Its log is
    * checked each time, because it may change until it is closed.
    */
-  private void leave(Copy copy, GroupOrder order) {
+  private void leave(Replica replica, GroupOrder order) {
     Group group = order.group();
     Group known =
         identity
@@ -222,13 +222,13 @@ public final class CopyOrders {
             .orElse(group);
     try {
       if (files.isWanted(known) || !files.mayBeGivenUp(group, order.term())) {
-        copy.cancelRemoval();
+        replica.cancelRemoval();
         return;
       }
-      copy.leave();
-      if (copy.state() == CopyState.LEFT) {
+      replica.leave();
+      if (replica.state() == ReplicaState.LEFT) {
         files.giveUp(group);
-        copies.remove(group.id());
+        replicas.remove(group.id());
         LOGGER.info("This worker has left group {}", group.id());
         tellMaster.run();
       }

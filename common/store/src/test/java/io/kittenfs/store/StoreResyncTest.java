@@ -11,7 +11,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.store.database.QuarantinedException;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.SnapshotInstall;
-import io.kittenfs.store.transfer.StoreRenewal;
+import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,20 +30,20 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A quarantined store cannot be opened until its database is replaced with that of another copy.
  */
-class StoreRenewalTest {
+class StoreResyncTest {
   private static final StoreOptions OPTIONS = new StoreOptions(4, true, 100);
   private static final String WHY = "a bit was flipped\nin a row";
   private static final byte[] LARGE = new byte[300_000];
 
   @TempDir Path directory;
   private Path place;
-  private StoreRenewal renewal;
+  private StoreResync resync;
 
   @BeforeEach
   void fill() throws IOException {
     place = directory.resolve("store");
-    renewal =
-        new StoreRenewal(
+    resync =
+        new StoreResync(
             place,
             engine(),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
@@ -62,11 +62,11 @@ class StoreRenewalTest {
     return TestStores.open(place, EngineChoice.AUTO, OPTIONS, InstantSource.system());
   }
 
-  private void renew() throws IOException {
+  private void resync() throws IOException {
     try (Store leader =
             TestStores.open(
                 directory.resolve("leader"), EngineChoice.AUTO, OPTIONS, InstantSource.system());
-        SnapshotInstall install = renewal.startInstall()) {
+        SnapshotInstall install = resync.startInstall()) {
       TestStores.put(leader, "new", "as it is");
       TestStores.put(leader, "large", LARGE, new Precondition.None());
       try (StoreSnapshot snapshot = leader.snapshot()) {
@@ -93,7 +93,7 @@ class StoreRenewalTest {
 
   @Test
   void itIsNotOpened() throws IOException {
-    renewal.quarantine(WHY);
+    resync.quarantine(WHY);
     assertQuarantined();
     assertQuarantined();
   }
@@ -101,7 +101,7 @@ class StoreRenewalTest {
   @Test
   void oneThatIsOpenGoesOn() throws IOException {
     try (Store store = open()) {
-      renewal.quarantine(WHY);
+      resync.quarantine(WHY);
       assertThat(TestStores.get(store, "old")).isPresent();
     }
     assertQuarantined();
@@ -109,8 +109,8 @@ class StoreRenewalTest {
 
   @Test
   void afterItWasRenewedItIsWhatTheOtherIs() throws IOException {
-    renewal.quarantine(WHY);
-    renew();
+    resync.quarantine(WHY);
+    resync();
     try (Store store = open()) {
       assertThat(TestStores.get(store, "old")).isEmpty();
       assertThat(TestStores.get(store, "new"))
@@ -122,8 +122,8 @@ class StoreRenewalTest {
 
   @Test
   void whatBreaksOffChangesNothing() throws IOException {
-    renewal.quarantine(WHY);
-    try (SnapshotInstall install = renewal.startInstall()) {
+    resync.quarantine(WHY);
+    try (SnapshotInstall install = resync.startInstall()) {
       assertThatThrownBy(() -> install.receiveRows(new ByteArrayInputStream(new byte[3])))
           .isInstanceOf(Exception.class);
     }
@@ -133,11 +133,11 @@ class StoreRenewalTest {
 
   @Test
   void itCanBeRenewedAgain() throws IOException {
-    renewal.quarantine(WHY);
-    renew();
-    renewal.quarantine(WHY);
+    resync.quarantine(WHY);
+    resync();
+    resync.quarantine(WHY);
     assertQuarantined();
-    renew();
+    resync();
     try (Store store = open()) {
       assertThat(store.stats().keys()).isEqualTo(2);
     }

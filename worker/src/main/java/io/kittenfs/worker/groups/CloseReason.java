@@ -13,16 +13,16 @@ import io.kittenfs.store.database.QuarantinedException;
  * @param damage the damage that keeps its database from being opened, human-readable; else null
  * @param isQuarantined whether its database must be replaced before it can be opened
  */
-record WhyClosed(String problem, String causes, String damage, boolean isQuarantined) {
+record CloseReason(String problem, String causes, String damage, boolean isQuarantined) {
   /** It was closed for this reason; null when that was requested. */
-  static WhyClosed because(String problem) {
-    return new WhyClosed(problem, null, null, false);
+  static CloseReason because(String problem) {
+    return new CloseReason(problem, null, null, false);
   }
 
   /** Opening it failed. */
-  static WhyClosed after(Throwable failure) {
+  static CloseReason after(Throwable failure) {
     String problem = failure.getMessage() == null ? failure.toString() : failure.getMessage();
-    return new WhyClosed(
+    return new CloseReason(
         problem,
         Throwables.getCausalChain(failure).toString(),
         failure instanceof DamagedDatabaseException ? problem : null,

@@ -8,9 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A failed copy is opened again, less and less often. */
-class ReopeningPausesTest {
+class ReopenBackoffTest {
   private long now = Long.MAX_VALUE - 5;
-  private final ReopenBackoff pauses = new ReopenBackoff(CopyUpkeep.MAX_PAUSE, () -> now);
+  private final ReopenBackoff pauses = new ReopenBackoff(ReplicaSupervisor.MAX_PAUSE, () -> now);
 
   private void pass(int seconds) {
     now += Duration.ofSeconds(seconds).toNanos();

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * Replaces the damaged database of a store with that of another copy. Large values that are here
  * stay. Used by one thread at a time.
  */
-public final class StoreRenewal {
+public final class StoreResync {
   private final Path directory;
   private final StoreDatabases databases;
   private final SpaceGuard space;
@@ -27,7 +27,7 @@ public final class StoreRenewal {
    * @param directory the directory of the store
    * @param random thread-safe
    */
-  public StoreRenewal(
+  public StoreResync(
       Path directory,
       Engine engine,
       SpaceGuard space,

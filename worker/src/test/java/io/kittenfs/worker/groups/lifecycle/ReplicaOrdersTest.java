@@ -13,10 +13,10 @@ import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.storage.CopyDirectories;
-import io.kittenfs.worker.groups.storage.CopyFile;
-import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.storage.GroupFile;
+import io.kittenfs.worker.groups.storage.ReplicaDirectories;
+import io.kittenfs.worker.groups.storage.ReplicaStorage;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.BodyRules;
 import java.io.IOException;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a worker carries out orders to begin a copy, including late ones. */
-class CopyOrdersTest {
+class ReplicaOrdersTest {
   private static final PeerId SELF = new PeerId(0, "0000000a");
   private static final Group BEFORE =
       Group.replicated(
@@ -47,9 +47,9 @@ class CopyOrdersTest {
   private static final Group TWICE = ONCE.recovered(new UUID(0, 3), SELF);
 
   @TempDir private Path data;
-  private final Map<Integer, Copy> replicas = new TreeMap<>();
+  private final Map<Integer, Replica> replicas = new TreeMap<>();
   private ConsensusNode node;
-  private CopyOrders orders;
+  private ReplicaOrders orders;
 
   @BeforeEach
   void start() throws IOException {
@@ -69,15 +69,16 @@ class CopyOrdersTest {
                 () -> false),
             peer -> Optional.empty(),
             new SystemScheduler());
-    CopyDirectories directories =
-        new CopyDirectories(data, group -> data.resolve("copy-" + group), InstantSource.system());
+    ReplicaDirectories directories =
+        new ReplicaDirectories(
+            data, group -> data.resolve("copy-" + group), InstantSource.system());
     orders =
-        new CopyOrders(
+        new ReplicaOrders(
             identity,
-            new LocalCopies(directories, node, null, new Member.Vote(SELF, node.port(), 1)),
+            new ReplicaStorage(directories, node, null, new Member.Vote(SELF, node.port(), 1)),
             replicas,
-            CopyOrdersTest::closed,
-            new SpaceForCopies(() -> 0, () -> 0, 0),
+            ReplicaOrdersTest::closed,
+            new ReplicaSpace(() -> 0, () -> 0, 0),
             System::nanoTime,
             () -> {});
   }
@@ -87,8 +88,8 @@ class CopyOrdersTest {
     node.close();
   }
 
-  private static Copy closed(Group group) {
-    return new Copy(
+  private static Replica closed(Group group) {
+    return new Replica(
         group,
         () -> {
           throw new AssertionError("opened");
@@ -103,7 +104,7 @@ class CopyOrdersTest {
   }
 
   private Group copy() throws IOException {
-    return CopyFile.load(data.resolve("copy-65536")).orElseThrow().group();
+    return GroupFile.load(data.resolve("copy-65536")).orElseThrow().group();
   }
 
   @Test

@@ -34,15 +34,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy is replaced by the leader's completely or not at all, and files that arrived are kept. */
-class CopyOfLeaderTest {
+class SnapshotDownloadTest {
   private static final byte[] LARGE = new byte[200_000];
 
   @TempDir private Path directory;
   private Store leader;
   private Store behind;
   private final FromLeader peers = new FromLeader();
-  private final CopyOfLeader copy =
-      new CopyOfLeader(65_536, peers, new Semaphore(1), new SystemScheduler());
+  private final SnapshotDownload copy =
+      new SnapshotDownload(65_536, peers, new Semaphore(1), new SystemScheduler());
   private final AtomicBoolean isCancelled = new AtomicBoolean();
 
   @BeforeEach

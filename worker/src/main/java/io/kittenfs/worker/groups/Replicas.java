@@ -7,7 +7,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.Store;
-import io.kittenfs.worker.groups.lifecycle.CopyKeeper;
+import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.util.Collection;
@@ -20,45 +20,45 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * This worker's copies, by group and by slot: that of its solo group, once the worker has an index,
- * and those of replicated groups. {@link CopyKeeper} adds and removes them. Safe for use by many
- * threads.
+ * and those of replicated groups. {@link ReplicaManager} adds and removes them. Safe for use by
+ * many threads.
  */
-public final class Copies {
+public final class Replicas {
   private final WorkerIdentity identity;
   private final IntUnaryOperator owners;
-  private final ConcurrentNavigableMap<Integer, Copy> byGroup = new ConcurrentSkipListMap<>();
+  private final ConcurrentNavigableMap<Integer, Replica> byGroup = new ConcurrentSkipListMap<>();
 
   /**
    * Begins without copies.
    *
    * @param owners returns the group of a slot according to the newest map
    */
-  public Copies(WorkerIdentity identity, IntUnaryOperator owners) {
+  public Replicas(WorkerIdentity identity, IntUnaryOperator owners) {
     this.identity = identity;
     this.owners = owners;
   }
 
-  public Map<Integer, Copy> byGroup() {
+  public Map<Integer, Replica> byGroup() {
     return byGroup;
   }
 
   /** All copies, ordered by group id. */
-  public Collection<Copy> all() {
+  public Collection<Replica> all() {
     return byGroup.values();
   }
 
   /** The same without that of the solo group. Shows later changes. */
-  public Collection<Copy> replicated() {
+  public Collection<Replica> replicated() {
     return byGroup.tailMap(Member.MAX_INDEX, false).values();
   }
 
   /** The copy of a group; empty when it is not here. */
-  public Optional<Copy> find(int group) {
+  public Optional<Replica> find(int group) {
     return Optional.ofNullable(byGroup.get(group));
   }
 
   /** The copy of the solo group; empty before it is first opened. */
-  public Optional<Copy> solo() {
+  public Optional<Replica> solo() {
     return identity.index().map(byGroup::get);
   }
 
@@ -67,9 +67,9 @@ public final class Copies {
    *
    * @throws KittenException with this code when there is none
    */
-  public Copy ofReplicated(int group, ErrorCode none) {
+  public Replica ofReplicated(int group, ErrorCode none) {
     return find(group)
-        .filter(copy -> copy.group().isReplicated())
+        .filter(replica -> replica.group().isReplicated())
         .orElseThrow(
             () -> new KittenException(none, "This worker has no copy of group " + group + "."));
   }
@@ -80,7 +80,7 @@ public final class Copies {
    * @param group its id; empty for the solo group
    * @throws KittenException UNAVAILABLE when there is none
    */
-  public Copy ofGroup(OptionalInt group) {
+  public Replica ofGroup(OptionalInt group) {
     return group.isEmpty() || identity.hasIndex(group.getAsInt())
         ? solo().orElseThrow(OpenableStore::closed)
         : ofReplicated(group.getAsInt(), ErrorCode.UNAVAILABLE);
@@ -90,20 +90,20 @@ public final class Copies {
    * The copy that answers for a slot, which is found there before the master reports a move. Else
    * that of the group that owns the slot according to the map, if it is here.
    */
-  public Optional<Copy> withSlot(int slot) {
-    Optional<Copy> onMap = find(owners.applyAsInt(slot));
+  public Optional<Replica> withSlot(int slot) {
+    Optional<Replica> onMap = find(owners.applyAsInt(slot));
     return answering(slot, onMap).or(() -> onMap);
   }
 
   /** Asks the copy on the map first, since that nearly always has the slot. */
-  private Optional<Copy> answering(int slot, Optional<Copy> onMap) {
+  private Optional<Replica> answering(int slot, Optional<Replica> onMap) {
     return onMap
-        .filter(copy -> copy.answersFor(slot))
-        .or(() -> all().stream().filter(copy -> copy.answersFor(slot)).findFirst());
+        .filter(replica -> replica.answersFor(slot))
+        .or(() -> all().stream().filter(replica -> replica.answersFor(slot)).findFirst());
   }
 
   /** The same, or else the copy of the solo group, which refuses requests and names the owner. */
-  public Copy forSlot(int slot) {
+  public Replica forSlot(int slot) {
     return withSlot(slot).orElseGet(() -> ofGroup(OptionalInt.empty()));
   }
 
@@ -112,9 +112,11 @@ public final class Copies {
    * that is closed refuses them here, because no other copy could answer.
    */
   public boolean answerFor(int slot) {
-    Optional<Copy> onMap = find(owners.applyAsInt(slot));
+    Optional<Replica> onMap = find(owners.applyAsInt(slot));
     return answering(slot, onMap).isPresent()
-        || onMap.filter(copy -> !copy.group().isReplicated() && !copy.isOpen()).isPresent();
+        || onMap
+            .filter(replica -> !replica.group().isReplicated() && !replica.isOpen())
+            .isPresent();
   }
 
   /**
@@ -123,7 +125,7 @@ public final class Copies {
    */
   public Optional<NodeAddress> leaderElsewhere(int group) {
     return find(group)
-        .flatMap(copy -> copy.ask(Store::logStatus))
+        .flatMap(replica -> replica.ask(Store::logStatus))
         .filter(log -> log.role() != LogStatus.Role.STOPPED)
         .map(log -> log.leader().stream().boxed().findAny())
         .orElseGet(() -> identity.view().group(group).flatMap(Group::leader))

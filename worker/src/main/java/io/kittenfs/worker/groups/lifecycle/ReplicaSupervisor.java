@@ -3,11 +3,11 @@ package io.kittenfs.worker.groups.lifecycle;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.wire.CopyDigest;
-import io.kittenfs.worker.groups.Copy;
-import io.kittenfs.worker.groups.CopyReports;
-import io.kittenfs.worker.groups.CopyState;
-import io.kittenfs.worker.groups.storage.LocalCopies;
+import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.ReplicaReports;
+import io.kittenfs.worker.groups.ReplicaState;
+import io.kittenfs.worker.groups.storage.ReplicaStorage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -21,38 +21,38 @@ import org.slf4j.LoggerFactory;
  * Keeps this worker's copies open while that is wanted and the disk has space for them. Used by one
  * thread.
  */
-public final class CopyUpkeep {
+public final class ReplicaSupervisor {
   /** How long former copies are kept while there is space for them. */
   static final Duration FORMER_KEPT = Duration.ofDays(1);
 
   /** The longest pause before a failed copy is opened again. */
   static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(CopyUpkeep.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaSupervisor.class);
 
-  private final Collection<Copy> copies;
-  private final LocalCopies files;
-  private final SpaceForCopies space;
+  private final Collection<Replica> replicas;
+  private final ReplicaStorage files;
+  private final ReplicaSpace space;
   private final ReopenBackoff reopenings;
   private final BooleanSupplier wanted;
   private final Runnable handOver;
   private final Runnable tellMaster;
 
   /**
-   * @param copies the copies that are here, which may change
+   * @param replicas the copies that are here, which may change
    * @param wanted whether copies should be open
    * @param handOver called before copies close, to hand over the groups that this worker leads
    * @param tellMaster called to send a heartbeat soon
    */
-  CopyUpkeep(
-      Collection<Copy> copies,
-      LocalCopies files,
-      SpaceForCopies space,
+  ReplicaSupervisor(
+      Collection<Replica> replicas,
+      ReplicaStorage files,
+      ReplicaSpace space,
       LongSupplier nanoTime,
       BooleanSupplier wanted,
       Runnable handOver,
       Runnable tellMaster) {
-    this.copies = copies;
+    this.replicas = replicas;
     this.files = files;
     this.space = space;
     this.reopenings = new ReopenBackoff(MAX_PAUSE, nanoTime);
@@ -62,17 +62,17 @@ public final class CopyUpkeep {
   }
 
   /** Opens a copy, or begins to replace its database, unless it should be closed. */
-  void open(Copy copy) {
+  void open(Replica replica) {
     if (!wanted.getAsBoolean() || !space.isEnough()) {
       return;
     }
-    copy.tryToOpen();
-    if (copy.state() == CopyState.QUARANTINED) {
-      copy.renewSoon(files);
+    replica.tryToOpen();
+    if (replica.state() == ReplicaState.QUARANTINED) {
+      replica.resyncSoon(files);
     }
     if (!wanted.getAsBoolean()) {
       // The copies may have been closed meanwhile, before this one was open.
-      copy.closeSoon(null);
+      replica.closeSoon(null);
     }
   }
 
@@ -91,37 +91,37 @@ public final class CopyUpkeep {
       tellMaster.run();
     }
     if (space.isEnough()) {
-      copies.forEach(this::keepOpen);
+      replicas.forEach(this::keepOpen);
     } else if (closable().findAny().isPresent()) {
       handOver.run();
       // Each on its own thread: a copy with a slow reader must not keep the others open.
-      closable().forEach(copy -> copy.closeSoon(null));
+      closable().forEach(replica -> replica.closeSoon(null));
     }
   }
 
-  private Stream<Copy> closable() {
-    return copies.stream().filter(copy -> copy.state().canBeClosed());
+  private Stream<Replica> closable() {
+    return replicas.stream().filter(replica -> replica.state().canBeClosed());
   }
 
   /** Opens a copy; a failed one after a pause, because the problem may have been repaired. */
-  private void keepOpen(Copy copy) {
-    if (copy.state() == CopyState.CLOSED) {
-      open(copy);
+  private void keepOpen(Replica replica) {
+    if (replica.state() == ReplicaState.CLOSED) {
+      open(replica);
     }
-    int group = copy.group().id();
-    switch (copy.state()) {
+    int group = replica.group().id();
+    switch (replica.state()) {
       case FAILED, QUARANTINED -> {
         if (isDue(group)) {
-          open(copy);
+          open(replica);
         }
       }
       case STOPPED -> {
         if (isDue(group)) {
           // The next check opens it; this thread does not wait for requests that use it.
-          copy.closeSoon(Copy.LOG_STOPPED);
+          replica.closeSoon(Replica.LOG_STOPPED);
         }
       }
-      case CLOSED, OPEN, CLOSING, RENEWING, LEAVING, LEFT -> reopenings.recordSuccess(group);
+      case CLOSED, OPEN, CLOSING, RESYNCING, LEAVING, LEFT -> reopenings.recordSuccess(group);
     }
   }
 
@@ -136,13 +136,13 @@ public final class CopyUpkeep {
    * @throws KittenException CONFLICT when this copy has neither that checkpoint nor known damage,
    *     as after a restart, or when it leads
    */
-  static String whyQuarantined(Copy copy, long checkpoint) {
-    if (copy.leads()) {
+  static String whyQuarantined(Replica replica, long checkpoint) {
+    if (replica.leads()) {
       throw new KittenException(ErrorCode.CONFLICT, "This worker leads the group.");
     }
-    CopyDigest present;
+    ReplicaDigest present;
     try {
-      present = CopyReports.digest(copy, checkpoint);
+      present = ReplicaReports.digest(replica, checkpoint);
     } catch (KittenException e) {
       throw new KittenException(ErrorCode.CONFLICT, e.getMessage(), e);
     }
@@ -154,10 +154,10 @@ public final class CopyUpkeep {
   }
 
   /** Closes a copy, which opens again with the database of the leader. */
-  void quarantine(Copy copy, long checkpoint, String why) {
+  void quarantine(Replica replica, long checkpoint, String why) {
     // Checked again, because the database may have been replaced meanwhile.
-    String unused = whyQuarantined(copy, checkpoint);
-    int group = copy.group().id();
+    String unused = whyQuarantined(replica, checkpoint);
+    int group = replica.group().id();
     try {
       files.quarantine(group, why);
     } catch (IOException e) {
@@ -165,7 +165,7 @@ public final class CopyUpkeep {
       return;
     }
     LOGGER.error("Group {}: {}", group, why);
-    copy.closeSoon(why);
+    replica.closeSoon(why);
     tellMaster.run();
   }
 

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Why a copy cannot be opened is logged once, and reported to the master each time. */
-class CopyThatCannotBeOpenedTest {
+class ReplicaThatCannotBeOpenedTest {
   private static final String CANNOT = "copy of group 65536 cannot be opened";
   private static final String SENTENCE = "The log cannot be used.";
 
   private final LogOutput log = new LogOutput();
   private String cause = "a file is in the way";
-  private final Copy copy =
-      new Copy(
+  private final Replica copy =
+      new Replica(
           Group.replicated(65_536, new UUID(0, 1), List.of(new PeerId(0, "0000000a")), 0),
           () -> {
             throw new KittenException(ErrorCode.INTERNAL, SENTENCE, new IOException(cause));
@@ -42,7 +42,7 @@ class CopyThatCannotBeOpenedTest {
   }
 
   private void assertFailed(int said) {
-    assertThat(copy.state()).isEqualTo(CopyState.FAILED);
+    assertThat(copy.state()).isEqualTo(ReplicaState.FAILED);
     assertThat(copy.report(ClusterView.EMPTY, null, Set.of()).problem()).isEqualTo(SENTENCE);
     assertThat(copy.describe().role()).isEqualTo(GroupStatus.FAILED);
     assertThat(log.count(CANNOT)).isEqualTo(said);
@@ -64,7 +64,7 @@ class CopyThatCannotBeOpenedTest {
   void whoOpensItAgainIsToldAgain() throws IOException {
     copy.tryToOpen();
     copy.closeSoon(null).join();
-    assertThat(copy.state()).isEqualTo(CopyState.CLOSED);
+    assertThat(copy.state()).isEqualTo(ReplicaState.CLOSED);
     assertThat(copy.describe().role()).isEqualTo(GroupStatus.CLOSED);
     copy.tryToOpen();
     assertFailed(2);

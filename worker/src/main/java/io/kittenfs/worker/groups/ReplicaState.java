@@ -1,14 +1,14 @@
 package io.kittenfs.worker.groups;
 
-import io.kittenfs.worker.groups.lifecycle.CopyOrders;
-import io.kittenfs.worker.groups.lifecycle.CopyUpkeep;
+import io.kittenfs.worker.groups.lifecycle.ReplicaOrders;
+import io.kittenfs.worker.groups.lifecycle.ReplicaSupervisor;
 
 /**
- * The states of a {@link Copy}, each with what follows it. {@link CopyUpkeep} takes the steps for
- * replicated groups. The copy of a solo group is only opened, with each reply of the master: no
- * other copy could answer while it is closed.
+ * The states of a {@link Replica}, each with what follows it. {@link ReplicaSupervisor} takes the
+ * steps for replicated groups. The copy of a solo group is only opened, with each reply of the
+ * master: no other copy could answer while it is closed.
  */
-public enum CopyState {
+public enum ReplicaState {
   /** Is opened while copies are wanted and the disk has space. */
   CLOSED,
   /** Takes part in its group. */
@@ -19,19 +19,19 @@ public enum CopyState {
   CLOSING,
   /** Could not be opened. Is tried again after a pause. */
   FAILED,
-  /** Could not be opened, because its database must be replaced; then {@link #RENEWING}. */
+  /** Could not be opened, because its database must be replaced; then {@link #RESYNCING}. */
   QUARANTINED,
   /** Takes the database of the leader; then {@link #CLOSED}, or {@link #QUARANTINED} again. */
-  RENEWING,
+  RESYNCING,
   /** Is given up, and waits for the requests that use it; then {@link #LEFT}. */
   LEAVING,
-  /** Closed for good. {@link CopyOrders} removes its files, or lets it stay after all. */
+  /** Closed for good. {@link ReplicaOrders} removes its files, or lets it stay after all. */
   LEFT;
 
   /** Whether closing has an effect. It also forgets why the last opening failed. */
   public boolean canBeClosed() {
     return switch (this) {
-      case OPEN, STOPPED, FAILED, QUARANTINED, RENEWING -> true;
+      case OPEN, STOPPED, FAILED, QUARANTINED, RESYNCING -> true;
       case CLOSED, CLOSING, LEAVING, LEFT -> false;
     };
   }

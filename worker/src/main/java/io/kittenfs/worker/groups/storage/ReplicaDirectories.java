@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * The directories of this worker's copies of replicated groups. A copy that is given up is kept for
  * some time as a former copy, in case an operator made a mistake. Used by one thread.
  */
-public final class CopyDirectories {
-  private static final Logger LOGGER = LoggerFactory.getLogger(CopyDirectories.class);
+public final class ReplicaDirectories {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaDirectories.class);
 
   private final IntFunction<Path> places;
   private final Path former;
@@ -34,7 +34,7 @@ public final class CopyDirectories {
    * @param places returns the directory of a group's copy
    * @param clock measures how long former copies were kept
    */
-  public CopyDirectories(Path data, IntFunction<Path> places, InstantSource clock) {
+  public ReplicaDirectories(Path data, IntFunction<Path> places, InstantSource clock) {
     this.places = places;
     this.former = data.resolve("former-copies");
     this.clock = clock;
@@ -50,8 +50,8 @@ public final class CopyDirectories {
    *
    * @throws IOException when it cannot be read
    */
-  Optional<CopyFile> find(int group) throws IOException {
-    return CopyFile.load(place(group));
+  Optional<GroupFile> find(int group) throws IOException {
+    return GroupFile.load(place(group));
   }
 
   /**
@@ -59,7 +59,7 @@ public final class CopyDirectories {
    *
    * @throws IOException when there is none, or it cannot be read
    */
-  CopyFile file(int group) throws IOException {
+  GroupFile file(int group) throws IOException {
     return find(group)
         .orElseThrow(() -> new IOException("The file group.json of this copy is missing"));
   }
@@ -72,12 +72,12 @@ public final class CopyDirectories {
    */
   void begin(Group group, PeerId self, long incarnation) throws IOException {
     giveUp(group.id());
-    save(new CopyFile(group, self, incarnation, false));
+    save(new GroupFile(group, self, incarnation, false));
   }
 
   /** Saves the members of a group, because its log may no longer have the entry that names them. */
   void noteMembers(Group group) throws IOException {
-    CopyFile file = file(group.id());
+    GroupFile file = file(group.id());
     boolean isMember = group.peers().contains(file.peer());
     if (isMember && !new HashSet<>(group.peers()).equals(new HashSet<>(file.group().peers()))) {
       save(file.of(group));
@@ -85,7 +85,7 @@ public final class CopyDirectories {
   }
 
   /** Replaces the file of a copy, durably when this returns. */
-  void save(CopyFile file) throws IOException {
+  void save(GroupFile file) throws IOException {
     file.save(place(file.group().id()));
   }
 
