@@ -196,6 +196,14 @@
         <version>33.8.0-jre</version>
       </dependency>
       <dependency>
+        <!-- Also for the library that reads PEM files, which asks for an older one. -->
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bc-jdk18on-bom</artifactId>
+        <version>1.87</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <!-- That of Javalin. -->
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-bom</artifactId>

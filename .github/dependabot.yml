@@ -1,4 +1,4 @@
-# One pull request a week for each ecosystem.
+# One pull request a week for each group. A dependency belongs to the first group that matches.
 version: 2
 updates:
   - package-ecosystem: maven
@@ -6,6 +6,11 @@ updates:
     schedule:
       interval: weekly
     groups:
+      # docs/design/libraries.md lists what to check for these two.
+      jetty:
+        patterns: ["org.eclipse.jetty*", "io.javalin:*"]
+      ratis:
+        patterns: ["org.apache.ratis:*"]
       maven:
         patterns: ["*"]
     ignore:
