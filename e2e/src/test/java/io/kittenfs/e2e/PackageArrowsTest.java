@@ -362,7 +362,7 @@ class PackageArrowsTest {
         .that()
         .haveNameMatching("io\\.kittenfs\\.((kv|s3|keys)\\.|worker\\.Adoption).*")
         .and()
-        .haveNameNotMatching(".*\\.(KvRoutes|KeysHere|RequestProxy|Explanation)\\b.*")
+        .haveNameNotMatching(".*\\.(KvRoutes|LocalKeys|RequestProxy|Explanation)\\b.*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(

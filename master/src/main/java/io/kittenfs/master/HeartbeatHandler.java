@@ -158,7 +158,7 @@ final class HeartbeatHandler {
                 heartbeat,
                 this::copy,
                 clocks,
-                group -> members.isWhole(directory.facts(), group),
+                group -> members.remainingMembersAreCaughtUp(directory.facts(), group),
                 this::outdated,
                 worker -> directory.member(worker).filter(MemberFacts::wasRecentlyFull).isPresent())
             .all();
