@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases of November 2026 stored header fields beyond ASCII, which come back as they were. */
+/** The oldest stores have header fields beyond ASCII, which come back as they were. */
 class FieldsBeyondAsciiTest {
   @TempDir Path directory;
 
