@@ -30,5 +30,9 @@
       <artifactId>kittenfs-http</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp-tls</artifactId>
+    </dependency>
   </dependencies>
 </project>
