@@ -234,8 +234,8 @@ class ServeIT {
       upload
           .getOutputStream()
           .write(
-              ("PUT /kv/late HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
-                      + "Content-Length: 300000\r\n\r\n")
+              "PUT /kv/a HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: %d\r\n\r\n"
+                  .formatted(300_000)
                   .getBytes(UTF_8));
       assertThat(response.readLine()).contains("100");
       running.get(0).toHandle().destroy();

@@ -115,7 +115,14 @@ class KeyCopyTest {
   @Test
   void aValueThatBreaksOffIsNotBlamedOnTheOneThatStores() throws IOException {
     String half =
-        "HTTP/1.1 200 OK\r\nKitten-Cluster: any\r\nETag: \"1\"\r\nContent-Length: 99\r\n\r\nabc";
+        """
+        HTTP/1.1 200 OK\r
+        Kitten-Cluster: any\r
+        ETag: "1"\r
+        Last-Modified: Thu, 01 Jan 2026 00:00:00 GMT\r
+        Content-Length: 99\r
+        \r
+        abc""";
     try (LostAnswers lost = new LostAnswers(half)) {
       moveSecondTo(lost.url().toString());
       Reply refused = copy(KEYS.get(1), KEYS.get(0));

@@ -42,7 +42,9 @@ public final class CopySteps {
           "The key " + key + " has not changed. Nothing was stored.",
           e);
     } catch (KittenException e) {
-      throw e.code() == ErrorCode.INTERNAL ? unreadable(key, e) : e;
+      throw e.code() == ErrorCode.INTERNAL || e.code() == ErrorCode.BAD_GATEWAY
+          ? unreadable(key, e)
+          : e;
     }
     return found.orElseThrow(
         () ->
