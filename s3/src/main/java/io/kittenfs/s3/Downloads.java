@@ -12,6 +12,7 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.RequestId;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,12 @@ final class Downloads {
    * NonBlockingRoute}.
    */
   CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key) {
-    return keys.forRequest(exchange.requestId())
+    // Reads without an id of their own are alike, which lets the owner answer them faster.
+    ClusterKeys cluster =
+        exchange.header(RequestId.HEADER).isPresent()
+            ? keys.forRequest(exchange.requestId())
+            : keys;
+    return cluster
         .tryGet(key, options(exchange), new ToClient(exchange))
         .exceptionallyCompose(
             failure -> {

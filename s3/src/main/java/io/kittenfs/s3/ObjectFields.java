@@ -1,6 +1,7 @@
 package io.kittenfs.s3;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
 import com.google.common.collect.Lists;
 import com.google.common.io.BaseEncoding;
 import com.google.common.net.PercentEscaper;
@@ -17,6 +18,7 @@ import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.Validators;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.RepresentationFields;
@@ -66,7 +68,7 @@ final class ObjectFields {
     if (md5 != null) {
       return '"' + md5 + '"';
     }
-    return etag == null ? "" : etag.replaceFirst("\"$", "-1\"");
+    return etag == null ? "" : etag.substring(0, etag.length() - 1) + "-1\"";
   }
 
   static String etag(Validators value) {
@@ -74,6 +76,10 @@ final class ObjectFields {
   }
 
   static String etag(WriteResult value) {
+    return etag(value.tags());
+  }
+
+  static String etag(ValueTags value) {
     return etag(value.md5().orElse(null), value.etag());
   }
 
@@ -112,8 +118,10 @@ final class ObjectFields {
 
   /** The same for a copy. */
   static ChangeOptions ofCopy(Exchange exchange, Target source) {
-    List<Object> fields = new ArrayList<>(storedFields(exchange).entrySet());
-    // Part of the fingerprint in all releases.
+    Map<String, String> stored = storedFields(exchange);
+    // These two are part of the fingerprint in all releases.
+    stored.put(RepresentationFields.MD5, "wanted");
+    List<Object> fields = new ArrayList<>(stored.entrySet());
     fields.add("Kitten-Body=raw");
     return new ChangeOptions(
         Conditions.ofPut(conditions(exchange)),
@@ -122,8 +130,10 @@ final class ObjectFields {
 
   /** The fields of a request that are stored with the value. */
   static PutOptions stored(Exchange exchange) {
-    return PutOptions.of(new RepresentationFields(storedFields(exchange)))
-        .withDefaultType(MediaTypes.BYTES);
+    Map<String, String> fields = storedFields(exchange);
+    fields.remove(RepresentationFields.MD5);
+    fields.putIfAbsent(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES);
+    return PutOptions.of(new RepresentationFields(fields)).withMd5(true);
   }
 
   private static Map<String, String> storedFields(Exchange exchange) {
@@ -134,23 +144,26 @@ final class ObjectFields {
         fields.put(name, value);
       }
     }
-    // Chunks are a matter of the transfer.
-    String encoding =
-        Splitter.on(',')
-            .trimResults()
-            .omitEmptyStrings()
-            .splitToStream(fields.getOrDefault(ENCODING, ""))
-            .filter(it -> !it.equalsIgnoreCase("aws-chunked"))
-            .collect(Collectors.joining(", "));
-    put(fields, ENCODING, encoding);
+    fields.computeIfPresent(
+        ENCODING, (name, encodings) -> Strings.emptyToNull(withoutChunks(encodings)));
     put(fields, RepresentationFields.METADATA, metadata(exchange));
-    fields.put(RepresentationFields.MD5, "wanted");
+
     return fields;
   }
 
   /** By this the owner of the key recognises a repeated request: SDKs send it with each attempt. */
   static Optional<IdempotencyKey> idempotencyKey(Exchange exchange) {
     return IdempotencyKey.parse(exchange.headers("amz-sdk-invocation-id"));
+  }
+
+  /** Chunks are a matter of the transfer. */
+  private static String withoutChunks(String encodings) {
+    return Splitter.on(',')
+        .trimResults()
+        .omitEmptyStrings()
+        .splitToStream(encodings)
+        .filter(it -> !it.equalsIgnoreCase("aws-chunked"))
+        .collect(Collectors.joining(", "));
   }
 
   private static void put(Map<String, String> fields, String name, String value) {

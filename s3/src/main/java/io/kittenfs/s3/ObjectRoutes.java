@@ -15,6 +15,7 @@ import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
@@ -60,7 +61,7 @@ final class ObjectRoutes {
             });
   }
 
-  private static void answerStored(Exchange exchange, WriteResult stored) {
+  private static void answerStored(Exchange exchange, ValueTags stored) {
     exchange.header("ETag", ObjectFields.etag(stored));
     exchange.status(200);
   }
@@ -73,7 +74,7 @@ final class ObjectRoutes {
   /** Stores the body of a request with these options, and answers with its ETag. */
   void put(Exchange exchange, Signer signer, Key key, PutOptions options) throws IOException {
     CheckedBody body = CheckedBody.of(exchange, signer);
-    answerStored(exchange, keys.forRequest(exchange.requestId()).put(key, options, body));
+    answerStored(exchange, keys.forRequest(exchange.requestId()).put(key, options, body).tags());
   }
 
   static boolean isCopy(Exchange exchange) {

@@ -32,6 +32,8 @@ public record Metadata(
    */
   public static final int PER_MILLI = 1 << 20;
 
+  private static final String DIGEST_PREFIX = "sha-256=:";
+
   /** The same with another version. */
   public Metadata withVersion(long other) {
     return new Metadata(key, other, created, modified, fields, size, digest, expires);
@@ -54,7 +56,21 @@ public record Metadata(
 
   /** The SHA-256 of a value in the format of Repr-Digest (RFC 9530). */
   public static String reprDigestOf(HashCode sha256) {
-    return "sha-256=:" + Base64.getEncoder().encodeToString(sha256.asBytes()) + ":";
+    return DIGEST_PREFIX + Base64.getEncoder().encodeToString(sha256.asBytes()) + ":";
+  }
+
+  /**
+   * The inverse of {@link #reprDigestOf}.
+   *
+   * @throws IllegalArgumentException for any other text
+   */
+  public static HashCode parseReprDigest(String text) {
+    int end = text.length() - 1;
+    if (!text.startsWith(DIGEST_PREFIX) || text.indexOf(':', DIGEST_PREFIX.length()) != end) {
+      throw new IllegalArgumentException("not a single SHA-256");
+    }
+    return HashCode.fromBytes(
+        Base64.getDecoder().decode(text.substring(DIGEST_PREFIX.length(), end)));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.ProblemDocument;
@@ -27,8 +28,7 @@ import org.eclipse.jetty.util.Promise;
  */
 record OwnerResponse(int status, HttpFields fields, byte[] body) {
   /** The members of a write's response. */
-  record Written(
-      long size, String etag, Instant createdAt, Instant modifiedAt, Instant expiresAt) {}
+  record Written(long size, Instant createdAt, Instant modifiedAt, Instant expiresAt) {}
 
   /** Reads and closes a response. If its body breaks off, its status still holds. */
   static OwnerResponse read(NodeStream response) {
@@ -98,17 +98,24 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) {
     return hasChanged() ? Optional.of(written()) : Optional.empty();
   }
 
-  /** The result of a put. */
-  WriteResult written() {
+  /** The tags of the value that a write has stored. */
+  ValueTags tags() {
     if (!HttpStatus.isSuccess(status)) {
       throw failure();
     }
+    return new ValueTags(
+        fields.get(HttpHeader.ETAG), Optional.ofNullable(fields.get(RepresentationFields.MD5)));
+  }
+
+  /** The result of a put. */
+  WriteResult written() {
+    ValueTags tags = tags();
     try {
       Written written = WireJson.read(body, Written.class);
       return new WriteResult(
           status == HttpStatus.CREATED_201,
-          written.etag(),
-          Optional.ofNullable(fields.get(RepresentationFields.MD5)),
+          tags.etag(),
+          tags.md5(),
           written.size(),
           written.createdAt(),
           written.modifiedAt(),

@@ -14,6 +14,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -158,8 +159,7 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
-  public CompletableFuture<Optional<WriteResult>> tryPut(
-      Key key, PutOptions options, byte[] value) {
+  public CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value) {
     Optional<? extends LocalWorker> owner = local.ownerOf(key);
     if (owner.isPresent()) {
       return tryLocally(
@@ -173,7 +173,7 @@ public final class RoutedKeys implements ClusterKeys {
             (status, fields, body) ->
                 OwnerResponse.read(status, fields, body).thenApply(response::complete))
         .thenApply(
-            isAnswered -> isAnswered ? Optional.of(response.join().written()) : Optional.empty());
+            isAnswered -> isAnswered ? Optional.of(response.join().tags()) : Optional.empty());
   }
 
   /**

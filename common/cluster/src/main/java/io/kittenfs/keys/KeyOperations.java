@@ -74,10 +74,11 @@ public interface KeyOperations {
   CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver);
 
   /**
-   * As {@link #put}, without blocking. What follows the result must not block either.
+   * As {@link #put}, without blocking. What follows the result must not block either. The result
+   * has only the tags, since parsing the rest of an owner's response costs a tenth of the rate.
    *
    * @return completes empty if nothing happened, and the caller must use {@link #put}. Fails as
    *     that does
    */
-  CompletableFuture<Optional<WriteResult>> tryPut(Key key, PutOptions options, byte[] value);
+  CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value);
 }

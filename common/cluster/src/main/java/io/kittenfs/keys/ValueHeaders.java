@@ -1,10 +1,8 @@
 package io.kittenfs.keys;
 
 import com.google.common.base.CharMatcher;
-import com.google.common.hash.HashCode;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
-import io.kittenfs.http.request.StructuredDictionary;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import java.time.Instant;
@@ -16,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpDateTime;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
 
 /** The header fields that describe a value in the response to a read: written, and read back. */
 public final class ValueHeaders {
@@ -77,34 +76,31 @@ public final class ValueHeaders {
    */
   public static Validators validators(HttpFields response) {
     return new Validators(
-        required(response, "ETag"),
+        required(response, HttpHeader.ETAG),
         optional(response, RepresentationFields.MD5),
-        date(required(response, "Last-Modified")),
-        optional(response, "Expires").map(ValueHeaders::date),
+        date(required(response, HttpHeader.LAST_MODIFIED)),
+        optional(response, HttpHeader.EXPIRES).map(ValueHeaders::date),
         optional(response, RepresentationFields.CACHE_CONTROL)
             .filter(text -> !text.equals(DEFAULT_CACHE_CONTROL)));
   }
 
   /** Reads the fields of a 200 or 206. */
   public static ValueInfo info(HttpFields response) {
-    Validators validators = validators(response);
+
     Map<String, String> fields = new HashMap<>();
     for (String name : RepresentationFields.NAMES) {
       optional(response, name).ifPresent(text -> fields.put(name, text));
     }
     fields.remove(RepresentationFields.CACHE_CONTROL, DEFAULT_CACHE_CONTROL);
     return new ValueInfo(
-        validators.etag(),
-        validators.modified(),
-        validators.expires(),
+        required(response, HttpHeader.ETAG),
+        date(required(response, HttpHeader.LAST_MODIFIED)),
+        optional(response, HttpHeader.EXPIRES).map(ValueHeaders::date),
         new RepresentationFields(fields),
         contentRange(response)
             .map(range -> Long.parseLong(range.group(2)))
             .orElse(length(response)),
-        optional(response, DIGEST)
-            .flatMap(
-                text -> StructuredDictionary.parse(text).getOrDefault("sha-256", Optional.empty()))
-            .map(HashCode::fromBytes));
+        optional(response, DIGEST).map(Metadata::parseReprDigest));
   }
 
   /** The part that a 206 has; empty for a 200. */
@@ -114,7 +110,8 @@ public final class ValueHeaders {
   }
 
   private static Optional<Matcher> contentRange(HttpFields response) {
-    Optional<Matcher> range = optional(response, "Content-Range").map(CONTENT_RANGE::matcher);
+    Optional<Matcher> range =
+        optional(response, HttpHeader.CONTENT_RANGE).map(CONTENT_RANGE::matcher);
     if (range.isPresent() && !range.get().matches()) {
       throw new IllegalArgumentException("malformed Content-Range");
     }
@@ -122,7 +119,7 @@ public final class ValueHeaders {
   }
 
   private static long length(HttpFields response) {
-    return Long.parseLong(required(response, "Content-Length"));
+    return Long.parseLong(required(response, HttpHeader.CONTENT_LENGTH));
   }
 
   private static Instant date(String text) {
@@ -133,7 +130,11 @@ public final class ValueHeaders {
     return Optional.ofNullable(response.get(name));
   }
 
-  private static String required(HttpFields response, String name) {
+  private static Optional<String> optional(HttpFields response, HttpHeader name) {
+    return Optional.ofNullable(response.get(name));
+  }
+
+  private static String required(HttpFields response, HttpHeader name) {
     return optional(response, name).orElseThrow(() -> new IllegalArgumentException("no " + name));
   }
 }

@@ -28,4 +28,9 @@ public record WriteResult(
         stored.modified(),
         stored.expires());
   }
+
+  /** What identifies the value. */
+  public ValueTags tags() {
+    return new ValueTags(etag, md5);
+  }
 }

@@ -264,7 +264,7 @@ public abstract class ClusterKeysContract {
     assertThat(read()).isEmpty();
     PutOptions create = TEXT.with(ChangeOptions.IF_ABSENT);
     byte[] value = "kitten".getBytes(UTF_8);
-    WriteResult stored =
+    ValueTags stored =
         await()
             .until(() -> keys().tryPut(key, create, value).join(), Optional::isPresent)
             .orElseThrow();

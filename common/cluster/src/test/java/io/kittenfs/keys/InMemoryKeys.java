@@ -134,10 +134,9 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public CompletableFuture<Optional<WriteResult>> tryPut(
-      Key key, PutOptions options, byte[] value) {
+  public CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value) {
     return CompletableFuture.supplyAsync(
-        () -> Optional.of(put(key, options, ReplayableBody.of(value))), Runnable::run);
+        () -> Optional.of(put(key, options, ReplayableBody.of(value)).tags()), Runnable::run);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.kv.PutHead;
 import io.kittenfs.model.Key;
@@ -141,14 +142,14 @@ final class StoreKeys implements KeyOperations {
   }
 
   @Override
-  public CompletableFuture<Optional<WriteResult>> tryPut(
-      Key key, PutOptions options, byte[] value) {
+  public CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value) {
     return tryStore(
-        key,
-        options,
-        value.length,
-        (store, writer) ->
-            bodies.write(key, PutHead.of(options), ReplayableBody.of(value), writer));
+            key,
+            options,
+            value.length,
+            (store, writer) ->
+                bodies.write(key, PutHead.of(options), ReplayableBody.of(value), writer))
+        .thenApply(result -> result.map(WriteResult::tags));
   }
 
   /** As {@link #tryPut}, from a source of this size that does not block. */
