@@ -146,8 +146,9 @@ public final class KvRoutes {
     return local.ownerOf(key).map(owner -> owner.values(key.slot()));
   }
 
+  /** The leader comes first: another replica may have to ask it how old its data are. */
   private Optional<LocalKeys> withReplica(Key key) {
-    return local.find(worker -> worker.hasReplicaOf(key.slot()));
+    return local.ownerOf(key).or(() -> local.find(worker -> worker.hasReplicaOf(key.slot())));
   }
 
   private void list(Exchange exchange) throws IOException {
