@@ -1,0 +1,87 @@
+#!/usr/bin/env bash
+# Runs the selection of ceph/s3-tests that docs/s3.md describes against kittenfs serve, or compares two runs.
+# usage: scripts/s3-tests.sh run CHECKOUT [JAR] >RESULTS     (CHECKOUT is a clone of s3-tests outside this project)
+#        scripts/s3-tests.sh compare BEFORE AFTER            (fails if a test that passed before does not pass now)
+# PYTHON (python3) needs the packages of the checkout's requirements.txt, and pytest-timeout. The tests run in a network
+# of their own, which has only loopback; that needs Linux with unshare and ip.
+set -euo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
+url=http://127.0.0.1:3000
+left_out="version or delete_marker or policy or tagging or object_lock or encryption or sse_ or lifecycle or logging
+  or website or iam or cloud_ or public_block or block_public or ignore_public or bucket_ownership
+  or create_bucket_bucket_owner or object_writer"
+
+usage() { sed -n -e 1d -e '/^#/!q' -e 's/^# \{0,1\}//p' "$0"; }
+
+fail() { echo "error: $*" >&2 && exit 1; }
+
+# Prints the section of a user, with a new token.
+user() { # SECTION NAME
+  printf '[%s]\nuser_id = %s\ndisplay_name = %s\nemail = %s@example.com\ntenant = none\n' "$1" "$2" "$2" "$2"
+  curl -fsS --noproxy '*' -H "Authorization: Bearer $(cat "$work/secret")" \
+    -d "{\"name\": \"$2\", \"rights\": [\"read\", \"write\"]}" "$url/tokens?pretty" |
+    sed -nE 's/.*"(access_key|secret_key)" *: *"([^"]*)".*/\1 = \2/p'
+}
+
+configuration() {
+  printf '[DEFAULT]\nhost = 127.0.0.1\nport = 3000\nis_secure = False\n'
+  user "s3 main" kittenfs
+  local section
+  for section in "s3 alt" "s3 tenant" iam "iam root" "iam alt root"; do user "$section" "${section// /-}"; done
+}
+
+stop() {
+  kill "$server" 2>/dev/null || true
+  wait "$server" || true
+  rm -rf "$work"
+}
+
+start() { # JAR
+  work=$(mktemp -d)
+  (umask 077 && od -An -N32 -tx1 /dev/urandom | tr -d ' \n' >"$work/secret")
+  KITTEN_CLUSTER_SECRET_FILE=$work/secret "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$1" serve "$work/data" --port 3000 \
+    >"$work/log" 2>&1 &
+  server=$!
+  trap stop EXIT
+  curl -fs --noproxy '*' --retry 60 --retry-delay 1 --retry-connrefused "$url/ready" >/dev/null ||
+    fail "KittenFS did not start: $(cat "$work/log")"
+}
+
+run() { # CHECKOUT JAR
+  ip link set lo up
+  start "$2"
+  configuration >"$work/s3tests.conf"
+  local status=0
+  (cd "$1/s3tests/functional" && S3TEST_CONF=$work/s3tests.conf AWS_EC2_METADATA_DISABLED=true no_proxy='*' \
+    "${PYTHON:-python3}" -m pytest -v --tb=no -p no:cacheprovider --timeout 120 -k "not (${left_out//$'\n'/})" \
+    test_s3.py test_headers.py) >"$work/output" || status=$?
+  # 1 means that tests failed, which some always do.
+  [ "$status" -le 1 ] || fail "pytest ended with $status: $(tail -20 "$work/output")"
+  sed -nE 's/^(test_.*::.*) (PASSED|FAILED|ERROR|SKIPPED) .*/\2 \1/p' "$work/output"
+  tail -1 "$work/output" >&2
+}
+
+passed() { tr -d '\r' <"$1" | sed -n 's/^PASSED //p' | sort; }
+
+compare() { # BEFORE AFTER
+  local before after lost
+  before=$(passed "$1")
+  after=$(passed "$2")
+  [ -n "$before" ] || fail "no test passed in $1"
+  lost=$(comm -23 <(echo "$before") <(echo "$after"))
+  [ -z "$lost" ] || fail "these tests no longer pass:"$'\n'"$lost"
+  echo "$(wc -l <<<"$after") tests pass, among them all $(wc -l <<<"$before") that passed before."
+}
+
+case ${1:-}:$# in
+  run:[23])
+    jar=${3:-$root/app/target/kittenfs.jar}
+    [ -f "$2/s3tests/functional/test_s3.py" ] || fail "$2 is no clone of https://github.com/ceph/s3-tests"
+    [ -f "$jar" ] || fail "$jar is missing. Build it with mvn package"
+    exec unshare --map-root-user --net bash "$0" run-in-this-network "$2" "$jar"
+    ;;
+  run-in-this-network:3) run "$2" "$3" ;;
+  compare:3) compare "$2" "$3" ;;
+  -h:1 | --help:1) usage ;;
+  *) usage >&2 && exit 2 ;;
+esac
