@@ -5,6 +5,7 @@ import io.kittenfs.e2e.dev.OneProcess;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -22,6 +23,7 @@ import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +37,7 @@ final class FailingOwner implements AutoCloseable {
   private final ClusterMap map;
   private final AtomicInteger failures = new AtomicInteger();
   private volatile String failing = "";
-  private volatile KittenException failure;
+  private volatile List<ErrorCode> codes = List.of();
 
   FailingOwner(OneProcess cluster) {
     worker = cluster.local().get(0);
@@ -54,13 +56,11 @@ final class FailingOwner implements AutoCloseable {
    * Lets operations fail from now on.
    *
    * @param operation a method of {@link KeyOperations}; empty for none
+   * @param inTurn the codes of the failures; the last one is repeated
    */
-  void fail(String operation, ErrorCode code) {
+  void fail(String operation, ErrorCode... inTurn) {
     failures.set(0);
-    failure =
-        code == ErrorCode.PRECONDITION_FAILED
-            ? new PreconditionFailedException(Optional.of("\"1\""))
-            : new KittenException(code, "The owner says so.");
+    codes = List.of(inTurn);
     failing = operation;
   }
 
@@ -71,8 +71,12 @@ final class FailingOwner implements AutoCloseable {
 
   private void check(String operation) {
     if (operation.equals(failing)) {
-      failures.incrementAndGet();
-      throw failure;
+      ErrorCode code = codes.get(Math.min(failures.getAndIncrement(), codes.size() - 1));
+      throw switch (code) {
+        case PRECONDITION_FAILED -> new PreconditionFailedException(Optional.of("\"1\""));
+        case SLOT_FROZEN -> new SlotFrozenException(0);
+        default -> new KittenException(code, "The owner says so.");
+      };
     }
   }
 

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,7 +92,7 @@ class FailuresOfOwnersTest {
 
   @BeforeEach
   void storeKeys() {
-    owner.fail("", ErrorCode.INTERNAL);
+    owner.fail("");
     RawClient client = new RawClient(nodes.get("local").port());
     client.sendText("PUT", "/kv/box/key", "value");
     client.sendText("LOCK", "/kv/box/key", LOCK);
@@ -179,6 +180,23 @@ class FailuresOfOwnersTest {
     RawClient client = new RawClient(nodes.get("remote").port());
     assertThat(send(client, "s3-complete").text()).contains("CompleteMultipartUploadResult");
     assertThat(client.send("GET", "/box/joined", S3).text()).isEqualTo("part");
+  }
+
+  @Test
+  void oneUnknownOutcomeAmongRefusalsIsReported() {
+    RawClient client = new RawClient(nodes.get("local").port());
+    IntStream.range(0, 40).forEach(i -> client.sendText("PUT", "/kv/many/" + i, "value"));
+    owner.fail("delete", ErrorCode.DISK_FULL, ErrorCode.OUTCOME_UNKNOWN, ErrorCode.DISK_FULL);
+    assertThat(client.send("DELETE", "/kv?prefix=many/").status()).isEqualTo(504);
+  }
+
+  @Test
+  void aWriteWaitsForAFrozenSlot() {
+    nodes.forEach(
+        (way, node) -> {
+          owner.fail("delete", ErrorCode.SLOT_FROZEN, ErrorCode.NOT_FOUND);
+          assertThat(send(new RawClient(node.port()), "s3-delete").status()).as(way).isEqualTo(204);
+        });
   }
 
   private Reply send(RawClient client, String caller) {
