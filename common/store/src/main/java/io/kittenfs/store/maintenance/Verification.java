@@ -301,16 +301,10 @@ public final class Verification implements AutoCloseable {
 
   /** Reads all other rows. Their content cannot be checked against anything. */
   private void otherRows() {
-    for (byte[] family :
-        List.of(
-            RowKeys.names(),
-            RowKeys.keptNames(),
-            RowKeys.expiries(),
-            RowKeys.timesOfOthers(),
-            RowKeys.changes(),
-            RowKeys.liveBlobs(),
-            RowKeys.deadBlobs())) {
-      inPieces(family, cursor -> {}, () -> {});
+    for (byte family : RowKeys.diskFamilies()) {
+      if (family != RowKeys.records()[0]) {
+        inPieces(new byte[] {family}, cursor -> {}, () -> {});
+      }
     }
   }
 
