@@ -99,10 +99,6 @@ final class S3Error extends RuntimeException {
     }
   }
 
-  int status() {
-    return status;
-  }
-
   String code() {
     return code;
   }

@@ -49,11 +49,6 @@ public record Metadata(
     return fields.contentType().orElseThrow();
   }
 
-  /** The digest of the value in the format of Repr-Digest (RFC 9530). */
-  public String reprDigest() {
-    return reprDigestOf(digest);
-  }
-
   /** The SHA-256 of a value in the format of Repr-Digest (RFC 9530). */
   public static String reprDigestOf(HashCode sha256) {
     return DIGEST_PREFIX + Base64.getEncoder().encodeToString(sha256.asBytes()) + ":";

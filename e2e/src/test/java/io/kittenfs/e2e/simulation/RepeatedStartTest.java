@@ -32,7 +32,7 @@ class RepeatedStartTest {
           test.journal().allowErrors("Java heap space");
 
           worker.start();
-          worker.process().failToStart("renew-group-" + LAST_GROUP);
+          worker.process().failToStart("resync-group-" + LAST_GROUP);
 
           test.awaitRoles(0, "leader", "follower");
           assertThat(test.journal().count("Java heap space")).isEqualTo(1);

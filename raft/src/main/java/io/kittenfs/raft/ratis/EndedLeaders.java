@@ -39,7 +39,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   private final Supplier<Collection<GroupElection>> groups;
   private final PeerAddresses addresses;
   private final TaskQueue queue;
-  private final Job looks;
+  private final Job polls;
   private final AtomicInteger looksLeft = new AtomicInteger();
 
   /**
@@ -50,15 +50,15 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     this.groups = groups;
     this.addresses = addresses;
     this.queue = new TaskQueue(scheduler, "ended-leaders");
-    this.looks = queue.job(PAUSE, this::poll);
-    looks.start(Job.UNTIL_WOKEN);
+    this.polls = queue.job(PAUSE, this::poll);
+    polls.start(Job.UNTIL_WOKEN);
   }
 
   /** A connection from another member has ended. */
   @Override
   public void transportTerminated(Attributes attributes) {
     if (looksLeft.getAndSet(MAX_POLLS) == 0) {
-      looks.wake();
+      polls.wake();
     }
   }
 

@@ -52,7 +52,7 @@ public final class Replica implements StoreAccess {
   /** The result of the last comparison by this worker as the leader. */
   private volatile int divergentSlots;
 
-  /** How many threads close it. They may overlap, and each waits for a renewal that it cancels. */
+  /** How many threads close it. They may overlap, and each waits for a resync that it cancels. */
   private final AtomicInteger closings = new AtomicInteger();
 
   private volatile CompletableFuture<Void> resync = CompletableFuture.completedFuture(null);
@@ -165,7 +165,7 @@ public final class Replica implements StoreAccess {
     store.with(use);
   }
 
-  /** Opens it, unless it is open, given up or being renewed. A failure is kept for its reports. */
+  /** Opens it, unless it is open, given up or being resynced. A failure is kept for its reports. */
   public void open() throws IOException {
     if (isLeaving || !resync.isDone()) {
       return;
@@ -239,7 +239,7 @@ public final class Replica implements StoreAccess {
    * thread.
    */
   public void resyncSoon(ReplicaStorage files) {
-    resync = inBackground("renew", () -> resync(files));
+    resync = inBackground("resync", () -> resync(files));
   }
 
   private void resync(ReplicaStorage files) {

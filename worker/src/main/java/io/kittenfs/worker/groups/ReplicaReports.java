@@ -94,7 +94,7 @@ public final class ReplicaReports {
       String problem,
       Optional<String> lack,
       Configuration agreed,
-      boolean isRenewing) {
+      boolean isResyncing) {
     return new GroupReport(
         group.id(),
         last.term(),
@@ -105,8 +105,8 @@ public final class ReplicaReports {
         agreed,
         false,
         0,
-        problem != null && lack.isEmpty() && !isRenewing,
-        isRenewing,
+        problem != null && lack.isEmpty() && !isResyncing,
+        isResyncing,
         group.uuid());
   }
 }

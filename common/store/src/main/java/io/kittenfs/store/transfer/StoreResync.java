@@ -41,7 +41,7 @@ public final class StoreResync {
   }
 
   /**
-   * Prevents the store from being opened until it was renewed. A store that is open keeps running;
+   * Prevents the store from being opened until it was resynced. A store that is open keeps running;
    * close it.
    *
    * @param why the reason, in words
