@@ -9,6 +9,7 @@ import io.kittenfs.e2e.cluster.SlotCounts;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
+import io.kittenfs.http.access.GuardedRoutes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -55,9 +56,7 @@ class ServeIT {
    */
   private String run(Map<String, String> variables, String... arguments) throws IOException {
     Process process =
-        AppJar.command(variables, arguments)
-            .redirectError(directory.resolve(arguments[1].replaceAll("\\W", "") + ".log").toFile())
-            .start();
+        AppJar.command(variables, arguments).redirectError(log(arguments[1]).toFile()).start();
     running.add(process);
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
     StringBuilder said = new StringBuilder();
@@ -68,6 +67,11 @@ class ServeIT {
       }
     }
     return said.toString();
+  }
+
+  /** The standard error of the last command with this first argument. */
+  private Path log(String argument) {
+    return directory.resolve(argument.replaceAll("\\W", "") + ".log");
   }
 
   private String serve(Path home, String... more) throws IOException {
@@ -248,5 +252,30 @@ class ServeIT {
       assertThat(response.lines().filter(line -> line.startsWith("HTTP")).findFirst())
           .contains("HTTP/1.1 201 Created");
     }
+  }
+
+  @Test
+  @Tag("full")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
+  void aGivenSecretIsUsedOrNamedAsIgnored() throws Exception {
+    Path home = directory.resolve("data");
+    Path stored = home.resolve("cluster-secret");
+    Map<String, String> given = Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET + "\r");
+    String[] open = {"serve", home.toString(), "--host=127.0.0.2", "--port=" + port};
+
+    run(given, "serve", home.toString(), "--port=" + port);
+    assertThat(log(home.toString()))
+        .content()
+        .contains("KITTEN_CLUSTER_SECRET is ignored: only this machine");
+    assertThat(stored).doesNotExist();
+    stop();
+
+    assertThat(run(given, open)).contains("KITTEN_TOKEN=kfs_").doesNotContain(GuardedRoutes.SECRET);
+    assertThat(log(home.toString())).content().doesNotContain("is ignored");
+    stop();
+
+    assertThat(run(Map.of("KITTEN_CLUSTER_SECRET", "x".repeat(32)), open)).contains("is ready");
+    assertThat(log(home.toString())).content().contains("is ignored: it differs from " + stored);
+    assertThat(stored).hasContent(GuardedRoutes.SECRET);
   }
 }

@@ -26,7 +26,7 @@ public final class Protection {
     }
   }
 
-  /** Stores the secret of a cluster that this machine joins. */
+  /** Stores the secret of a cluster that this machine founds or joins. */
   public static void keepSecret(Home home, String secret) throws IOException {
     ClusterSecret.of(secret);
     PrivateFile.write(home.secret(), (secret + "\n").getBytes(StandardCharsets.US_ASCII));

@@ -16,10 +16,11 @@ final class FirstSteps {
   /**
    * Prints commands to paste.
    *
-   * @param isFirst whether the cluster is new: then a token is created, and shown once, with the
-   *     secret
+   * @param isFirst whether the cluster is new: then a token is created, and shown once
+   * @param showsSecret whether the secret was just generated, so that nobody knows it yet
    */
-  static void print(PrintWriter out, NodeFlags flags, String url, boolean isFirst)
+  static void print(
+      PrintWriter out, NodeFlags flags, String url, boolean isFirst, boolean showsSecret)
       throws IOException {
     String authority = flags.home().tls().resolve("ca.pem").toAbsolutePath().toString();
     String secret = TextFile.read(flags.home().secret()).strip();
@@ -36,7 +37,7 @@ final class FirstSteps {
     out.println("Add another machine:");
     out.printf(
         "  KITTEN_CLUSTER_SECRET=%s kittenfs serve --join %s%n%n",
-        isFirst ? secret : "\"$(cat '" + flags.home().secret().toAbsolutePath() + "')\"",
+        showsSecret ? secret : "\"$(cat '" + flags.home().secret().toAbsolutePath() + "')\"",
         url.replaceFirst("^.*://", ""));
   }
 

@@ -10,6 +10,7 @@ import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.TextFile;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.model.NodeUrl;
@@ -54,7 +55,7 @@ import picocli.CommandLine.Spec;
 public final class Serve implements Callable<Integer> {
   private static final int MASTER_PORT = 3000;
 
-  /** The secret of the cluster that this machine joins. */
+  /** The secret of the cluster that this machine founds or joins. */
   private static final String SECRET = "KITTEN_CLUSTER_SECRET";
 
   /** Variables of a single node, which cannot apply to all nodes of this process. */
@@ -108,7 +109,7 @@ public final class Serve implements Callable<Integer> {
 
   public Serve(Map<String, String> environment) {
     this.nodes = new HashMap<>(environment);
-    this.secret = Optional.ofNullable(environment.get(SECRET)).map(String::strip);
+    this.secret = EnvironmentDefaults.read(environment, SECRET);
     SINGLE_NODE_VARIABLES.forEach(nodes::remove);
   }
 
@@ -132,11 +133,17 @@ public final class Serve implements Callable<Integer> {
       throws IOException, GeneralSecurityException {
     boolean isFirst = !Files.exists(home.secret());
     boolean isNew = home.isNew();
+    if (secret.isPresent()) {
+      useSecret(home, secret.get());
+    }
+    // With a given secret, this machine may replace the master of a cluster that still runs.
+    boolean isNewCluster = home.isNew();
     NodeFlags flags = flags(home, Optional.empty());
     Home.Node place = master(home);
     MasterServer master =
         running.startMaster(
-            io.kittenfs.master.Main.settings(nodes, flags.with(place, "--new-cluster=" + isNew))
+            io.kittenfs.master.Main.settings(
+                    nodes, flags.with(place, "--new-cluster=" + isNewCluster))
                 .withTimes(MasterTimes.ONE_MACHINE));
     String url = flags.url(URI.create(master.url()).getPort());
     for (Home.Node worker : home.workers(flags.isOpen() ? place.port() + 1 : 0)) {
@@ -151,10 +158,38 @@ public final class Serve implements Callable<Integer> {
             "Data is in %s%s%n%n",
             home.directory().toAbsolutePath().normalize(), isNew ? " (new)" : "");
     if (flags.isOpen()) {
-      FirstSteps.print(out(), flags, url, isFirst);
+      FirstSteps.print(out(), flags, url, isFirst, isFirst && secret.isEmpty());
     } else {
       out().printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
     }
+  }
+
+  /** Stores a given secret where one would be generated. Otherwise warns, unless it is in use. */
+  private void useSecret(Home home, String given) throws IOException {
+    if (Files.exists(home.secret())) {
+      if (!TextFile.read(home.secret()).strip().equals(given)) {
+        warnIgnored("it differs from " + home.secret() + ", which stays in use.");
+      }
+    } else if (protectionVariable().isPresent()) {
+      warnIgnored(
+          protectionVariable().get()
+              + " is set. Name a secret with KITTEN_CLUSTER_SECRET_FILE then.");
+    } else if (host == null || THIS_MACHINE.contains(host)) {
+      warnIgnored(
+          "only this machine reaches the store, and it needs no token. --host changes that.");
+    } else {
+      Protection.keepSecret(home, given);
+    }
+  }
+
+  private void warnIgnored(String reason) {
+    command.commandLine().getErr().println("Warning: " + SECRET + " is ignored: " + reason);
+  }
+
+  private Optional<String> protectionVariable() {
+    return PROTECTION_VARIABLES.stream()
+        .filter(name -> EnvironmentDefaults.read(nodes, name).isPresent())
+        .findFirst();
   }
 
   private void join(Home home, ProcessNodes running, CompletableFuture<Integer> end)
@@ -191,9 +226,7 @@ public final class Serve implements Callable<Integer> {
       throws IOException, GeneralSecurityException {
     boolean joinsOpen = other.isPresent() && Files.exists(home.secret());
     boolean isOpen = host == null ? joinsOpen : !THIS_MACHINE.contains(host);
-    if (!isOpen
-        || PROTECTION_VARIABLES.stream()
-            .anyMatch(name -> EnvironmentDefaults.read(nodes, name).isPresent())) {
+    if (!isOpen || protectionVariable().isPresent()) {
       return NodeFlags.plain(home, host == null ? "127.0.0.1" : host);
     }
     boolean isNamed = host != null && !InetAddress.getByName(host).isAnyLocalAddress();
