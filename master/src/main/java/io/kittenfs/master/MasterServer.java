@@ -228,7 +228,7 @@ public final class MasterServer implements Closeable {
                           node,
                           new NewTokens(new SecureRandom()),
                           clock,
-                          worker -> requestHeartbeat(client, worker),
+                          new ViewPropagation(client, scheduler),
                           hasSecret)
                       .addTo(routes);
                   new EventRoutes(history, ofEvents).addTo(routes);

@@ -6,41 +6,39 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.CreateToken;
 import io.kittenfs.master.registry.DeleteToken;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeAddress;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The routes with which admins list, create and delete access tokens. */
 final class TokenRoutes {
   private final MasterNode node;
   private final NewTokens newTokens;
   private final InstantSource clock;
-  private final Consumer<NodeAddress> requestHeartbeat;
+  private final ViewPropagation workers;
   private final boolean hasSecret;
 
   /**
-   * @param requestHeartbeat asks a worker for a heartbeat now, without waiting
+   * @param workers passes changes on
    * @param hasSecret whether the cluster has a secret; without one, tokens are not checked
    */
   TokenRoutes(
       MasterNode node,
       NewTokens newTokens,
       InstantSource clock,
-      Consumer<NodeAddress> requestHeartbeat,
+      ViewPropagation workers,
       boolean hasSecret) {
     this.node = node;
     this.newTokens = newTokens;
     this.clock = clock;
-    this.requestHeartbeat = requestHeartbeat;
+    this.workers = workers;
     this.hasSecret = hasSecret;
   }
 
@@ -111,14 +109,14 @@ final class TokenRoutes {
     exchange.status(204);
   }
 
-  /** Asks all workers for a heartbeat, so that they learn of the change at once. */
+  /** Waits for the workers, because S3 clients do not repeat a request that was denied. */
   private void change(RegistryCommand<Void> command) {
-    RegistrySnapshot now =
+    ClusterFacts now =
         node.use(
             store -> {
               store.registry().change(command);
-              return store.registry().snapshot();
+              return store.facts();
             });
-    now.workers().stream().map(Member::address).forEach(requestHeartbeat);
+    workers.await(now);
   }
 }

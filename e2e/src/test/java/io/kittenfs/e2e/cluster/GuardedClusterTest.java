@@ -4,6 +4,7 @@ import static io.kittenfs.http.access.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.e2e.dev.DevCluster;
@@ -44,9 +45,7 @@ class GuardedClusterTest {
           token(
               cluster,
               "{\"name\":\"ci\",\"rights\":[\"read\",\"write\"],\"prefixes\":[\"photos/\"]}");
-      for (DevNode node : cluster.nodes()) {
-        await().until(() -> get(node, "/map", token) == 200);
-      }
+
       for (int i = 0; i < 12; i++) {
         String path = "/kv/photos/" + i;
         for (DevNode node : cluster.nodes()) {
@@ -113,5 +112,16 @@ class GuardedClusterTest {
           .contains("kept")
           .doesNotContain("gone");
     }
+  }
+
+  @Test
+  void aTokenBeginsAndEndsOnEveryNodeBeforeThatIsAnswered() {
+    DevCluster cluster = GUARDED.get();
+    JsonNode made = create(cluster, "{\"name\":\"at-once\",\"rights\":[\"read\"]}").json();
+    String token = made.path("token").asText();
+    assertThat(cluster.nodes()).extracting(node -> get(node, "/map", token)).containsOnly(200);
+
+    cluster.master().send("DELETE", "/tokens/" + made.path("id").asText());
+    assertThat(cluster.nodes()).extracting(node -> get(node, "/map", token)).containsOnly(401);
   }
 }
