@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.cluster;
 
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;

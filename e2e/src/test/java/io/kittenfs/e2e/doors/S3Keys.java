@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.doors;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 
