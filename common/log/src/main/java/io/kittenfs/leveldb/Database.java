@@ -117,9 +117,10 @@ public final class Database implements Closeable {
     Lock use = use();
     writing.lock();
     try {
-      dead.count(writes);
       hasNewRows = true;
       append(writes, sync);
+      // Afterwards: counted rows that are found alive are taken off the count for good.
+      dead.count(writes);
     } finally {
       writing.unlock();
       use.unlock();

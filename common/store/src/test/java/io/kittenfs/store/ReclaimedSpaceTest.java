@@ -119,6 +119,7 @@ class ReclaimedSpaceTest {
     awaitSpaceOf(2 * COUNT);
     assertThat(store.spaceUse().kept()).isEqualTo(COUNT * SIZE);
     now.addAndGet(Duration.ofHours(2).toMillis());
+    await().until(() -> store.spaceUse().kept() == 0);
     awaitSpaceOf(COUNT);
   }
 
