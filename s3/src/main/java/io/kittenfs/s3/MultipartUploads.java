@@ -297,6 +297,10 @@ final class MultipartUploads {
           Key.of(PLACE + id + DONE),
           TEMPORARY,
           ReplayableBody.of(result.getBytes(StandardCharsets.UTF_8)));
+    } catch (KittenException e) {
+      LOG.info("The completion of the upload {} cannot be repeated: {}", id, e.getMessage());
+    }
+    try {
       delete(id, parts);
     } catch (KittenException e) {
       LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());

@@ -17,7 +17,6 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.Promise;
 
 /**
  * Sends a request once and without a waiting thread to the worker that leads the group of its key,
@@ -128,12 +127,9 @@ final class FirstAttempt {
       HttpFields fields = response.getHeaders();
       if (NOTHING_HAPPENED.contains(status)) {
         isTaken = true;
-        CompletableFuture<byte[]> refusal = new CompletableFuture<>();
-        Content.Source.asByteArrayAsync(
-            body, OwnerClient.MAX_PROBLEM_BYTES, Promise.Invocable.toPromise(refusal));
         Future<?> unused =
-            refusal
-                .thenAccept(bytes -> learn(OwnerClient.refusal(status, bytes)))
+            OwnerResponse.read(status, fields, body)
+                .thenAccept(refusal -> learn(OwnerClient.refusal(status, refusal.body())))
                 .whenComplete((nothing, failure) -> done.complete(false));
       } else if (!OwnerClient.isWorkers(status, fields.contains(NodeIdentity.CLUSTER))) {
         Content.Source.consumeAll(body, Callback.NOOP);
