@@ -1,4 +1,4 @@
-package io.kittenfs.worker;
+package io.kittenfs.machine;
 
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;

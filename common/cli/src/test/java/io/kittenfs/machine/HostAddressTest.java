@@ -1,4 +1,4 @@
-package io.kittenfs.worker;
+package io.kittenfs.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
