@@ -170,7 +170,8 @@ public final class WorkerInProcess {
             VERIFY_RATE,
             false,
             false,
-            HEARTBEAT);
+            HEARTBEAT,
+            Optional.empty());
     return WorkerServer.start(
         settings,
         clock,

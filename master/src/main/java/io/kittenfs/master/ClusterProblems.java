@@ -6,6 +6,7 @@ import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.MissingReplicas;
+import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.wire.DiskSpace;
@@ -68,6 +69,7 @@ final class ClusterProblems {
     connections
         .certificateEnd()
         .ifPresent(end -> problems.addCertificate("The certificate of the master", end));
+    problems.checkZones();
     problems.compareVersions();
     return problems.found;
   }
@@ -152,7 +154,13 @@ final class ClusterProblems {
   private void check(WorkerStatus worker) {
     int index = worker.index();
     MemberFacts known = facts.members().get(index);
-    if (isDown(known)) {
+    if (facts.snapshot().isReplaced(index) && !facts.groupsWith(index).isEmpty()) {
+      add(
+          "worker-down",
+          "A new worker has taken the place of worker %d at %s.".formatted(index, worker.url()),
+          "It gets the copies by itself; with --auto-rebalance=false, POST /workers/%d/drain."
+              .formatted(index));
+    } else if (isDown(known)) {
       add(
           "worker-down",
           "Worker %d at %s is down%s."
@@ -296,6 +304,23 @@ final class ClusterProblems {
           "copies-differ",
           "The copies of group " + group.id() + " differ in " + slots + " slots.",
           "A copy that differs from the majority is replaced automatically. GET /groups shows it.");
+    }
+  }
+
+  /** A cluster in one zone is taken to be meant so. */
+  private void checkZones() {
+    RegistrySnapshot now = facts.snapshot();
+    List<Integer> groups =
+        facts.replicatedGroups().stream()
+            .filter(group -> group.members().size() == group.copies())
+            .filter(group -> now.zones(group.members()).size() < group.copies())
+            .map(Group::id)
+            .toList();
+    if (!groups.isEmpty() && now.zones(facts.members().keySet()).size() > 1) {
+      add(
+          "copies-share-zone",
+          "The groups " + groups + " have two copies in one zone, and stop if it fails.",
+          "Run workers on three machines, or in three zones with --zone. The copies then spread out.");
     }
   }
 

@@ -227,7 +227,8 @@ final class FakeWorker implements AutoCloseable {
             keepsDeleted,
             certificateEndsAt,
             null,
-            format);
+            format,
+            null);
 
     return client.heartbeat(
         NodeAddress.ofMaster(NodeUrl.parse(master.url())),

@@ -76,6 +76,7 @@ final class ClusterParts implements Closeable {
   private final Runnable tellMaster;
   private final SlotMover mover;
   private final boolean startsWithoutMaster;
+  private final Optional<String> zone;
   private final SlotEvents events = new SlotEvents();
   private final DiskWatch disk;
   private final FullGroups fullGroups;
@@ -108,6 +109,7 @@ final class ClusterParts implements Closeable {
     LongSupplier usableBytes = () -> machine.usableBytes().applyAsLong(stores.data());
     this.identity = identity;
     this.tls = tls;
+    this.zone = settings.zone();
     this.scheduler = stores.scheduler();
     this.clock = stores.clock();
 
@@ -282,7 +284,8 @@ final class ClusterParts implements Closeable {
         NodeVersion.text(),
         disk.poll().with(corrupt(own), hasFailed(own)).with(spaceUse(own)),
         traffic.get(),
-        tls.endingSoon(clock.instant()).orElse(null));
+        tls.endingSoon(clock.instant()).orElse(null),
+        zone.orElse(null));
   }
 
   void replied(HeartbeatReply reply) {

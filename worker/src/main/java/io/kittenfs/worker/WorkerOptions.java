@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import com.google.common.base.Ascii;
 import io.kittenfs.cli.ByteSize;
 import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.TimeSpan;
@@ -120,6 +121,14 @@ final class WorkerOptions {
               + " with a directory from a backup. [KITTEN_START_WITHOUT_MASTER]")
   private boolean startWithoutMaster;
 
+  @Option(
+      names = "--zone",
+      paramLabel = "NAME",
+      description =
+          "What fails together with this worker, such as its rack. Copies of a value lie in"
+              + " different zones. Default: the host of its URL. [KITTEN_ZONE]")
+  private String zone;
+
   /**
    * The settings from the flags.
    *
@@ -138,6 +147,9 @@ final class WorkerOptions {
     }
     if (logKept < MIN_LOG_KEPT) {
       throw node.wrong("--log-kept", "must be at least 16MB, such as 8GiB.");
+    }
+    if (zone != null && !zone.matches("[A-Za-z0-9._-]{1,253}")) {
+      throw node.wrong("--zone", "must consist of letters, digits, dots, - and _, such as rack-1.");
     }
     Optional<NodeUrl> advertise = node.advertise();
     return new WorkerSettings(
@@ -158,7 +170,8 @@ final class WorkerOptions {
         verifyRate,
         startWithoutMaster,
         node.trustsNetwork(),
-        HEARTBEAT);
+        HEARTBEAT,
+        Optional.ofNullable(zone).map(Ascii::toLowerCase));
   }
 
   private DataDirectory dataPlace() {

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param startWithoutMaster whether it takes part in its groups before a master accepted this start
  * @param trustsNetwork whether its copies may talk to others without TLS beyond loopback
  * @param heartbeat interval between heartbeats: one second, except in tests
+ * @param zone the name of what fails together with it; empty for its host
  */
 public record WorkerSettings(
     HttpSettings http,
@@ -45,4 +46,5 @@ public record WorkerSettings(
     long verifyRate,
     boolean startWithoutMaster,
     boolean trustsNetwork,
-    Duration heartbeat) {}
+    Duration heartbeat,
+    Optional<String> zone) {}

@@ -104,7 +104,8 @@ final class TestWorker implements AutoCloseable {
         0,
         false,
         false,
-        Duration.ofMillis(50));
+        Duration.ofMillis(50),
+        Optional.empty());
   }
 
   /** Uses the store of its solo group directly, without HTTP. */

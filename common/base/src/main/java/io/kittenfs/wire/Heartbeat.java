@@ -52,6 +52,7 @@ import java.util.function.Predicate;
  *     accepted, and from workers that do not report them
  * @param format the newest format of data and commands that the worker reads; null, and not
  *     written, for format 1
+ * @param zone the name of what fails together with the worker; null, and not written, for its host
  */
 public record Heartbeat(
     UUID uuid,
@@ -74,7 +75,8 @@ public record Heartbeat(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean keepsDeleted,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant certificateEndsAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String zone) {
 
   /**
    * The view that a worker last received from its master.
@@ -159,6 +161,7 @@ public record Heartbeat(
         keepsDeleted,
         certificateEndsAt,
         starts,
-        format);
+        format,
+        zone);
   }
 }

@@ -33,6 +33,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_DATA_POOL",
           "KITTEN_HOME",
           "KITTEN_IMPORT_DIR",
+          "KITTEN_JOIN",
           "KITTEN_KEEP_DELETED",
           "KITTEN_LOG_KEPT",
           "KITTEN_MASTER",
@@ -52,7 +53,8 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_TOKEN",
           "KITTEN_URL",
           "KITTEN_VERIFY_RATE",
-          "KITTEN_WORKER_PORTS");
+          "KITTEN_WORKER_PORTS",
+          "KITTEN_ZONE");
 
   private final Map<String, String> environment;
   private final Map<String, String> nodeDefaults;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides which members join and leave replicated groups, one per group at a time. A group with too
@@ -51,7 +52,7 @@ public final class MemberPlan {
     VOTE_LOST,
     /** Its worker was removed for good. */
     REMOVED,
-    /** Its worker has sent no heartbeat for too long. */
+    /** Its worker has sent no heartbeat for too long, or a new one has its address. */
     SILENT,
     /** Its worker is alive, but its copy has not taken part for too long. */
     AWAY,
@@ -161,9 +162,9 @@ public final class MemberPlan {
     }
 
     /**
-     * For balance, adds a worker that has at least two copies fewer than a member, which then
-     * leaves. Only one such change in the cluster at a time, and only when nothing else is in
-     * progress.
+     * Adds a worker in a further zone or, for balance, one that has at least two copies fewer than
+     * a member, which then leaves. Only one such change in the cluster at a time, and only when
+     * nothing else is in progress.
      */
     private Optional<Group.Change> relief(Group group) {
       boolean isQuiet =
@@ -175,15 +176,31 @@ public final class MemberPlan {
       if (!isQuiet) {
         return Optional.empty();
       }
-      int most =
-          group.peers().stream()
-              .filter(peer -> peer.worker() != group.preferred())
-              .mapToInt(peer -> copiesBesides(group, peer))
-              .max()
-              .orElse(0);
       return successor(group, null)
-          .filter(other -> copiesBesides(group, other) < most)
+          .filter(other -> group.peers().stream().anyMatch(peer -> isBetter(group, other, peer)))
           .map(Group.Change::adding);
+    }
+
+    /** Whether a worker in the place of a member adds a zone, or balances copies and costs none. */
+    private boolean isBetter(Group group, PeerId other, PeerId member) {
+      int gained = zonesAfter(group, other, member) - zonesAfter(group, null, null);
+      return gained > 0
+          || (gained == 0
+              && member.worker() != group.preferred()
+              && copiesBesides(group, other) < copiesBesides(group, member));
+    }
+
+    /** In how many zones a group has copies after a change; either member may be null. */
+    private int zonesAfter(Group group, PeerId joiner, PeerId leaver) {
+      return facts
+          .snapshot()
+          .zones(
+              Stream.concat(
+                      group.peers().stream().filter(peer -> !peer.equals(leaver)),
+                      Stream.ofNullable(joiner))
+                  .map(PeerId::worker)
+                  .toList())
+          .size();
     }
 
     private Optional<Group.Change> change(Group group, Reason why, PeerId leaver) {
@@ -206,13 +223,14 @@ public final class MemberPlan {
 
     /**
      * The member that leaves when there is one too many: the one with the most urgent reason, else
-     * one with many copies that is not the preferred leader.
+     * one that shares its zone, else one with many copies that is not the preferred leader.
      */
     private PeerId last(Group group) {
       return group.peers().stream()
           .min(
               Comparator.<PeerId, Integer>comparing(
                       peer -> reason(group, peer).map(Reason::ordinal).orElse(Integer.MAX_VALUE))
+                  .thenComparing(peer -> -zonesAfter(group, null, peer))
                   .thenComparing(peer -> group.preferred() == peer.worker())
                   .thenComparing(peer -> -facts.groupsWith(peer.worker()).size())
                   .thenComparing(PeerId::worker))
@@ -245,7 +263,8 @@ public final class MemberPlan {
     }
 
     private boolean isSilentForLong(MemberFacts worker) {
-      return worker.silentSince().filter(this::isLongAgo).isPresent();
+      return facts.snapshot().isReplaced(worker.index())
+          || worker.silentSince().filter(this::isLongAgo).isPresent();
     }
 
     private boolean isAwayForLong(MemberFacts worker, Group group) {
@@ -257,8 +276,8 @@ public final class MemberPlan {
     }
 
     /**
-     * The worker that should join: the one that was already chosen if it still can, else the one
-     * with the fewest copies. A worker that lost its voting id may succeed itself.
+     * The worker that should join: the one that was already chosen if it still can, else one in a
+     * further zone, with the fewest copies. A worker that lost its voting id may succeed itself.
      *
      * @param leaver the member that it replaces; null for none
      */
@@ -281,7 +300,9 @@ public final class MemberPlan {
           .flatMap(worker -> worker.vote().stream())
           .filter(vote -> !vote.equals(leaver))
           .min(
-              Comparator.<PeerId, Integer>comparing(vote -> copiesBesides(group, vote))
+              Comparator.<PeerId, Integer>comparing(
+                      vote -> -Math.min(group.copies(), zonesAfter(group, vote, leaver)))
+                  .thenComparing(vote -> copiesBesides(group, vote))
                   .thenComparing(PeerId::worker));
     }
 

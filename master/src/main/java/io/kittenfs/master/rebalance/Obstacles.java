@@ -132,9 +132,12 @@ public final class Obstacles {
         : Optional.of(
             "Workers "
                 + outside
-                + " are not in a replicated group yet, and only forward requests. They join one"
-                + " within seconds when they can vote; with --auto-rebalance=false, send POST"
-                + " /rebalance.");
+                + " are not in a replicated group yet, and only forward requests. "
+                + (facts.members().keySet().stream().anyMatch(facts::isDown)
+                    ? "They replace a worker that is down after --replace-after, or at once if"
+                        + " you drain it."
+                    : "They join one within seconds when they can vote; with"
+                        + " --auto-rebalance=false, send POST /rebalance."));
   }
 
   /** The leaders of the groups that should claim slots and do not. */

@@ -129,6 +129,9 @@ public final class Rebalancer {
       plan(facts);
     }
     members.steps(facts).forEach(step -> take(facts, step));
+    if (settings.rules().automatic()) {
+      removal.removeReplaced(facts);
+    }
   }
 
   private void take(ClusterFacts facts, MemberPlan.Step step) {

@@ -2,8 +2,10 @@ package io.kittenfs.master.rebalance;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.Discarded;
 import io.kittenfs.master.membership.MemberDirectory;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.Remove;
@@ -46,6 +48,29 @@ final class WorkerRemoval {
           int slots = registry.change(new Remove(index, discard, successors));
           return new Discarded(slots, known.keys(), known.bytes());
         });
+  }
+
+  /**
+   * Removes the workers whose machines have returned empty, once the cluster needs nothing of them.
+   */
+  void removeReplaced(ClusterFacts facts) {
+    RegistrySnapshot now = facts.snapshot();
+    for (MemberFacts worker : facts.members().values()) {
+      int index = worker.index();
+      if (now.isReplaced(index)
+          && holdsNothing(facts, worker)
+          && orders.senders(now, Group.solo(index).id()).isEmpty()) {
+        Discarded unused = remove(index, false, facts.available());
+      }
+    }
+  }
+
+  private static boolean holdsNothing(ClusterFacts facts, MemberFacts worker) {
+    int index = worker.index();
+    return worker.lastKnown().figures().keys() == 0
+        && facts.table().count(Group.solo(index).id()) == 0
+        && facts.groups().stream()
+            .noneMatch(group -> group.isReplicated() && group.involves(index));
   }
 
   private void requireNoSenders(int index) {

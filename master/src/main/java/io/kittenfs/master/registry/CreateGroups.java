@@ -2,9 +2,11 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -13,9 +15,10 @@ import java.util.stream.Stream;
 
 /**
  * Creates replicated groups, each with another worker as its preferred leader. The other members
- * are the workers that belong to the fewest groups; among equal ones, those that follow the leader
- * in the ring of workers. Returns false, and does nothing, when there are other groups by now, when
- * too few workers can vote, or when a known worker has not reported yet and may know more groups.
+ * are in further zones where possible, and then the workers that belong to the fewest groups; among
+ * equal ones, those that follow the leader in the ring of workers. Returns false, and does nothing,
+ * when there are other groups by now, when too few workers can vote, or when a known worker has not
+ * reported yet and may know more groups.
  *
  * @param groupsBefore the expected number of existing replicated groups
  * @param leaders the indices of the preferred leaders, one for each new group
@@ -56,7 +59,7 @@ public record CreateGroups(
           Group.replicated(
               after.cluster().firstFreeGroup(),
               names.get(position),
-              members(leader, before, cluster.copies()).map(worker -> peers.get(worker)).toList(),
+              members(leader, now).map(worker -> peers.get(worker)).toList(),
               leader);
       after = after.with(GroupRow.created(group));
     }
@@ -74,17 +77,26 @@ public record CreateGroups(
     return peers;
   }
 
-  private Stream<Integer> members(int leader, List<Group> before, int copies) {
+  private Stream<Integer> members(int leader, RegistrySnapshot now) {
+    List<Group> before = now.view().groups();
     List<Integer> ring = ringBehind(leader);
     Map<Integer, Long> memberships = new TreeMap<>();
     for (int worker : ring) {
       memberships.put(worker, before.stream().filter(group -> group.involves(worker)).count());
     }
-    // The sort is stable: workers with as many groups stay in the order of the ring.
-    return Stream.concat(
-            Stream.of(leader),
-            ring.stream().sorted(Comparator.comparing(memberships::get)).limit(copies - 1))
-        .sorted();
+    List<Integer> chosen = new ArrayList<>(List.of(leader));
+    while (chosen.size() < now.cluster().copies()) {
+      Set<String> used = now.zones(chosen);
+      chosen.add(
+          ring.stream()
+              .filter(worker -> !chosen.contains(worker))
+              .min(
+                  Comparator.comparing((Integer worker) -> used.contains(now.zone(worker)))
+                      .thenComparing(memberships::get)
+                      .thenComparing(ring::indexOf))
+              .orElseThrow());
+    }
+    return chosen.stream().sorted();
   }
 
   /** The other workers in the order of the ring, starting with the one after the leader. */

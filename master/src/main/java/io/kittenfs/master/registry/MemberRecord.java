@@ -23,6 +23,9 @@ import java.util.UUID;
  * @param removed whether the worker was removed, so that this is a tombstone
  * @param draining whether the worker is being drained
  * @param vote how the worker votes in replicated groups; omitted while it is in none
+ * @param zone the zone that the worker reported; omitted when it is its host
+ * @param replaced whether a new worker has taken its address since it last registered; omitted if
+ *     not
  */
 public record MemberRecord(
     int index,
@@ -33,10 +36,13 @@ public record MemberRecord(
     Instant createdAt,
     boolean removed,
     @JsonSetter(nulls = Nulls.AS_EMPTY) boolean draining,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String zone,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean replaced) {
 
   static MemberRecord reserved(int index, String url) {
-    return new MemberRecord(index, url, null, null, 0, null, false, false, null);
+    return new MemberRecord(index, url, null, null, 0, null, false, false, null, null, false);
   }
 
   static MemberRecord told(Member member) {
@@ -49,7 +55,9 @@ public record MemberRecord(
         member.createdAt(),
         member.removed(),
         member.draining(),
-        member.vote());
+        member.vote(),
+        null,
+        false);
   }
 
   /**
@@ -67,7 +75,9 @@ public record MemberRecord(
         by.createdAt(),
         false,
         before != null && before.draining,
-        voteOf(index, by, before));
+        voteOf(index, by, before),
+        by.zone(),
+        false);
   }
 
   /**
@@ -84,7 +94,13 @@ public record MemberRecord(
   /** The same record with another state of draining. */
   MemberRecord withDraining(boolean drains) {
     return new MemberRecord(
-        index, url, uuid, process, incarnation, createdAt, removed, drains, vote);
+        index, url, uuid, process, incarnation, createdAt, removed, drains, vote, zone, replaced);
+  }
+
+  /** The same record after a new worker has taken its address. */
+  MemberRecord asReplaced() {
+    return new MemberRecord(
+        index, url, uuid, process, incarnation, createdAt, removed, draining, vote, zone, true);
   }
 
   /** The record corrected by a newer view. */
@@ -98,11 +114,14 @@ public record MemberRecord(
         member.createdAt(),
         removed || member.removed(),
         member.draining(),
-        member.vote() == null && member.uuid().equals(uuid) ? vote : member.vote());
+        member.vote() == null && member.uuid().equals(uuid) ? vote : member.vote(),
+        zone,
+        replaced);
   }
 
   MemberRecord tombstone() {
-    return new MemberRecord(index, url, uuid, process, incarnation, createdAt, true, false, null);
+    return new MemberRecord(
+        index, url, uuid, process, incarnation, createdAt, true, false, null, null, false);
   }
 
   boolean isReservation() {

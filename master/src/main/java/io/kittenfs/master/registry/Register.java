@@ -1,5 +1,6 @@
 package io.kittenfs.master.registry;
 
+import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
@@ -44,7 +45,8 @@ public record Register(
     // The worker's view may have shown only now that it was removed.
     checkNotRemoved(told);
     int index = indexFor(told);
-    RegistrySnapshot after = takeClaims(takeReports(take(told, index), index), index);
+    RegistrySnapshot after =
+        takeClaims(takeReports(take(joins ? markReplaced(told) : told, index), index), index);
     // The record of a worker has more than its view, such as its process.
     if (!after.members().equals(now.members())
         || !after.view().equals(now.view())
@@ -55,6 +57,17 @@ public record Register(
     }
     return (joins ? after.with(after.rebalance().reactivated()) : after)
         .answer(new RegisterOutcome.Registered(index));
+  }
+
+  /** Marks the members of replicated groups whose address this new worker has. */
+  private RegistrySnapshot markReplaced(RegistrySnapshot now) {
+    RegistrySnapshot after = now;
+    for (Member worker : now.workers()) {
+      if (worker.url().equals(heartbeat.url()) && worker.voting().isPresent()) {
+        after = after.with(now.requireWorker(worker.index()).asReplaced());
+      }
+    }
+    return after;
   }
 
   private boolean isAnotherProcess(MemberRecord known) {

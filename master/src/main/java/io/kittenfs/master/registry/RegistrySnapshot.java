@@ -9,6 +9,7 @@ import io.kittenfs.master.plan.Move;
 import io.kittenfs.master.plan.Planner;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupReport;
@@ -281,6 +282,25 @@ public final class RegistrySnapshot {
                 new Refusal(
                     ErrorCode.NOT_FOUND,
                     "No worker has index " + index + ". GET /workers lists all."));
+  }
+
+  /** The zone of a worker that is or was known: the one that it reported, or else its host. */
+  public String zone(int worker) {
+    MemberRecord member = members.get(worker);
+    if (member == null) {
+      return "unknown";
+    }
+    return member.zone() == null ? NodeUrl.parse(member.url()).host() : member.zone();
+  }
+
+  /** The different zones of these workers. */
+  public Set<String> zones(Collection<Integer> workers) {
+    return workers.stream().map(this::zone).collect(Collectors.toSet());
+  }
+
+  /** Whether a new worker has the address of this one, whose machine has thus returned empty. */
+  public boolean isReplaced(int worker) {
+    return worker(worker).isPresent() && members.get(worker).replaced();
   }
 
   /** The id under which a worker votes in replicated groups; empty when it cannot vote. */

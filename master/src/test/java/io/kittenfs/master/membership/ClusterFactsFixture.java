@@ -239,6 +239,7 @@ public final class ClusterFactsFixture {
         null,
         null,
         null,
+        null,
         null);
   }
 }

@@ -90,6 +90,7 @@ public final class FakeMember {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -91,7 +91,8 @@ class RowsBeforeGroupsTest {
         "{'index':1,'url':'http://b:1','uuid':'00000000-0000-0000-0000-000000000002',"
             + "'process':'p','incarnation':4,'created_at':'1970-01-01T00:00:00Z',"
             + "'removed':false,'draining':true}",
-        new MemberRecord(1, "http://b:1", new UUID(0, 2), "p", 4, Instant.EPOCH, false, true, null),
+        new MemberRecord(
+            1, "http://b:1", new UUID(0, 2), "p", 4, Instant.EPOCH, false, true, null, null, false),
         MemberRecord.class);
   }
 
@@ -132,7 +133,9 @@ class RowsBeforeGroupsTest {
             Instant.EPOCH,
             false,
             true,
-            new Member.Vote(new PeerId(1, "0000000a"), 5001, 4)),
+            new Member.Vote(new PeerId(1, "0000000a"), 5001, 4),
+            null,
+            false),
         MemberRecord.class);
     isWrittenAs(
         "{'group':{'id':65536,'kind':'replicated','members':[1],"

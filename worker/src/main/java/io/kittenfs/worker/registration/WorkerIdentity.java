@@ -254,7 +254,8 @@ public final class WorkerIdentity {
         true,
         report.certificateEndsAt(),
         now.starts(),
-        Identity.FORMAT_VERSION);
+        Identity.FORMAT_VERSION,
+        report.zone());
   }
 
   /** Whether the reply is from a master that does not have the earlier reports of this process. */

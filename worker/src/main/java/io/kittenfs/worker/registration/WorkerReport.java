@@ -20,6 +20,7 @@ import java.util.List;
  * @param disk how full its disk is; null when not reported
  * @param traffic the requests for keys that it has answered; null when not reported
  * @param certificateEndsAt when its certificate ends, if that is soon; else null
+ * @param zone its {@code --zone}; null without one
  */
 public record WorkerReport(
     SlotReport slots,
@@ -29,10 +30,11 @@ public record WorkerReport(
     String version,
     DiskSpace disk,
     Traffic traffic,
-    Instant certificateEndsAt) {
+    Instant certificateEndsAt,
+    String zone) {
   /** The report of a worker that has no part of a cluster. */
   public static final WorkerReport NONE =
-      new WorkerReport(null, null, null, List.of(), null, null, null, null);
+      new WorkerReport(null, null, null, List.of(), null, null, null, null, null);
 
   /** Copies the list. */
   public WorkerReport {
@@ -42,6 +44,7 @@ public record WorkerReport(
   /** The report of a worker that stops: it no longer answers for any slots. */
   WorkerReport stopping() {
     List<GroupReport> copies = groups.stream().map(GroupReport::withoutSlots).toList();
-    return new WorkerReport(null, null, vote, copies, version, disk, traffic, certificateEndsAt);
+    return new WorkerReport(
+        null, null, vote, copies, version, disk, traffic, certificateEndsAt, zone);
   }
 }
