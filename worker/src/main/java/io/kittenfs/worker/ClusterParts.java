@@ -318,6 +318,7 @@ final class ClusterParts implements Closeable {
     new PeerRoutes(keys, identity, maps).addTo(routes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
     new GroupScrubRoutes(replicas, keeper, scrubs).addTo(routes);
+    new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
     new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, cluster, clock)::adopt);

@@ -113,6 +113,11 @@ public final class Store implements Closeable {
     return parts.blobs;
   }
 
+  /** The registry of the masters, which one group of a cluster keeps. */
+  public StoredRegistry registry() {
+    return new StoredRegistry(parts.log, parts.view);
+  }
+
   /** The slots of this store, and the steps of their moves. */
   public Slots slots() {
     return parts.slots;

@@ -38,10 +38,10 @@ record Identity(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
   /**
-   * Rises whenever earlier releases would misread something in the directory. Format 2 adds fields
-   * and commands to format 1, so a start migrates by writing the number, before any store opens.
+   * Rises whenever earlier releases would misread something in the directory. Formats 2 and 3 only
+   * add fields and commands, so a start migrates by writing the number, before any store opens.
    */
-  static final int FORMAT_VERSION = 2;
+  static final int FORMAT_VERSION = 3;
 
   /** Checks what is read. */
   Identity {

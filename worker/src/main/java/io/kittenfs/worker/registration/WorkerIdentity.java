@@ -169,10 +169,10 @@ public final class WorkerIdentity {
     return Optional.ofNullable(identity.keepDeletedMs()).map(Duration::ofMillis);
   }
 
-  /** Whether all workers are known to read the format of this release. */
+  /** Whether all workers are known to read format 2, which has the newest commands for keys. */
   public boolean areAllUpgraded() {
     Integer common = identity.commonFormat();
-    return common != null && common >= Identity.FORMAT_VERSION;
+    return common != null && common >= 2;
   }
 
   /** The tokens of the cluster, as last received. */

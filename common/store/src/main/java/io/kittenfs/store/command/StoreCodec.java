@@ -39,7 +39,10 @@ public final class StoreCodec implements CommandCodec {
   /** The last version in directories of format 1. */
   private static final byte WITH_LAYERS = 4;
 
-  private static final byte NEWEST_VERSION = 5;
+  /** The last version in directories of format 2. */
+  private static final byte WITHOUT_REGISTRY = 5;
+
+  private static final byte NEWEST_VERSION = 6;
   private static final int HEADER_BYTES = 2;
 
   private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
@@ -80,8 +83,8 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_TOUCH, 24, MoveInCommand.Own.class),
           format(WITHOUT_TOUCH, 25, MoveInCommand.Abandon.class),
           format(WITH_LAYERS, 26, IdempotentPut.class),
-          format(NEWEST_VERSION, 27, IdempotentChange.class),
-          format(NEWEST_VERSION, 28, DatedPutCommand.class),
+          format(WITHOUT_REGISTRY, 27, IdempotentChange.class),
+          format(WITHOUT_REGISTRY, 28, DatedPutCommand.class),
           format(WITHOUT_TOUCH, 30, ImportCommand.Begin.class),
           format(WITHOUT_TOUCH, 31, ImportCommand.Write.class),
           format(WITHOUT_TOUCH, 32, ImportCommand.Commit.class),
@@ -90,7 +93,8 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_TOUCH, 41, SweepCommand.Generation.class),
           format(WITHOUT_TOUCH, 42, SweepCommand.Changes.class),
           format(WITHOUT_TOUCH, 43, SweepCommand.Blobs.class),
-          format(WITHOUT_TOUCH, 50, CheckpointCommand.class));
+          format(WITHOUT_TOUCH, 50, CheckpointCommand.class),
+          format(NEWEST_VERSION, 51, SaveRegistryCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

@@ -21,6 +21,7 @@ public sealed interface StoreCommand<R> extends Command<R>
         AssignCommand,
         RevokeCommand,
         DissolveCommand,
+        SaveRegistryCommand,
         MoveOutCommand.Begin,
         MoveOutCommand.Freeze,
         MoveOutCommand.FreezeEmpty,

@@ -1,5 +1,6 @@
 package io.kittenfs.store.command;
 
+import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.Key;
@@ -70,6 +71,10 @@ final class StoreTransaction {
   /** Marks the store as dissolved, permanently. */
   void dissolve() {
     txn.put(RowKeys.dissolved(), new byte[0]);
+  }
+
+  void putRegistry(long version, byte[] content) {
+    txn.put(RowKeys.registry(), Bytes.concat(Longs.toByteArray(version), content));
   }
 
   void putSlot(int slot, SlotState state) {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
  * them is damaged. Immutable.
  *
  * @param number the number of the command that created it
- * @param rest the digest of everything outside the slots: the last version, the format, and the
- *     number of commands that changed something
+ * @param rest the digest of everything outside the slots: the last version, the format, the
+ *     registry, and the number of commands that changed something
  * @param slots for each slot number, the digest of the slot's state and of its generations,
  *     including their counters
  */
@@ -41,7 +41,8 @@ public record Checkpoint(long number, long rest, SortedMap<Integer, Long> slots)
                 key,
                 value);
           } else if (Arrays.equals(key, RowKeys.version())
-              || Arrays.equals(key, RowKeys.format())) {
+              || Arrays.equals(key, RowKeys.format())
+              || Arrays.equals(key, RowKeys.registry())) {
             add(rest, key, value);
           }
         });

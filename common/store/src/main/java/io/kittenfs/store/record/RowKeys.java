@@ -61,6 +61,11 @@ public final class RowKeys {
     return "mdissolved".getBytes(StandardCharsets.US_ASCII);
   }
 
+  /** The key of the masters' registry: its version(8), then its content. */
+  public static byte[] registry() {
+    return "mregistry".getBytes(StandardCharsets.US_ASCII);
+  }
+
   /** The prefix of the states of all slots. */
   static byte[] slots() {
     return family('s');

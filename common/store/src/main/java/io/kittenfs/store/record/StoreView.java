@@ -1,8 +1,11 @@
 package io.kittenfs.store.record;
 
+import com.google.common.primitives.Longs;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.wire.SavedRegistry;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -75,6 +78,17 @@ public final class StoreView {
   /** The highest version that this store has given or taken over. */
   public LastVersion lastVersion() {
     return read(RowKeys.version(), LastVersion::decode);
+  }
+
+  /** The registry of the masters; version 0 if it is not here. */
+  public SavedRegistry registry() {
+    return read(
+        RowKeys.registry(),
+        row ->
+            row == null
+                ? new SavedRegistry(0, new byte[0])
+                : new SavedRegistry(
+                    Longs.fromByteArray(row), Arrays.copyOfRange(row, Long.BYTES, row.length)));
   }
 
   /** Whether this store refuses all slots. */

@@ -154,6 +154,7 @@ final class SampleCommands {
             now,
             new UndoCommand(513, hash, new Precondition.Absent(), now)));
     all.put("DatedPutCommand", new DatedPutCommand(epoch, move, put));
+    all.put("SaveRegistryCommand", new SaveRegistryCommand(epoch, move, PURR));
     return all;
   }
 

@@ -1,0 +1,95 @@
+package io.kittenfs.worker;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.Replicas;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * The routes by which masters keep their registry in a replicated group that this worker leads.
+ * Thread-safe.
+ */
+final class GroupRegistryRoutes {
+  private static final String PATH = "/local/groups/{group}/registry";
+  private static final Duration LEASE = Duration.ofSeconds(3);
+
+  private final Replicas replicas;
+  private final LongSupplier nanoTime;
+
+  // Guarded by this.
+  private String holder;
+  private long renewedAt;
+
+  GroupRegistryRoutes(Replicas replicas, LongSupplier nanoTime) {
+    this.replicas = replicas;
+    this.nanoTime = nanoTime;
+  }
+
+  void addTo(Routes routes) {
+    routes
+        .get(PATH, this::read)
+        .put(PATH, this::replace, "uuid", "expected")
+        .command(PATH + "/lease", this::lease, "uuid", "master");
+  }
+
+  private void read(Exchange exchange) throws IOException {
+    replica(exchange).with(store -> Json.write(exchange, 200, store.registry().read()));
+  }
+
+  private void replace(Exchange exchange) throws IOException {
+    long expected = exchange.query().requiredNumber("expected", 0);
+    SavedRegistry next =
+        JsonBodies.read(
+            exchange,
+            SavedRegistry.class,
+            2 * SavedRegistry.MAX_BYTES,
+            "The body is not a registry. Only masters use this route.");
+    replica(exchange).with(store -> store.registry().replace(expected, next));
+    exchange.status(204);
+  }
+
+  /**
+   * Answers with the version of the registry, or with 409 while another master has the lease. That
+   * only keeps masters that cannot reach each other from taking turns; safety rests on {@link
+   * #replace}.
+   */
+  private void lease(Exchange exchange) throws IOException {
+    String master = NodeUrl.parse(exchange.query().get("master").orElse(null)).toString();
+    replica(exchange)
+        .with(
+            store -> {
+              long version = store.registry().knownVersion();
+              grant(master);
+              Json.write(exchange, 200, version);
+            });
+  }
+
+  private synchronized void grant(String master) {
+    long now = nanoTime.getAsLong();
+    if (holder != null && !holder.equals(master) && now - renewedAt < LEASE.toNanos()) {
+      throw new KittenException(ErrorCode.CONFLICT, "The master at " + holder + " acts.");
+    }
+    holder = master;
+    renewedAt = now;
+  }
+
+  /** A recovered group has another uuid, and may have lost the latest registry. */
+  private Replica replica(Exchange exchange) {
+    Replica replica = replicas.ofReplicated(NamedIds.groupInPath(exchange), ErrorCode.UNAVAILABLE);
+    if (!replica.group().uuid().toString().equals(exchange.query().get("uuid").orElse(""))) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "This worker's copy of the group has another uuid.");
+    }
+    return replica;
+  }
+}
