@@ -10,6 +10,7 @@ import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.UsageStats;
+import io.kittenfs.worker.registration.MasterChoice;
 import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.RegistrationHooks;
 import io.kittenfs.worker.registration.WorkerClock;
@@ -129,14 +130,16 @@ public final class ManyWorkers {
         new Simulated(WorkerIdentity.start(own, "none", clock, UUID::randomUUID));
     // No server listens there: requests from the master to workers are not measured.
     NodeUrl url = NodeUrl.parse("http://127.0." + number / 250 + "." + (1 + number % 250) + ":9");
+    NodeClient client =
+        new NodeClient(
+            worker.identity::cluster,
+            Optional.empty(),
+            new SystemMachine().connect(new NodeTls(TlsFiles.NONE)),
+            new SystemScheduler());
     new Registration(
             worker.identity,
-            new NodeClient(
-                worker.identity::cluster,
-                Optional.empty(),
-                new SystemMachine().connect(new NodeTls(TlsFiles.NONE)),
-                new SystemScheduler()),
-            master,
+            client,
+            new MasterChoice(List.of(master), worker.identity, client),
             new RegistrationHooks(
                 () -> url,
                 () -> new UsageStats(0, 0, 1_000_000, 1_000_000, 100_000_000),

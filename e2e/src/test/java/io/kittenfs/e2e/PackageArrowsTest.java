@@ -31,7 +31,7 @@ class PackageArrowsTest {
         .from("tls", "files", "tasks", "error")
         .from("leveldb", "files", "tasks", "error")
         .from("log", "leveldb", "tasks", "error")
-        .from("store.record", "leveldb", "model", "error")
+        .from("store.record", "leveldb", "wire", "model", "error")
         .from("store.database", "store.record", "log", "leveldb", "files", "model", "error")
         .from("store.runtime", "log", "tasks", "model", "error")
         .from(
@@ -45,7 +45,7 @@ class PackageArrowsTest {
             "tasks",
             "model",
             "error")
-        .from("store.command", "store.record", "log", "model", "error")
+        .from("store.command", "store.record", "log", "wire", "model", "error")
         .from(
             "store.maintenance",
             "store.command",
@@ -86,6 +86,7 @@ class PackageArrowsTest {
             "leveldb",
             "files",
             "tasks",
+            "wire",
             "model",
             "error")
         .from("http", "wire", "model", "error")
@@ -108,7 +109,7 @@ class PackageArrowsTest {
         .from("keys", "http.request", "http", "wire", "model", "error")
         .from("cluster", "keys", "client", "http.request", "tasks", "wire", "model", "error")
         .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error")
-        .from("machine", "client", "http.server", "leveldb", "tls", "tasks")
+        .from("machine", "client", "http.server", "leveldb", "tls", "tasks", "model")
         .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
         .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
         .from(
@@ -263,7 +264,16 @@ class PackageArrowsTest {
             "model",
             "error")
         .from("master.plan", "model")
-        .from("master.registry", "master.plan", "log", "leveldb", "files", "wire", "model", "error")
+        .from(
+            "master.registry",
+            "master.plan",
+            "log",
+            "leveldb",
+            "files",
+            "tasks",
+            "wire",
+            "model",
+            "error")
         .from("master.membership", "master.registry", "client", "tasks", "wire", "model", "error")
         .from(
             "master.rebalance",
@@ -276,7 +286,19 @@ class PackageArrowsTest {
             "model",
             "error")
         .from(
+            "master.standby",
+            "master.membership",
+            "master.registry",
+            "machine",
+            "client",
+            "log",
+            "tasks",
+            "wire",
+            "model",
+            "error")
+        .from(
             "master",
+            "master.standby",
             "master.rebalance",
             "master.membership",
             "master.registry",

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -157,7 +158,7 @@ public final class WorkerInProcess {
         new WorkerSettings(
             LoopbackSettings.at(port).withSecret(secret).withTls(tls),
             new DataDirectory.OneDirectory(data),
-            Optional.of(master),
+            List.of(master),
             advertise,
             TestEngine.choice(),
             fsync,

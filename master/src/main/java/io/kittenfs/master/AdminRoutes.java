@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,10 @@ import org.slf4j.LoggerFactory;
 final class AdminRoutes {
   private static final Logger LOGGER = LoggerFactory.getLogger(AdminRoutes.class);
 
+  private static final String FIGURES = "/local/figures";
+
   private final MasterNode node;
+  private final MasterProxy proxy;
   private final FigureHistory history;
   private final InstantSource clock;
   private final Instant started;
@@ -45,8 +49,14 @@ final class AdminRoutes {
    * @param fsync the fsync mode, as shown in {@code /stats}
    */
   AdminRoutes(
-      MasterNode node, FigureHistory history, InstantSource clock, String engine, String fsync) {
+      MasterNode node,
+      MasterProxy proxy,
+      FigureHistory history,
+      InstantSource clock,
+      String engine,
+      String fsync) {
     this.node = node;
+    this.proxy = proxy;
     this.history = history;
     this.clock = clock;
     this.started = clock.instant();
@@ -57,18 +67,30 @@ final class AdminRoutes {
   void addTo(Routes routes) {
     routes.command("/", this::open);
     routes.changingGet("/close", this::close);
-    routes.delete("/clear", this::clear);
     routes
         .openTo(Access.EVERYBODY)
-        .get("/health", exchange -> Json.write(exchange, 200, new Health("master", "ok")))
-        .get("/ready", this::ready);
+        .get("/health", exchange -> Json.write(exchange, 200, new Health("master", "ok")));
     routes
         .openTo(Access.READERS)
         .get("/", this::status)
+        .getMetrics("/metrics", this::clusterFigures);
+    Routes forwarded = routes.wrappedBy(proxy::toActing);
+    forwarded
+        .delete("/clear", this::clear)
+        .get(FIGURES, exchange -> node.answer(exchange, this::figures));
+    forwarded.openTo(Access.EVERYBODY).get("/ready", this::ready);
+    forwarded
+        .openTo(Access.READERS)
         .get("/problems", exchange -> node.answer(exchange, MasterStore::problems))
         .get("/history", exchange -> Json.write(exchange, 200, history.steps()))
-        .get("/stats", exchange -> node.answer(exchange, this::stats))
-        .getMetrics("/metrics", () -> node.find(this::figures).orElse(null));
+        .get("/stats", exchange -> node.answer(exchange, this::stats));
+  }
+
+  /** Null while the store is closed. */
+  private Object clusterFigures() {
+    return node.answersItself()
+        ? node.find(this::figures).orElse(null)
+        : proxy.fetch(FIGURES).orElseGet(() -> Map.of("master_acts", false));
   }
 
   /** The answer to {@code GET /health}: sent whether or not the store is open. */
@@ -104,7 +126,7 @@ final class AdminRoutes {
       exchange.status(302);
       return;
     }
-    Json.write(exchange, 200, statusNow());
+    proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
   }
 
   private MasterStatus statusNow() {
@@ -177,12 +199,14 @@ final class AdminRoutes {
   /**
    * The figures of the cluster for {@code GET /metrics}.
    *
+   * @param masterActs whether any master acts
    * @param ready whether every key can be read and written
    * @param copiesMissing whether a value has fewer copies than configured
    * @param slotsToMove how many slots the current rebalance still has to move
    * @param workers the figures of each worker
    */
   record Figures(
+      boolean masterActs,
       boolean ready,
       boolean copiesMissing,
       long uptimeSeconds,
@@ -235,6 +259,7 @@ final class AdminRoutes {
     boolean moves = rebalance.state() == Rebalance.State.RUNNING;
     Stats stats = stats(store);
     return new Figures(
+        store.election().isActing(),
         Readiness.problem(facts).isEmpty(),
         MissingReplicas.of(facts).isPresent(),
         stats.uptimeSeconds(),

@@ -5,10 +5,12 @@ import io.kittenfs.master.membership.Discarded;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.Obstacles;
 import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.WireName;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
@@ -106,6 +108,24 @@ final class ClusterEvents {
             now.divergentSlots(group.id())
                 .ifPresent(slots -> divergenceChanged(group.id(), slots)));
     before = now;
+  }
+
+  /** Continues with this overview, without reporting what another master has reported. */
+  synchronized void startOver(ClusterOverview now) {
+    before = now;
+  }
+
+  /** Reports a new role of this master. */
+  void entered(String self, Role role) {
+    switch (role.kind()) {
+      case ACTING -> info("master-acts", "The master at {} acts", self);
+      case WAITING -> info("master-waits", "No master acts. {}", role.reason());
+      default ->
+          LOGGER.info(
+              "This master is {}: {}",
+              WireName.of(role.kind()),
+              role.target() == null ? role.reason() : "it forwards to " + role.target());
+    }
   }
 
   /** Reports that the cluster adopted node-local keys of the worker with this index. */

@@ -23,6 +23,9 @@ import java.util.function.Predicate;
 /** The current problems of a cluster and their remedies: the answer to {@code GET /problems}. */
 final class ClusterProblems {
   private static final long MEBIBYTE = 1 << 20;
+  private static final String REDIRECT =
+      "If the master has a new address, restart the workers with that in --join or --master."
+          + " Otherwise their logs name the cause.";
 
   /** The only problem that a master knows while its store is closed. */
   static final List<Found> CLOSED_MASTER_PROBLEMS =
@@ -51,6 +54,16 @@ final class ClusterProblems {
   /** All current problems, the worst first; empty when there are none. */
   static List<Found> of(ClusterFacts facts, ConnectionFaults connections) {
     ClusterProblems problems = new ClusterProblems(facts, connections);
+    connections
+        .foreigner()
+        .ifPresent(
+            address ->
+                problems.add(
+                    "other-cluster",
+                    "A node of another cluster, at " + address + ", takes this master for its own.",
+                    "If this machine replaces one of that cluster, it has founded a new one by mistake:"
+                        + " stop it, move its data away except the secret, and start it again."
+                        + " Otherwise correct the --join or --master of that node."));
     Readiness.problem(facts)
         .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
     facts.statuses().forEach(problems::check);
@@ -81,6 +94,9 @@ final class ClusterProblems {
   private String remedyOfUnready() {
     if (facts.members().isEmpty()) {
       return "Start a worker with --master.";
+    }
+    if (facts.members().values().stream().anyMatch(this::isStray)) {
+      return "Workers run, and may serve these keys, but do not report to this master. " + REDIRECT;
     }
     List<Group> broken =
         facts.groups().stream()
@@ -135,6 +151,10 @@ final class ClusterProblems {
             .formatted(worker);
   }
 
+  private boolean isStray(MemberFacts worker) {
+    return isDown(worker) && worker.hasNeverReported() && connections.isStray(worker.index());
+  }
+
   private static boolean isDown(MemberFacts worker) {
     return worker.state() == MemberState.DOWN;
   }
@@ -160,6 +180,12 @@ final class ClusterProblems {
           "A new worker has taken the place of worker %d at %s.".formatted(index, worker.url()),
           "It gets the copies by itself; with --auto-rebalance=false, POST /workers/%d/drain."
               .formatted(index));
+    } else if (isStray(known)) {
+      add(
+          "worker-down",
+          "Worker %d at %s runs, but sends no heartbeats to this master."
+              .formatted(index, worker.url()),
+          REDIRECT);
     } else if (isDown(known)) {
       add(
           "worker-down",

@@ -1,14 +1,20 @@
 package io.kittenfs.master;
 
 import io.kittenfs.client.NodeUnreachableException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.Liveness;
+import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -30,7 +36,15 @@ final class ConnectionFaults {
   private final LongSupplier nanoTime;
   private final Duration pause;
   private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
+
+  /** The workers that answer, although they are down. */
+  private final Set<Integer> strays = ConcurrentHashMap.newKeySet();
+
+  private volatile Foreigner foreigner;
   private long lastLook;
+
+  /** The last node of another cluster that has called. */
+  private record Foreigner(String address, long time) {}
 
   /** The last failure of a worker, and how many there were in a row. */
   private record Failure(NodeUnreachableException cause, int times) {}
@@ -53,6 +67,26 @@ final class ConnectionFaults {
     this.lastLook = nanoTime.getAsLong();
   }
 
+  /** Notes a request that is meant for a node of another cluster. */
+  void misdirected(Exchange exchange, AccessControl control) {
+    if (List.of("/heartbeat", MasterPeers.REPORTS).contains(exchange.rawPath())
+        && control.isOfNode(exchange)) {
+      foreigner = new Foreigner(exchange.remoteAddress(), nanoTime.getAsLong());
+    }
+  }
+
+  /** The address of a node of another cluster that takes this for one of its masters. */
+  Optional<String> foreigner() {
+    return Optional.ofNullable(foreigner)
+        .filter(last -> nanoTime.getAsLong() - last.time() < Liveness.DOWN_AFTER.toNanos())
+        .map(Foreigner::address);
+  }
+
+  /** Whether a worker runs, but sends its heartbeats elsewhere. */
+  boolean isStray(int worker) {
+    return strays.contains(worker);
+  }
+
   /** When the certificate of this master ends, if that is soon. */
   Optional<Instant> certificateEnd() {
     return certificateEnd.get();
@@ -65,7 +99,10 @@ final class ConnectionFaults {
         .map(Failure::cause);
   }
 
-  /** Asks all workers that are up, if the pause is over. Does not wait for their answers. */
+  /**
+   * Asks all workers that are up or have not reported, if the pause is over. Does not wait for
+   * their answers.
+   */
   void poll(ClusterFacts facts) {
     long now = nanoTime.getAsLong();
     if (now - lastLook < pause.toNanos()) {
@@ -73,7 +110,18 @@ final class ConnectionFaults {
     }
     lastLook = now;
     failures.keySet().removeIf(worker -> !facts.isUp(worker));
+    strays.removeIf(facts::isUp);
     for (WorkerStatus worker : facts.statuses()) {
+      if (facts.members().get(worker.index()).hasNeverReported()) {
+        CompletableFuture<?> unused =
+            health
+                .apply(worker.address())
+                .handle(
+                    (answer, failure) ->
+                        failure == null
+                            ? strays.add(worker.index())
+                            : strays.remove(worker.index()));
+      }
       if (worker.state() == MemberState.UP || worker.state() == MemberState.DRAINING) {
         CompletableFuture<?> unused =
             health

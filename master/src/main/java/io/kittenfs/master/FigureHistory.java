@@ -29,7 +29,8 @@ final class FigureHistory {
   /** The last report of each worker, by its index. */
   private final Map<Integer, Report> reports = new HashMap<>();
 
-  private Traffic ownBefore = Traffic.NONE;
+  /** The same for each master, by its URL; empty text for this one. */
+  private final Map<String, Traffic> masters = new HashMap<>(Map.of("", Traffic.NONE));
 
   private record Report(String process, Traffic traffic) {}
 
@@ -74,9 +75,7 @@ final class FigureHistory {
   /** Adds what a worker reports. */
   synchronized void add(Heartbeat heartbeat) {
     Sum now = now();
-    Traffic own = ownTraffic.get();
-    now.traffic = now.traffic.plus(own.since(ownBefore));
-    ownBefore = own;
+    add("", ownTraffic.get());
     if (heartbeat.traffic() != null && heartbeat.index() != null) {
       Report latest = new Report(heartbeat.process(), heartbeat.traffic());
       Report before = reports.put(heartbeat.index(), latest);
@@ -86,6 +85,26 @@ final class FigureHistory {
     if (disk != null && disk.total() > 0) {
       now.fullestDisk = Math.max(now.fullestDisk, 1 - (double) disk.free() / disk.total());
     }
+  }
+
+  /** Adds what a master has answered since its last report, unless it has restarted. */
+  synchronized void add(String master, Traffic latest) {
+    Traffic before = masters.put(master, latest);
+    if (before != null && latest.reads() >= before.reads() && latest.writes() >= before.writes()) {
+      Sum now = now();
+      now.traffic = now.traffic.plus(latest.since(before));
+    }
+  }
+
+  /** The requests that this node has answered. */
+  Traffic ownTraffic() {
+    return ownTraffic.get();
+  }
+
+  /** Forgets the last reports, because another master has had those since then. */
+  synchronized void startOver() {
+    reports.clear();
+    masters.clear();
   }
 
   /** What a worker answered since its last report. What it did before the first is unknown. */

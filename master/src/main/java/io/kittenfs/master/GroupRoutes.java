@@ -14,6 +14,8 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.GroupSummary;
+import io.kittenfs.master.rebalance.GroupRecovery;
+import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
@@ -78,7 +80,33 @@ final class GroupRoutes {
         worker(exchange, "Set ?worker=INDEX to the worker whose copy the group continues with.");
     boolean acceptLoss = exchange.query().flag("accept_loss");
     Optional<ReplicaContents> copy = contents(group, worker);
-    node.answer(exchange, store -> store.rebalancer().recover(group, worker, copy, acceptLoss));
+    node.answer(
+        exchange,
+        store -> {
+          GroupRecovery examined = store.rebalancer().recover(group, worker, copy, false);
+          if (!acceptLoss) {
+            return examined;
+          }
+          store
+              .registry()
+              .snapshot()
+              .registryGroup()
+              .ifPresent(keeper -> prepareRecovery(store.election(), keeper.id(), group));
+          return store.rebalancer().recover(group, worker, copy, true);
+        });
+  }
+
+  /** The recovery of the group that keeps the registry cannot be saved in it. */
+  private static void prepareRecovery(Election election, int keeper, int group) {
+    if (group == keeper) {
+      election.takeOverAlone();
+    } else if (!election.isActing()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "No master acts. First start the workers of group "
+              + keeper
+              + ", or recover it: it keeps the registry.");
+    }
   }
 
   /** The contents of a worker's copy of a group; empty when it does not report a copy. */

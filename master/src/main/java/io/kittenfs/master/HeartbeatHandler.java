@@ -1,5 +1,7 @@
 package io.kittenfs.master;
 
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.Clocks;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberDirectory;
@@ -14,6 +16,7 @@ import io.kittenfs.master.registry.RegisterOutcome;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.wire.ClusterView;
@@ -21,6 +24,7 @@ import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Starts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -39,7 +43,8 @@ final class HeartbeatHandler {
   private final Duration keepDeleted;
   private final LongSupplier nanoTime;
   private final StalledGroups stalled;
-  private final ViewChanges views = new ViewChanges();
+  private final Election election;
+  private volatile ViewChanges views = new ViewChanges();
 
   /**
    * @param keepDeleted how long stores keep deleted and replaced values
@@ -57,7 +62,9 @@ final class HeartbeatHandler {
       Registrar registrar,
       Orders orders,
       MemberPlan members,
+      Election election,
       Settings settings) {
+    this.election = election;
     this.registry = registry;
     this.directory = directory;
     this.registrar = registrar;
@@ -83,6 +90,7 @@ final class HeartbeatHandler {
     if (heartbeat.view() == null && !sameSession) {
       return withoutIndex(null, session);
     }
+    requireCheckableStart(heartbeat);
     RegistrySnapshot before = registry.snapshot();
     Heartbeat whole = whole(heartbeat).withGroups(before::isPresent);
     RegisterOutcome outcome = registrar.register(whole, probed);
@@ -93,6 +101,23 @@ final class HeartbeatHandler {
       return new HeartbeatOutcome.Reply(reply(registered.index(), whole, session, sameSession));
     }
     return withoutIndex(registry.snapshot().view(), session);
+  }
+
+  private void requireCheckableStart(Heartbeat heartbeat) {
+    boolean waitsToVote =
+        heartbeat.starts() != null
+            && heartbeat.vote() == null
+            && !registry.snapshot().groups().isEmpty();
+    if (waitsToVote && !election.canCheckStartOf(heartbeat.url())) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "No other machine of the cluster answers. " + Starts.WAITING_COPIES);
+    }
+  }
+
+  /** Forgets the views that workers have, because the registry may have been replaced. */
+  void startOver() {
+    views = new ViewChanges();
   }
 
   private HeartbeatOutcome withoutIndex(ClusterView view, String session) {
@@ -110,7 +135,8 @@ final class HeartbeatHandler {
             clock(null),
             null,
             null,
-            List.of()));
+            List.of(),
+            false));
   }
 
   private HeartbeatReply.Clock clock(Long median) {
@@ -118,7 +144,11 @@ final class HeartbeatHandler {
   }
 
   private HeartbeatReply reply(int index, Heartbeat whole, String session, boolean sameSession) {
-    Orders.Given given = orders.give(index, whole);
+    boolean isActing = election.isActing();
+    Orders.Given given =
+        isActing
+            ? orders.give(index, whole)
+            : new Orders.Given(registry.snapshot(), Optional.empty(), List.of());
     RegistrySnapshot now = given.snapshot();
     List<SlotRange> claims = whole.slots() == null ? List.of() : whole.slots().owned();
     Clocks clocks = directory.recentClocks();
@@ -133,11 +163,12 @@ final class HeartbeatHandler {
         given.group().map(led -> now.slots().revoked(led.id(), claims)).orElse(List.of()),
         given.orders(),
         directory.down(),
-        groupOrders(now, index, whole, clocks),
+        isActing ? groupOrders(now, index, whole, clocks) : List.of(),
         clock(clocks.median()),
         directory.keepDeleted() ? keepDeleted.toMillis() : null,
         directory.commonFormat().orElse(null),
-        fullGroups(now, whole));
+        fullGroups(now, whole),
+        !isActing);
   }
 
   private List<Integer> fullGroups(RegistrySnapshot now, Heartbeat heartbeat) {

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 
 /**
  * Streams server-sent events to clients. Closing ends all streams. Safe for use by many threads.
@@ -24,14 +25,17 @@ final class LiveFeeds implements Closeable {
   private static final int SILENT_SECONDS = 15;
 
   private final int most;
+  private final BooleanSupplier isCurrent;
   private final Semaphore free;
   private final Scheduler scheduler;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
   /**
    * @param most how many feeds may be open at a time
+   * @param isCurrent feeds end once this is false, so that clients connect to the acting master
    */
-  LiveFeeds(int most, Scheduler scheduler) {
+  LiveFeeds(int most, BooleanSupplier isCurrent, Scheduler scheduler) {
+    this.isCurrent = isCurrent;
     this.scheduler = scheduler;
     this.most = most;
     this.free = new Semaphore(most);
@@ -103,7 +107,7 @@ final class LiveFeeds implements Closeable {
       do {
         goesOn = source.writeTo(feed);
         feed.send();
-      } while (goesOn && !closesWithinASecond());
+      } while (goesOn && !closesWithinASecond() && isCurrent.getAsBoolean());
     } finally {
       free.release();
     }

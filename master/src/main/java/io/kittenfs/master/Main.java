@@ -9,10 +9,12 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -96,6 +98,16 @@ public final class Main implements Callable<Integer> {
               + " back. 0 deletes them at once. [KITTEN_KEEP_DELETED]")
   private Duration keepDeleted;
 
+  @Option(
+      names = "--join",
+      paramLabel = "URL",
+      split = ",",
+      showDefaultValue = CommandLine.Help.Visibility.NEVER,
+      description =
+          "Be a standby of the cluster that has a master at one of these URLs. If the list includes"
+              + " this master, and none of them knows a cluster, they found one. [KITTEN_JOIN]")
+  private List<String> join = List.of();
+
   /**
    * Runs until the process is stopped. The exit code is 2 for wrong flags, 1 when it cannot start.
    */
@@ -142,7 +154,10 @@ public final class Main implements Callable<Integer> {
         options.parse("--replace-after", replaceAfter.toSeconds() + "s", text -> longEnough()),
         replicas == null ? OptionalInt.empty() : OptionalInt.of(copies(replicas)),
         options.parse("--max-groups", String.valueOf(maxGroups), text -> atLeastOneGroup()),
-        keepDeleted);
+        keepDeleted,
+        new JoinSettings(
+            options.advertise(),
+            join.stream().map(url -> options.url("--join", url.strip())).toList()));
   }
 
   private int atLeastOneGroup() {

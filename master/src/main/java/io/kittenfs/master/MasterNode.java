@@ -4,15 +4,17 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tasks.Openable;
 import io.kittenfs.wire.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,6 +25,8 @@ final class MasterNode implements Closeable {
   /** The registry that was opened last. It is still read after the store was closed. */
   private volatile Registry lastKnown;
 
+  private volatile Election lastElection;
+
   /** A node whose store is closed. */
   MasterNode(MasterStore.Dependencies dependencies) {
     this.store =
@@ -30,6 +34,7 @@ final class MasterNode implements Closeable {
             () -> {
               MasterStore opened = MasterStore.open(dependencies);
               lastKnown = opened.registry();
+              lastElection = opened.election();
               return opened;
             },
             dependencies.scheduler());
@@ -77,9 +82,25 @@ final class MasterNode implements Closeable {
 
   /** Since when a worker is down; empty while it is not, or the store is closed. */
   Optional<Instant> downSince(int worker) {
-    return find(store -> store.directory().member(worker))
-        .flatMap(known -> known)
-        .flatMap(MemberFacts::downSince);
+    return find(store -> store.downSince(worker)).flatMap(since -> since);
+  }
+
+  /**
+   * The tokens. Refuses with UNAVAILABLE while they are unknown, because clients repeat no denied
+   * request.
+   */
+  List<AccessToken> tokens() {
+    if (!lastElection.knowsTokens()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "This machine is still joining its cluster. Try again, or use another one.");
+    }
+    return view().tokens();
+  }
+
+  /** Whether this master has the latest events and moves, so that its feeds may go on. */
+  boolean answersItself() {
+    return lastElection.role().answersItself();
   }
 
   /**

@@ -28,7 +28,8 @@ import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.WorkerProbe;
 import io.kittenfs.master.registry.Registry;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.master.standby.JoinSettings;
+import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.model.WireName;
@@ -36,6 +37,7 @@ import io.kittenfs.s3.S3Routes;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.wire.Traffic;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,8 +47,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** A running master: its parts wired together. Safe for use by many threads. */
@@ -86,6 +88,7 @@ public final class MasterServer implements Closeable {
    *     is one
    * @param maxGroups the most replicated groups that the master creates
    * @param keepDeleted how long deleted and replaced values can be brought back
+   * @param join how it finds the other masters
    */
   public record Settings(
       HttpSettings http,
@@ -99,7 +102,8 @@ public final class MasterServer implements Closeable {
       Duration replaceAfter,
       OptionalInt replicas,
       int maxGroups,
-      Duration keepDeleted) {
+      Duration keepDeleted,
+      JoinSettings join) {
     /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
     public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
 
@@ -123,7 +127,14 @@ public final class MasterServer implements Closeable {
           replaceAfter,
           replicas,
           maxGroups,
-          keepDeleted);
+          keepDeleted,
+          join);
+    }
+
+    /** The flags that should be the same on all masters of a cluster. */
+    String sharedFlags() {
+      return "--keep-deleted=%ds --replace-after=%ds --max-groups=%d --auto-rebalance=%b"
+          .formatted(keepDeleted.toSeconds(), replaceAfter.toSeconds(), maxGroups, autoRebalance);
     }
   }
 
@@ -155,10 +166,6 @@ public final class MasterServer implements Closeable {
     }
   }
 
-  private static void requestHeartbeat(NodeClient client, NodeAddress worker) {
-    Future<?> unused = client.requestHeartbeat(worker);
-  }
-
   private static MasterServer start(
       Settings settings,
       InstantSource clock,
@@ -184,6 +191,16 @@ public final class MasterServer implements Closeable {
                 scheduler));
     Executor calls = new ThreadShare(scheduler.threads("master-call"), MAX_CONCURRENT_CALLS);
     EventHistory history = new EventHistory(clock);
+    // Both are set later, too.
+    AtomicReference<Supplier<Traffic>> traffic = new AtomicReference<>(() -> Traffic.NONE);
+    AtomicReference<MasterProxy> ownProxy = new AtomicReference<>();
+    FigureHistory figures = new FigureHistory(clock, () -> traffic.get().get());
+    ConnectionFaults connections =
+        new ConnectionFaults(
+            worker -> client.askHealth(worker, HEALTH_DEADLINE),
+            () -> tls.endingSoon(clock.instant()),
+            scheduler::nanoTime,
+            settings.times().pause().multipliedBy(PAUSES_BETWEEN_CHECKS));
     MasterNode node =
         parts.register(
             new MasterNode(
@@ -194,18 +211,19 @@ public final class MasterServer implements Closeable {
                     clock,
                     machine::newUuid,
                     history,
-                    worker -> requestHeartbeat(client, worker),
-                    new ConnectionFaults(
-                        worker -> client.askHealth(worker, HEALTH_DEADLINE),
-                        () -> tls.endingSoon(clock.instant()),
-                        scheduler::nanoTime,
-                        settings.times().pause().multipliedBy(PAUSES_BETWEEN_CHECKS)),
+                    figures,
+                    settings.join().at(port.url()),
+                    client,
+                    () -> ownProxy.get().abortAll(),
+                    connections,
                     scheduler)));
     itself.set(node);
+    MasterProxy proxy = new MasterProxy(node, client.http());
+    ownProxy.set(proxy);
     Heartbeats heartbeats = new Heartbeats(node, new WorkerProbe(client));
     // Separate limits: feeds of events stay open, and must leave room for those of rebalances.
-    LiveFeeds ofEvents = new LiveFeeds(ThreadBudget.FEEDS / 2, scheduler);
-    LiveFeeds ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2, scheduler);
+    LiveFeeds ofEvents = new LiveFeeds(ThreadBudget.FEEDS / 2, node::answersItself, scheduler);
+    LiveFeeds ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2, node::answersItself, scheduler);
     String fsync = WireName.of(settings.fsync());
     boolean hasSecret = settings.http().secret().isPresent();
     node.open();
@@ -214,28 +232,34 @@ public final class MasterServer implements Closeable {
             port.serve(
                 tls,
                 node::self,
-                new AccessControl(settings.http().secret(), () -> node.view().tokens(), clock),
+                new AccessControl(settings.http().secret(), node::tokens, clock),
                 routes -> {
-                  FigureHistory figures = new FigureHistory(clock, routes.traffic());
+                  traffic.set(routes.traffic());
+                  Routes forwarded = routes.wrappedBy(proxy::toActing);
+                  routes.onMisdirected(
+                      exchange -> connections.misdirected(exchange, routes.control()));
                   ApiDescription.addTo(routes);
                   Console.addTo(routes);
-                  new AdminRoutes(node, figures, clock, engine.name(), fsync).addTo(routes);
-                  new WorkerListRoutes(node, heartbeats, figures, client).addTo(routes);
-                  new MembershipRoutes(node, client).addTo(routes);
-                  new GroupRoutes(node, client).addTo(routes);
-                  new RebalanceRoutes(node, client, ofRebalances).addTo(routes);
+                  new StandbyRoutes(node, figures).addTo(routes, forwarded);
+                  new AdminRoutes(node, proxy, figures, clock, engine.name(), fsync).addTo(routes);
+                  new WorkerListRoutes(node, heartbeats, figures, client)
+                      .addTo(forwarded, routes.wrappedBy(proxy::atOnce));
+                  new MembershipRoutes(node, client).addTo(forwarded);
+                  new GroupRoutes(node, client).addTo(forwarded);
+                  new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
                   new TokenRoutes(
                           node,
                           new NewTokens(new SecureRandom()),
                           clock,
                           new ViewPropagation(client, scheduler),
                           hasSecret)
-                      .addTo(routes);
-                  new EventRoutes(history, ofEvents).addTo(routes);
+                      .addTo(forwarded);
+                  new EventRoutes(history, ofEvents).addTo(forwarded);
                   addKeys(routes, node, client, local, clock, machine);
-                  new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(routes);
+                  new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(forwarded);
                 }));
     // Closed first, because the HTTP service waits for open feeds.
+    parts.register(proxy);
     parts.register(ofEvents);
     parts.register(ofRebalances);
     MasterServer server = new MasterServer(parts, node, http, port.url().toString());
@@ -263,7 +287,7 @@ public final class MasterServer implements Closeable {
         new ClusterClient(
             nodes,
             new MapCache(node::view),
-            List.of(),
+            List::of,
             local,
             new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),
             new Jitter(machine.random()));
@@ -278,8 +302,15 @@ public final class MasterServer implements Closeable {
   }
 
   /** Whether every key of the cluster can be read and written now, as far as it knows. */
-  public boolean isReady() throws IOException {
-    return node.use(store -> Readiness.problem(store.facts()).isEmpty());
+  public boolean isReady() {
+    return node.use(
+        store ->
+            store.election().role().answersItself() && Readiness.problem(store.facts()).isEmpty());
+  }
+
+  /** Whether it acts, and if not, what it does. */
+  public Role role() {
+    return node.use(MasterStore::election).role();
   }
 
   /** All its routes; see {@link Port.Service#routes}. */

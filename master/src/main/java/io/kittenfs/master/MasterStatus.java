@@ -1,13 +1,18 @@
 package io.kittenfs.master;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.MemberRecord;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.MemberState;
+import io.kittenfs.model.WireName;
+import io.kittenfs.wire.Masters;
 import io.kittenfs.wire.WorkerStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -21,6 +26,8 @@ import java.util.UUID;
  * @param workers how many workers are up, suspect and down
  * @param reserved the reserved indices
  * @param problems what is wrong in the cluster, the worst first
+ * @param masters the role of each master, or {@code down}, by URL; omitted for a single master
+ * @param takeover whether another master takes over when the acting one fails; likewise
  */
 record MasterStatus(
     String node,
@@ -30,16 +37,28 @@ record MasterStatus(
     Integer replicas,
     Map<String, Long> workers,
     List<Reservation> reserved,
-    List<ClusterProblems.Found> problems) {
+    List<ClusterProblems.Found> problems,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, String> masters,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean takeover) {
   static final MasterStatus CLOSED =
       new MasterStatus(
-          "master", "closed", null, null, null, null, null, ClusterProblems.CLOSED_MASTER_PROBLEMS);
+          "master",
+          "closed",
+          null,
+          null,
+          null,
+          null,
+          null,
+          ClusterProblems.CLOSED_MASTER_PROBLEMS,
+          null,
+          null);
 
   /** An index that is reserved for the worker at an address. */
   record Reservation(int index, String url) {}
 
   /** The status of an open store. */
-  static MasterStatus of(ClusterFacts facts, List<ClusterProblems.Found> problems) {
+  static MasterStatus of(
+      ClusterFacts facts, List<ClusterProblems.Found> problems, Election election) {
     RegistrySnapshot snapshot = facts.snapshot();
     return new MasterStatus(
         "master",
@@ -49,7 +68,23 @@ record MasterStatus(
         snapshot.view().copies(),
         count(facts.statuses()),
         snapshot.reservations().stream().map(MasterStatus::reservation).toList(),
-        problems);
+        problems,
+        snapshot.masters().map(masters -> roles(masters, election)).orElse(null),
+        snapshot
+            .masters()
+            .map(masters -> masters.group() != null && masters.urls().size() > 1)
+            .orElse(null));
+  }
+
+  private static Map<String, String> roles(Masters masters, Election election) {
+    Map<String, String> roles = new TreeMap<>();
+    masters.urls().forEach(url -> roles.put(url, "down"));
+    election
+        .peers()
+        .live()
+        .forEach(peer -> roles.put(peer.report().url(), WireName.of(peer.report().role())));
+    roles.put(election.self(), WireName.of(election.role().kind()));
+    return roles;
   }
 
   private static Map<String, Long> count(List<WorkerStatus> statuses) {

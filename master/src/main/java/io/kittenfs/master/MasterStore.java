@@ -1,5 +1,7 @@
 package io.kittenfs.master;
 
+import io.kittenfs.client.NodeClient;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Database;
@@ -9,6 +11,7 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.MemberDirectory;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.membership.Registrar;
 import io.kittenfs.master.membership.StatsPersister;
 import io.kittenfs.master.rebalance.MemberPlan;
@@ -20,21 +23,31 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.RegistryStateMachine;
 import io.kittenfs.master.registry.SavedFigures;
 import io.kittenfs.master.registry.SetReplicas;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.master.standby.MasterReport;
+import io.kittenfs.master.standby.RegistryGroup;
+import io.kittenfs.master.standby.Role;
+import io.kittenfs.master.standby.Seeds;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +72,12 @@ final class MasterStore implements Closeable {
   private final TaskQueue queue;
   private final Job steps;
   private final AdaptiveInterval interval;
+  private final Election election;
+  private final String flags;
+
+  /** Keeps a new session from looking like a clear in the events. */
+  private final Mutex observing;
+
   private final OptionalInt askedCopies;
   private boolean toldOfCopies;
 
@@ -71,8 +90,19 @@ final class MasterStore implements Closeable {
     this.interval = new AdaptiveInterval(times.pause());
     this.queue = new TaskQueue(parts.scheduler(), "master-steps");
     this.steps = queue.job(interval.active(), this::step);
+    this.observing = new Mutex(parts.scheduler());
+    this.flags = settings.sharedFlags();
+    RegistryGroup group = new RegistryGroup(parts.seeds(), parts.client().http());
     registry =
-        new Registry(database, log, parts.space(), () -> steps.wakeWithin(interval.active()));
+        new Registry(
+            database,
+            log,
+            parts.space(),
+            () -> steps.wakeWithin(interval.active()),
+            group,
+            parts.scheduler());
+    election =
+        new Election(parts.seeds(), registry, group, parts.client().http(), new Elected(parts));
     Map<Integer, SavedFigures> saved = registry.savedFigures();
     Liveness liveness = new Liveness(parts.clock(), saved);
     directory = new MemberDirectory(registry, liveness, parts.newUuid(), parts.scheduler());
@@ -96,6 +126,7 @@ final class MasterStore implements Closeable {
             registrar,
             orders,
             members,
+            election,
             new HeartbeatHandler.Settings(
                 settings.keepDeleted(), parts.clock(), parts.scheduler()::nanoTime));
     rebalancer =
@@ -108,13 +139,62 @@ final class MasterStore implements Closeable {
             new Rebalancer.Settings(
                 parts.clock(),
                 new RebalanceRules(settings.autoRebalance(), settings.maxGroups(), times),
-                parts.requestHeartbeat(),
+                parts::requestHeartbeat,
                 parts.newUuid(),
                 parts.scheduler()));
     askedCopies = settings.replicas();
     beginWithCopies();
     events = new ClusterEvents(overview(), parts.history());
     steps.start(interval.active());
+    election.start();
+  }
+
+  /** What the election needs of this store. */
+  private final class Elected implements Election.Master {
+    private final Dependencies parts;
+
+    Elected(Dependencies parts) {
+      this.parts = parts;
+    }
+
+    @Override
+    public ClusterFacts facts() {
+      return directory.facts();
+    }
+
+    @Override
+    public MasterReport.Details details() {
+      return new MasterReport.Details(
+          flags,
+          election.role().answersItself() ? directory.down() : Map.of(),
+          parts.figures().ownTraffic());
+    }
+
+    @Override
+    public void startOver() {
+      observing.run(
+          () -> {
+            heartbeats.startOver();
+            registrar.startOver();
+            events.startOver(overview());
+          });
+      parts.figures().startOver();
+      if (registry.snapshot().registryGroup().isEmpty()) {
+        // Without a group, workers may know later indices.
+        registrar.beginGrace();
+      }
+    }
+
+    @Override
+    public void entered(Role before, Role now) {
+      events.entered(election.self(), now);
+      if (!Objects.equals(before.target(), now.target())) {
+        parts.targetChanged().run();
+      }
+      if (now.answersItself()) {
+        registry.snapshot().workers().forEach(worker -> parts.requestHeartbeat(worker.address()));
+      }
+    }
   }
 
   /**
@@ -125,7 +205,7 @@ final class MasterStore implements Closeable {
    * @param clock the wall clock, which decides when a worker is down
    * @param newUuid creates the ids of clusters and replicated groups
    * @param history stores the events of the cluster
-   * @param requestHeartbeat asks a worker for a heartbeat now, without waiting
+   * @param targetChanged called when requests must be forwarded to another master, or to none
    * @param connections finds workers to which nobody can connect
    */
   record Dependencies(
@@ -135,9 +215,17 @@ final class MasterStore implements Closeable {
       InstantSource clock,
       Supplier<UUID> newUuid,
       EventHistory history,
-      Consumer<NodeAddress> requestHeartbeat,
+      FigureHistory figures,
+      Seeds seeds,
+      NodeClient client,
+      Runnable targetChanged,
       ConnectionFaults connections,
-      Scheduler scheduler) {}
+      Scheduler scheduler) {
+    /** Asks a worker for a heartbeat now, without waiting. */
+    void requestHeartbeat(NodeAddress worker) {
+      Future<?> unused = client.requestHeartbeat(worker);
+    }
+  }
 
   /**
    * Opens the store.
@@ -188,6 +276,21 @@ final class MasterStore implements Closeable {
     return rebalancer;
   }
 
+  Election election() {
+    return election;
+  }
+
+  /** Since when a worker is down, according to the master that gets its heartbeats. */
+  Optional<Instant> downSince(int worker) {
+    Role role = election.role();
+    return role.answersItself()
+        ? directory.member(worker).flatMap(MemberFacts::downSince)
+        : election
+            .peers()
+            .lastReport(role.target())
+            .map(report -> report.details().down().get(worker));
+  }
+
   ClusterEvents events() {
     return events;
   }
@@ -234,13 +337,20 @@ final class MasterStore implements Closeable {
 
   /** The current problems of the cluster, the worst first. */
   List<ClusterProblems.Found> problems() {
-    return ClusterProblems.of(directory.consistentFacts(), connections);
+    return problems(directory.consistentFacts());
+  }
+
+  private List<ClusterProblems.Found> problems(ClusterFacts now) {
+    return Stream.concat(
+            ClusterProblems.of(now, connections).stream(),
+            MasterProblems.of(election, now, flags).stream())
+        .toList();
   }
 
   /** A short status of the open store. */
   MasterStatus status() {
     ClusterFacts now = directory.consistentFacts();
-    return MasterStatus.of(now, ClusterProblems.of(now, connections));
+    return MasterStatus.of(now, problems(now), election);
   }
 
   private ClusterOverview overview() {
@@ -255,12 +365,33 @@ final class MasterStore implements Closeable {
   }
 
   private Duration step() {
-    saveFigures();
     warnOfCopies();
-    rebalancer.step();
-    events.observe(overview());
-    connections.poll(facts());
+    if (election.role().answersItself()) {
+      saveFigures();
+      rebalance();
+      observe();
+      connections.poll(facts());
+    }
     return interval.pause(registry.snapshot(), MasterStore::isBusy);
+  }
+
+  private void rebalance() {
+    try {
+      if (election.isActing()) {
+        rebalancer.step();
+      }
+    } catch (KittenException e) {
+      if (election.isActing()
+          && e.code() != ErrorCode.UNAVAILABLE
+          && e.code() != ErrorCode.OUTCOME_UNKNOWN) {
+        throw e;
+      }
+      LOGGER.info("A step is left to the next acting master: {}", e.getMessage());
+    }
+  }
+
+  private void observe() {
+    observing.run(() -> events.observe(overview()));
   }
 
   /**
@@ -271,14 +402,17 @@ final class MasterStore implements Closeable {
     try (database;
         log) {
       // A running step may use the log, which is closed next.
+      election.close();
       queue.close(CLOSE_TIMEOUT);
-      saveLastFigures();
+      if (election.role().answersItself()) {
+        saveLastFigures();
+      }
     }
   }
 
   private void saveLastFigures() {
     try {
-      events.observe(overview());
+      observe();
       persister.save(true);
     } catch (RuntimeException e) {
       LOGGER.warn("The workers' last figures could not be saved", e);

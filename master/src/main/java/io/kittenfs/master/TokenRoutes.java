@@ -11,6 +11,7 @@ import io.kittenfs.master.registry.CreateToken;
 import io.kittenfs.master.registry.DeleteToken;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.AccessToken;
 import java.io.IOException;
 import java.time.Instant;
@@ -111,12 +112,13 @@ final class TokenRoutes {
 
   /** Waits for the workers, because S3 clients do not repeat a request that was denied. */
   private void change(RegistryCommand<Void> command) {
+    MasterPeers standbys = node.use(MasterStore::election).peers();
     ClusterFacts now =
         node.use(
             store -> {
               store.registry().change(command);
               return store.facts();
             });
-    workers.await(now);
+    workers.await(now, standbys);
   }
 }

@@ -126,6 +126,7 @@ final class ViewChanges {
         table.build(),
         view.groups().stream().filter(group -> groups.test(group.id())).toList(),
         view.replicas(),
-        withTokens ? view.tokens() : List.of());
+        withTokens ? view.tokens() : List.of(),
+        view.masters());
   }
 }

@@ -3,19 +3,23 @@ package io.kittenfs.master;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.Member;
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Makes workers fetch the master's view at once, and waits until they have it. Thread-safe. */
+/**
+ * Makes workers and standbys fetch the master's view at once, and waits until they have it.
+ * Thread-safe.
+ */
 final class ViewPropagation {
-  private static final Logger LOGGER = LoggerFactory.getLogger(ViewPropagation.class);
-
-  /** Longer than a silent worker counts as up. */
+  /** Longer than a silent node counts as up. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** For a worker that is not known to be up, as after a takeover. */
+  private static final Duration PROBE_DEADLINE = Duration.ofSeconds(1);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -28,29 +32,38 @@ final class ViewPropagation {
   }
 
   /**
-   * Returns once all workers that are up have the view in these facts, or after the timeout. Others
+   * Returns once all nodes that answer have the view in these facts, or after the timeout. Others
    * get it with their next heartbeat.
    */
-  void await(ClusterFacts facts) {
+  void await(ClusterFacts facts, MasterPeers standbys) {
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
-    for (Member worker : facts.snapshot().workers()) {
+    RegistrySnapshot now = facts.snapshot();
+    standbys.askNow();
+    for (Member worker : now.workers()) {
       Future<?> unused = client.requestHeartbeat(worker.address());
     }
-    for (Member worker : facts.snapshot().workers()) {
-      while (facts.isUp(worker.index())
-          && mayCatchUp(worker, facts.snapshot().view().version(), end)) {
+    for (Member worker : now.workers()) {
+      while (!facts.isDown(worker.index()) && mayCatchUp(worker, facts, end)) {
         scheduler.sleepUninterruptibly(POLL_INTERVAL);
       }
+    }
+    while (scheduler.nanoTime() - end < 0
+        && standbys.live().stream().anyMatch(peer -> peer.report().decided() < now.decided())) {
+      standbys.askNow();
+      scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
   }
 
   /** Whether a worker answers in time, and with an older view. */
-  private boolean mayCatchUp(Member worker, long version, long end) {
+  private boolean mayCatchUp(Member worker, ClusterFacts facts, long end) {
     Duration left = Duration.ofNanos(end - scheduler.nanoTime());
     try {
-      return left.toMillis() > 0 && client.map(worker.address(), left).version() < version;
+      return left.toMillis() > 0
+          && client
+                  .map(worker.address(), facts.isUp(worker.index()) ? left : PROBE_DEADLINE)
+                  .version()
+              < facts.snapshot().view().version();
     } catch (KittenException e) {
-      LOGGER.debug("Worker {} gets the view with a later heartbeat", worker.index(), e);
       return false;
     }
   }

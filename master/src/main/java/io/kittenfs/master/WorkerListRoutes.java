@@ -51,16 +51,21 @@ final class WorkerListRoutes {
     this.client = client;
   }
 
-  void addTo(Routes routes) {
-    routes.post("/heartbeat", this::heartbeat);
+  /**
+   * @param atOnce for the routes that workers need while no master acts
+   */
+  void addTo(Routes routes, Routes atOnce) {
+    atOnce.post("/heartbeat", this::heartbeat);
+    atOnce
+        .openTo(Access.READERS)
+        .get(
+            "/map",
+            exchange ->
+                node.answer(exchange, store -> ClusterMap.of(store.registry().snapshot().view())));
     routes.changingGetOrBody("/add_worker", this::addWorker, "url");
     routes
         .openTo(Access.READERS)
         .get("/workers", exchange -> node.answer(exchange, store -> store.facts().statuses()))
-        .get(
-            "/map",
-            exchange ->
-                node.answer(exchange, store -> ClusterMap.of(store.registry().snapshot().view())))
         .get(
             "/workers/{index}",
             exchange -> {

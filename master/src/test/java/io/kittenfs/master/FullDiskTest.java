@@ -7,6 +7,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import java.io.IOException;
 import java.net.URI;
@@ -41,7 +42,8 @@ class FullDiskTest {
             MasterServer.Settings.REPLACE_AFTER,
             OptionalInt.empty(),
             MasterServer.Settings.MAX_GROUPS,
-            MasterServer.Settings.KEEP_DELETED),
+            MasterServer.Settings.KEEP_DELETED,
+            JoinSettings.NONE),
         InstantSource.system());
   }
 

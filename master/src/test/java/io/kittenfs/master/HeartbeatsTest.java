@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
@@ -12,19 +13,26 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.ProcessProbe;
+import io.kittenfs.master.standby.JoinSettings;
+import io.kittenfs.master.standby.Seeds;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Traffic;
 import io.kittenfs.wire.UsageStats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -40,6 +48,12 @@ class HeartbeatsTest {
 
   @TempDir Path data;
   private final FakeClock clock = new FakeClock();
+  private final NodeClient client =
+      new NodeClient(
+          Optional::empty,
+          Optional.empty(),
+          new SystemMachine().connect(new NodeTls(TlsFiles.NONE)),
+          new SystemScheduler());
   private MasterNode node;
 
   @BeforeEach
@@ -63,13 +77,17 @@ class HeartbeatsTest {
                     MasterServer.Settings.REPLACE_AFTER,
                     OptionalInt.empty(),
                     MasterServer.Settings.MAX_GROUPS,
-                    MasterServer.Settings.KEEP_DELETED),
+                    MasterServer.Settings.KEEP_DELETED,
+                    JoinSettings.NONE),
                 Engine.choose(TestEngine.choice(), data.resolve("native")),
                 new SpaceGuard(() -> Long.MAX_VALUE, 0),
                 clock,
                 UUID::randomUUID,
                 new EventHistory(clock),
-                worker -> {},
+                new FigureHistory(clock, () -> Traffic.NONE),
+                new Seeds("http://127.0.0.1:1", List.of()),
+                client,
+                () -> {},
                 new ConnectionFaults(
                     worker -> CompletableFuture.completedFuture(null),
                     Optional::empty,
@@ -82,6 +100,7 @@ class HeartbeatsTest {
   @AfterEach
   void close() throws IOException {
     node.close();
+    client.close();
   }
 
   private static Heartbeat heartbeat(String process, long incarnation) {

@@ -8,6 +8,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import java.io.IOException;
 import java.net.URI;
@@ -131,7 +132,8 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
               replaceAfter,
               replicas,
               MasterServer.Settings.MAX_GROUPS,
-              MasterServer.Settings.KEEP_DELETED),
+              MasterServer.Settings.KEEP_DELETED,
+              JoinSettings.NONE),
           clock);
     } catch (IOException e) {
       throw new AssertionError("the master does not start", e);

@@ -8,6 +8,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.standby.JoinSettings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -43,7 +44,8 @@ class MasterOptionsTest {
                 MasterServer.Settings.REPLACE_AFTER,
                 OptionalInt.empty(),
                 MasterServer.Settings.MAX_GROUPS,
-                MasterServer.Settings.KEEP_DELETED));
+                MasterServer.Settings.KEEP_DELETED,
+                JoinSettings.NONE));
   }
 
   @Test
@@ -80,7 +82,8 @@ class MasterOptionsTest {
                 Duration.ofSeconds(45),
                 OptionalInt.of(3),
                 2,
-                MasterServer.Settings.KEEP_DELETED));
+                MasterServer.Settings.KEEP_DELETED,
+                JoinSettings.NONE));
   }
 
   @Test

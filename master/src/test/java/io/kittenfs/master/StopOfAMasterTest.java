@@ -6,6 +6,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ class StopOfAMasterTest {
             MasterServer.Settings.REPLACE_AFTER,
             OptionalInt.empty(),
             MasterServer.Settings.MAX_GROUPS,
-            MasterServer.Settings.KEEP_DELETED),
+            MasterServer.Settings.KEEP_DELETED,
+            JoinSettings.NONE),
         InstantSource.system());
   }
 

@@ -48,7 +48,8 @@ class ViewChangesTest {
                   null,
                   null,
                   null,
-                  List.of())
+                  List.of(),
+                  false)
               .viewAfter(view);
       heard = Optional.of(new Heartbeat.AcknowledgedView("s", view.version()));
     }
@@ -118,7 +119,8 @@ class ViewChangesTest {
         slots,
         List.copyOf(groups.values()),
         null,
-        tokens);
+        tokens,
+        null);
   }
 
   private static Member member(int index, int choice) {

@@ -47,7 +47,9 @@ final class AdvertisedUrl {
     }
     InetAddress address = InetAddress.getByName(settings.http().host());
     InetAddress reachable =
-        address.isAnyLocalAddress() ? HostAddress.find(settings.master()) : address;
+        address.isAnyLocalAddress()
+            ? HostAddress.find(settings.masters().stream().findFirst())
+            : address;
     return new NodeUrl(settings.http().scheme(), InetAddresses.toAddrString(reachable), port);
   }
 }

@@ -43,6 +43,7 @@ import io.kittenfs.worker.groups.storage.VotingNodes;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
 import io.kittenfs.worker.moves.SlotMover;
+import io.kittenfs.worker.registration.MasterChoice;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.registration.WorkerReport;
 import io.kittenfs.worker.values.StoreAccess;
@@ -66,6 +67,7 @@ final class ClusterParts implements Closeable {
 
   private final WorkerIdentity identity;
   private final InstantSource clock;
+  private final Optional<MasterChoice> masters;
   private final MapCache maps;
   private final Replicas replicas;
   private final ReplicaManager keeper;
@@ -109,6 +111,10 @@ final class ClusterParts implements Closeable {
     LongSupplier usableBytes = () -> machine.usableBytes().applyAsLong(stores.data());
     this.identity = identity;
     this.tls = tls;
+    this.masters =
+        Optional.of(settings.masters())
+            .filter(urls -> !urls.isEmpty())
+            .map(urls -> new MasterChoice(urls, identity, nodes));
     this.zone = settings.zone();
     this.scheduler = stores.scheduler();
     this.clock = stores.clock();
@@ -156,7 +162,7 @@ final class ClusterParts implements Closeable {
         new ClusterClient(
             nodes,
             maps,
-            settings.master().stream().map(NodeAddress::ofMaster).toList(),
+            () -> masters.stream().map(MasterChoice::current).map(NodeAddress::ofMaster).toList(),
             local,
             new UnreachableWorkers(
                 clock,
@@ -222,7 +228,12 @@ final class ClusterParts implements Closeable {
     return replicas;
   }
 
-  /** Opens and closes them. */
+  /** Chooses its master; empty without one. */
+  Optional<MasterChoice> masters() {
+    return masters;
+  }
+
+  /** Opens and closes its stores of cluster keys. */
   ReplicaManager keeper() {
     return keeper;
   }

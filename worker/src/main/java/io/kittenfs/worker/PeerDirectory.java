@@ -13,6 +13,7 @@ import io.kittenfs.wire.WorkerStatus;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -24,9 +25,9 @@ final class PeerDirectory {
 
   private final WorkerIdentity identity;
   private final NodeClient client;
-  private final Optional<NodeUrl> master;
+  private final Supplier<Optional<NodeUrl>> master;
 
-  PeerDirectory(WorkerIdentity identity, NodeClient client, Optional<NodeUrl> master) {
+  PeerDirectory(WorkerIdentity identity, NodeClient client, Supplier<Optional<NodeUrl>> master) {
     this.identity = identity;
     this.client = client;
     this.master = master;
@@ -54,6 +55,7 @@ final class PeerDirectory {
   private Optional<NodeAddress> askMaster(int index) {
     try {
       return master
+          .get()
           .map(url -> client.worker(NodeAddress.ofMaster(url), index, DEADLINE))
           .map(WorkerStatus::address);
     } catch (KittenException e) {

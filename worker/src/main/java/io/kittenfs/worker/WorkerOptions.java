@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -28,11 +30,13 @@ final class WorkerOptions {
 
   @Option(
       names = "--master",
+      showDefaultValue = CommandLine.Help.Visibility.NEVER,
+      split = ",",
       paramLabel = "URL",
       description =
           "The master to register with, such as http://127.0.0.1:3000 or localhost:3000."
-              + " [KITTEN_MASTER]")
-  private String master;
+              + " Separate several with commas. [KITTEN_MASTER]")
+  private List<String> masters = List.of();
 
   @Option(
       names = "--data-pool",
@@ -155,7 +159,7 @@ final class WorkerOptions {
     return new WorkerSettings(
         node.http(advertise.map(NodeUrl::host)),
         dataPlace(),
-        Optional.ofNullable(master).map(url -> node.url("--master", url)),
+        masters.stream().map(url -> node.url("--master", url.strip())).toList(),
         advertise,
         node.engine(),
         node.fsync(),

@@ -53,7 +53,7 @@ final class WorkerRoutes {
   /** Adds the routes. */
   void addTo(Routes routes, BodyRules bodies) {
     CloneRoutes clones =
-        new CloneRoutes(own, new PeerDirectory(identity, client, facts.master()), client);
+        new CloneRoutes(own, new PeerDirectory(identity, client, facts::master), client);
     ValueRoutes values = new ValueRoutes(own, bodies);
     routes
         .delete("/clear", this::clear)

@@ -165,11 +165,11 @@ public final class WorkerServer implements Closeable {
     Registration.Pace pace =
         Registration.Pace.every(settings.heartbeat(), new Jitter(machine.base().random()));
     registration.set(
-        settings
-            .master()
+        cluster
+            .masters()
             .map(
-                master ->
-                    new Registration(identity, client, master, hooks, pace, clock, scheduler)));
+                masters ->
+                    new Registration(identity, client, masters, hooks, pace, clock, scheduler)));
     WorkerFacts facts = new WorkerFacts(identity, url, registration.get(), stores, clock.instant());
     Port.Service http =
         parts.register(

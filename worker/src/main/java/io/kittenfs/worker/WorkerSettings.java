@@ -6,6 +6,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.worker.values.BodyRules;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param http where it listens
  * @param data the directory for all its data
- * @param master the URL of its master, if it has one
+ * @param masters the URLs of the masters that it asks first; empty without a cluster
  * @param advertise the URL under which other nodes reach it; determined automatically when empty
  * @param engine the implementation of LevelDB
  * @param fsync when writes reach the disk
@@ -33,7 +34,7 @@ import java.util.Optional;
 public record WorkerSettings(
     HttpSettings http,
     DataDirectory data,
-    Optional<NodeUrl> master,
+    List<NodeUrl> masters,
     Optional<NodeUrl> advertise,
     EngineChoice engine,
     Fsync fsync,

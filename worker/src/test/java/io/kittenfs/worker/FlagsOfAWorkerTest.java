@@ -40,7 +40,7 @@ class FlagsOfAWorkerTest {
     assertThat(settings.http().port()).isEqualTo(3001);
     assertThat(settings.http().allowedHosts()).isEmpty();
     assertThat(settings.data()).isEqualTo(new DataDirectory.OneDirectory(Path.of("worker-data")));
-    assertThat(settings.master()).isEmpty();
+    assertThat(settings.masters()).isEmpty();
     assertThat(settings.advertise()).isEmpty();
     assertThat(settings.engine()).isEqualTo(EngineChoice.AUTO);
     assertThat(settings.fsync()).isEqualTo(Fsync.ALWAYS);
@@ -49,7 +49,7 @@ class FlagsOfAWorkerTest {
   }
 
   private static void assertAllSet(WorkerSettings settings) {
-    assertThat(settings.master()).contains(new NodeUrl("127.0.0.1", 3000));
+    assertThat(settings.masters()).contains(new NodeUrl("127.0.0.1", 3000));
     assertThat(settings.advertise()).contains(new NodeUrl("worker_1", 3005));
     assertThat(settings.http().allowedHosts()).containsExactly("worker_1");
     assertThat(settings.http().port()).isEqualTo(4000);
@@ -103,10 +103,10 @@ class FlagsOfAWorkerTest {
   @Test
   void urlsMayLeaveOutTheScheme() {
     WorkerSettings flags = parse(Map.of(), "--master=localhost:3000", "--advertise=worker_1:3005");
-    assertThat(flags.master()).contains(new NodeUrl("localhost", 3000));
+    assertThat(flags.masters()).contains(new NodeUrl("localhost", 3000));
     assertThat(flags.advertise()).contains(new NodeUrl("worker_1", 3005));
     WorkerSettings environment = parse(Map.of("KITTEN_MASTER", "localhost:3000"));
-    assertThat(environment.master()).contains(new NodeUrl("localhost", 3000));
+    assertThat(environment.masters()).contains(new NodeUrl("localhost", 3000));
   }
 
   @Test

@@ -127,7 +127,8 @@ final class SmallMaster implements AutoCloseable {
             slots,
             List.of(),
             null,
-            tokens);
+            tokens,
+            null);
     answer(
         exchange,
         new HeartbeatReply(
@@ -143,7 +144,8 @@ final class SmallMaster implements AutoCloseable {
             null,
             Duration.ofDays(1).toMillis(),
             null,
-            List.of()));
+            List.of(),
+            false));
   }
 
   private synchronized void worker(Exchange exchange) throws IOException {

@@ -91,7 +91,7 @@ final class TestWorker implements AutoCloseable {
     return new WorkerSettings(
         LoopbackSettings.anyPort().withSecret(secret),
         new DataDirectory.OneDirectory(directory),
-        master,
+        master.stream().toList(),
         Optional.empty(),
         TestEngine.choice(),
         Fsync.OFF,

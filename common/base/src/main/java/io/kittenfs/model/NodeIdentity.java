@@ -19,9 +19,10 @@ public record NodeIdentity(Optional<UUID> cluster, Optional<UUID> worker) {
 
   /** The remedy when a worker contacts the master of another cluster. */
   public static final String HOW_TO_JOIN =
-      "Start the worker with its own master, or on an empty data directory to join here. If this"
+      "Keep the worker's data, which may be a needed copy, and start it with its own master. If this"
           + " master lost its disk and other workers came first, DELETE /clear on it while only the"
-          + " workers of the right cluster run.";
+          + " workers of the right cluster run. Only a worker with an empty data directory joins"
+          + " another cluster.";
 
   /** A master of this cluster, or of none yet. */
   public static NodeIdentity ofMaster(Optional<UUID> cluster) {

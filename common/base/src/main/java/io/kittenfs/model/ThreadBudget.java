@@ -33,6 +33,9 @@ public final class ThreadBudget {
   /** Threads that stream events or the state of the rebalance. On a master only. */
   public static final int FEEDS = 32;
 
+  /** Threads that wait for the acting master. On a master only. */
+  public static final int ACTING_MASTER = 64;
+
   /** Threads that read a page of a list for another node, which waits for it. */
   public static final int PAGES = 32;
 

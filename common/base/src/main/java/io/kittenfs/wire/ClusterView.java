@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *     for one copy, the default
  * @param tokens the tokens with which people and programs identify themselves, tombstones included.
  *     Not written when there is none, which is the format of nodes that do not know tokens
+ * @param masters null, and not written, in a cluster that always had a single master
  */
 public record ClusterView(
     UUID cluster,
@@ -38,7 +39,8 @@ public record ClusterView(
     SlotTable slots,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Group> groups,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer replicas,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AccessToken> tokens) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AccessToken> tokens,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Masters masters) {
   /** The view of a node that knows nothing. */
   public static final ClusterView EMPTY = new ClusterView(null, 0, 0, List.of());
 
@@ -86,7 +88,7 @@ public record ClusterView(
       SlotTable slots,
       List<Group> groups,
       Integer replicas) {
-    this(cluster, version, nextIndex, members, slots, groups, replicas, List.of());
+    this(cluster, version, nextIndex, members, slots, groups, replicas, List.of(), null);
   }
 
   /** A view of a cluster of solo groups. */
@@ -115,7 +117,8 @@ public record ClusterView(
         slots.with(changes.slots),
         replaced(groups, changes.groups, Group::id),
         changes.replicas,
-        changes.tokens.isEmpty() ? tokens : changes.tokens);
+        changes.tokens.isEmpty() ? tokens : changes.tokens,
+        changes.masters);
   }
 
   /** One element for each id, by rising id; later ones replace earlier ones. */

@@ -1,6 +1,8 @@
 package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotRange;
 import java.time.Instant;
@@ -35,6 +37,8 @@ import java.util.Map;
  *     until all have reported. A worker keeps the last one that it received
  * @param fullGroups the worker's replicated groups in which no majority has room; not written when
  *     there are none
+ * @param interim whether no master acts, so that the reply has no orders and confirms no claims;
+ *     not written if false
  */
 public record HeartbeatReply(
     Integer index,
@@ -49,7 +53,9 @@ public record HeartbeatReply(
     @JsonInclude(JsonInclude.Include.NON_NULL) Clock clock,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> fullGroups) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> fullGroups,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean interim) {
   /**
    * The maximum number of orders in a reply: what a new cluster of two workers moves when the
    * second one joins.

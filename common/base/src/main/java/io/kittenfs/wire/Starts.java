@@ -13,6 +13,12 @@ import java.util.stream.Stream;
  *     reply that was lost
  */
 public record Starts(long accepted, List<String> later) {
+  /** Why a worker that has started takes no part in its groups, and the remedies. */
+  public static final String WAITING_COPIES =
+      "The copies of a worker stay closed until a master has checked that its directory is not"
+          + " from a backup. Start a master or another machine; or, if the directory is not from a"
+          + " backup, restart with KITTEN_START_WITHOUT_MASTER=true.";
+
   private static final int MAX_LATER = 100;
 
   /** Copies the list. */

@@ -31,7 +31,7 @@ class TokensInAViewTest {
   }
 
   private static ClusterView view(List<AccessToken> tokens) {
-    return new ClusterView(ONE, 5, 0, List.of(), SlotTable.EMPTY, List.of(), null, tokens);
+    return new ClusterView(ONE, 5, 0, List.of(), SlotTable.EMPTY, List.of(), null, tokens, null);
   }
 
   private void isWrittenAs(String text, ClusterView view) throws IOException {

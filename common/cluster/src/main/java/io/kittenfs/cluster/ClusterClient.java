@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.Content;
 
@@ -49,7 +50,7 @@ public final class ClusterClient {
   public ClusterClient(
       NodeClient client,
       MapCache maps,
-      List<NodeAddress> others,
+      Supplier<List<NodeAddress>> others,
       LocalWorkers<?> local,
       UnreachableWorkers down,
       Jitter jitter) {
@@ -59,7 +60,7 @@ public final class ClusterClient {
   ClusterClient(
       NodeClient client,
       MapCache maps,
-      List<NodeAddress> others,
+      Supplier<List<NodeAddress>> others,
       LocalWorkers<?> local,
       UnreachableWorkers down,
       Jitter jitter,

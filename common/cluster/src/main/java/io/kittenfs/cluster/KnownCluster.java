@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * What a node knows of its cluster when it sends requests about keys, and how it learns more. It
@@ -24,7 +25,7 @@ final class KnownCluster {
 
   private final MapCache maps;
   private final NodeClient client;
-  private final List<NodeAddress> others;
+  private final Supplier<List<NodeAddress>> others;
   private final LocalWorkers<?> local;
   private final UnreachableWorkers down;
   private final Lock lock = new ReentrantLock();
@@ -38,7 +39,7 @@ final class KnownCluster {
   KnownCluster(
       MapCache maps,
       NodeClient client,
-      List<NodeAddress> others,
+      Supplier<List<NodeAddress>> others,
       LocalWorkers<?> local,
       UnreachableWorkers down,
       Jitter jitter) {
@@ -49,7 +50,7 @@ final class KnownCluster {
     this.local = local;
     this.maps = maps;
     this.client = client;
-    this.others = List.copyOf(others);
+    this.others = others;
   }
 
   MapCache maps() {
@@ -123,9 +124,10 @@ final class KnownCluster {
               }
             });
     jitter.shuffle(nodes);
-    nodes.addAll(0, others);
+    List<NodeAddress> first = others.get();
+    nodes.addAll(0, first);
     for (NodeAddress node :
-        nodes.subList(0, Math.min(nodes.size(), others.size() + MAX_NODES_ASKED))) {
+        nodes.subList(0, Math.min(nodes.size(), first.size() + MAX_NODES_ASKED))) {
       if (hasNews(node)) {
         return;
       }

@@ -71,7 +71,7 @@ abstract class ClusterClientFixture {
 
   private ClusterClient client(LocalWorkers<?> local, Duration timeout) {
     return new ClusterClient(
-        nodes, maps, List.of(), local, down, new Jitter(new Random(1)), timeout);
+        nodes, maps, List::of, local, down, new Jitter(new Random(1)), timeout);
   }
 
   @AfterEach

@@ -144,6 +144,14 @@ public final class NodeClient implements Closeable {
   }
 
   /**
+   * Whether a master acts, or forwards requests to one that does: {@code GET /local/acting}.
+   * Failures complete the future.
+   */
+  public CompletableFuture<Boolean> hasActingMaster(NodeAddress master, Duration deadline) {
+    return http.ask(get(master, RequestTarget.of("/local/acting")), deadline, Boolean.class);
+  }
+
+  /**
    * One member that a master knows: {@code GET /workers/{index}}; refused with 404 when unknown.
    */
   public WorkerStatus worker(NodeAddress master, int index, Duration deadline) {

@@ -122,10 +122,12 @@ public final class NodeHttp implements Closeable {
   }
 
   /**
+   * The same for a request that another thread may abort.
+   *
    * @param begun receives the request once it can be aborted: one that is aborted before it begins
    *     may never end
    */
-  private NodeStream exchange(Request request, Timeouts timeouts, Consumer<Request> begun)
+  public NodeStream exchange(Request request, Timeouts timeouts, Consumer<Request> begun)
       throws IOException {
     AwaitedResponse response = new AwaitedResponse();
     try {

@@ -60,6 +60,12 @@ public final class Bulkhead {
         "Too many requests to workers at once. Retry, or ask the worker itself.");
   }
 
+  /** For requests that a standby sends to the acting master. */
+  public static Bulkhead forActingMaster() {
+    return new Bulkhead(
+        ThreadBudget.ACTING_MASTER, "Too many requests wait for the acting master. Retry.");
+  }
+
   /** For forms whose sender is not known yet, because their signature is in the body. */
   public static Bulkhead forUnknownSenders() {
     return new Bulkhead(ThreadBudget.UNKNOWN_SENDERS, "Too many forms at once. Retry.");

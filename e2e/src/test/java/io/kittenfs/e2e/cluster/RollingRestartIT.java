@@ -64,7 +64,7 @@ class RollingRestartIT {
     return new ClusterClient(
         nodes,
         new MapCache(),
-        List.of(NodeAddress.ofMaster(NodeUrl.parse(master.url("")))),
+        () -> List.of(NodeAddress.ofMaster(NodeUrl.parse(master.url("")))),
         new LocalWorkers<>(),
         new UnreachableWorkers(
             InstantSource.system(), worker -> Optional.empty(), ClusterClient.TIMEOUT),

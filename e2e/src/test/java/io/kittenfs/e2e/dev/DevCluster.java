@@ -16,6 +16,7 @@ import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.worker.WorkerInProcess;
@@ -298,7 +299,8 @@ public final class DevCluster implements AutoCloseable {
             replaceAfter,
             replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
             MasterServer.Settings.MAX_GROUPS,
-            KEEP_DELETED);
+            KEEP_DELETED,
+            JoinSettings.NONE);
     return new DevNode(
         port,
         mustStop ->

@@ -73,7 +73,7 @@ public final class OneProcess implements Closeable {
     return new ClusterClient(
         connections,
         maps,
-        List.of(),
+        List::of,
         workers,
         new UnreachableWorkers(
             InstantSource.system(), index -> Optional.empty(), ClusterClient.TIMEOUT),

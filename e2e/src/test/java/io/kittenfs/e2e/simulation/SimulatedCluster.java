@@ -10,6 +10,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.raft.FakeLibrary;
 import io.kittenfs.worker.WorkerOnMachine;
 import java.io.Closeable;
@@ -88,7 +89,8 @@ final class SimulatedCluster {
             REPLACE_AFTER,
             OptionalInt.of(copies),
             MasterServer.Settings.MAX_GROUPS,
-            MasterServer.Settings.KEEP_DELETED),
+            MasterServer.Settings.KEEP_DELETED,
+            JoinSettings.NONE),
         host.clock(),
         machine,
         new LocalWorkers<>());

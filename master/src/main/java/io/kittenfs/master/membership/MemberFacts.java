@@ -105,6 +105,11 @@ public record MemberFacts(
         : state != MemberState.DOWN && reportOf(group).filter(GroupReport::leads).isPresent();
   }
 
+  /** Whether it has sent no heartbeat to this master. */
+  public boolean hasNeverReported() {
+    return last == null;
+  }
+
   /** Its index. */
   public int index() {
     return member.index();
@@ -184,7 +189,7 @@ public record MemberFacts(
   }
 
   /** The newest format that it reads; 0 before its first heartbeat to this master. */
-  int format() {
+  public int format() {
     return last == null ? 0 : reported(Heartbeat::format).orElse(1);
   }
 

@@ -151,11 +151,25 @@ public final class Registrar {
     directory.atOnce(
         () -> {
           registry.change(new Clear());
-          directory.reset();
-          persister.reset();
-          graceEnd = clock.instant().plus(graceTime);
+          startOver();
+          beginGrace();
           return null;
         });
+  }
+
+  /** Forgets all heartbeats, so that workers report everything again and have time for it. */
+  public void startOver() {
+    directory.atOnce(
+        () -> {
+          directory.reset();
+          persister.reset();
+          return null;
+        });
+  }
+
+  /** Assigns no new index until existing workers have had time to report. */
+  public void beginGrace() {
+    graceEnd = clock.instant().plus(graceTime);
   }
 
   /** How long ago the last new worker joined; empty during the grace period. */

@@ -70,6 +70,13 @@ public record Register(
     return after;
   }
 
+  /** Only giving an index is a decision. */
+  @Override
+  public boolean isDecision(RegistrySnapshot now) {
+    MemberRecord known = ViewAdoption.adopt(now, heartbeat.view()).memberOf(heartbeat.uuid());
+    return known == null || (heartbeat.index() != null && heartbeat.index() != known.index());
+  }
+
   private boolean isAnotherProcess(MemberRecord known) {
     return known.process() != null && !known.process().equals(heartbeat.process());
   }
@@ -196,6 +203,6 @@ public record Register(
             + known.url()
             + ". This one is an old process, or uses a copy or a backup of the directory, and must"
             + " stop. If the other is lost for good, DELETE /clear on the master and start"
-            + " this one again.");
+            + " this one again. With three copies, an empty directory gets the data from the others.");
   }
 }

@@ -5,10 +5,15 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.log.CommandLog;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.Masters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The master's store. Changes are commands in a log; the state is read as a {@link
@@ -26,6 +31,12 @@ public final class Registry {
   private final SpaceGuard space;
   private final RegistryRows format;
   private final Runnable changed;
+  private final Decisions decisions;
+  private final Mutex changing;
+
+  /** The result of the last decision of this process. Guarded by {@link #changing}. */
+  private RegistrySnapshot lastDecided;
+
   private Map<byte[], byte[]> rows;
   private volatile RegistrySnapshot snapshot;
 
@@ -35,7 +46,15 @@ public final class Registry {
    * @param space refuses changes while the disk is nearly full
    * @param changed called after each change, on the thread that made it; must return at once
    */
-  public Registry(Database database, CommandLog log, SpaceGuard space, Runnable changed) {
+  public Registry(
+      Database database,
+      CommandLog log,
+      SpaceGuard space,
+      Runnable changed,
+      SharedRegistry shared,
+      Scheduler scheduler) {
+    this.decisions = new Decisions(shared);
+    this.changing = new Mutex(scheduler);
     this.database = database;
     this.log = log;
     this.space = space;
@@ -49,10 +68,8 @@ public final class Registry {
     return Database.open(directory, engine, RegistryRows.residentFamilies());
   }
 
-  /**
-   * The database returns the same rows until one changes, so concurrent changes share a reading.
-   */
-  private synchronized void read() {
+  /** The database returns the same rows until one changes. */
+  private void read() {
     Map<byte[], byte[]> now = database.residentRows();
     if (now != rows) {
       rows = now;
@@ -86,10 +103,85 @@ public final class Registry {
     if (command.needsSpace()) {
       space.check(0);
     }
+    return changing.call(
+        () -> {
+          if (snapshot.masters().isEmpty() || !command.isDecision(snapshot)) {
+            return apply(command);
+          }
+          RegistryCommand.Applied<R> decided = decisions.decide(snapshot, command);
+          install(decided.state());
+          return decided.answer();
+        });
+  }
+
+  private <R> R apply(RegistryCommand<R> command) {
     R answer = log.submitAndWait(command);
     read();
     changed.run();
     return answer;
+  }
+
+  private void install(RegistrySnapshot next) {
+    if (next != snapshot) {
+      apply(new Replace(next));
+      lastDecided = snapshot;
+    }
+  }
+
+  /** Whether the disk takes changes now. */
+  public boolean isWritable() {
+    return log.role().leads() && !space.isFull();
+  }
+
+  /** Whether it is small enough for a group to keep it. */
+  public boolean fitsInGroup() {
+    return Decisions.fitsInGroup(snapshot);
+  }
+
+  /** Calls a function of the registry, which nobody else changes meanwhile. */
+  public <R> R exclusively(Function<RegistrySnapshot, R> steps) {
+    return changing.call(() -> steps.apply(snapshot));
+  }
+
+  /** The same for steps without a result. */
+  public void runExclusively(Consumer<RegistrySnapshot> steps) {
+    changing.run(() -> steps.accept(snapshot));
+  }
+
+  /**
+   * Saves these masters as a decision, with what heartbeats have changed, unless nothing is new.
+   */
+  public void saveWith(Masters masters) {
+    changing.run(
+        () -> {
+          RegistrySnapshot next = snapshot.with(masters);
+          if (next != (snapshot.registryGroup().isPresent() ? lastDecided : snapshot)) {
+            install(decisions.save(snapshot, snapshot.decided(), next));
+          }
+        });
+  }
+
+  /** Makes a master the acting one, if the group has the expected version of the registry. */
+  public void takeOver(String master, long expected) {
+    changing.run(
+        () ->
+            install(
+                decisions.save(
+                    snapshot,
+                    expected,
+                    snapshot.with(snapshot.masters().orElseThrow().withActing(master)))));
+  }
+
+  /**
+   * Changes the masters without asking any group. Other masters follow as soon as they learn of it.
+   */
+  public void impose(Masters masters) {
+    changing.run(() -> install(Decisions.impose(snapshot, masters)));
+  }
+
+  /** Replaces the registry with that of another master. */
+  public void copy(RegistrySnapshot other) {
+    changing.run(() -> install(other));
   }
 
   /** Saves figures, also while the disk is nearly full; no snapshot shows them. */

@@ -26,4 +26,12 @@ public interface RegistryCommand<R> extends Command<R> {
   default boolean needsSpace() {
     return true;
   }
+
+  /**
+   * Whether only the acting master may apply it. Otherwise any master can learn it again from
+   * workers.
+   */
+  default boolean isDecision(RegistrySnapshot now) {
+    return true;
+  }
 }

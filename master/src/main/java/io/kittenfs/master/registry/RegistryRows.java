@@ -20,13 +20,13 @@ import java.util.TreeMap;
 /**
  * The registry's rows in a database: JSON under keys that start with one byte for the family.
  * {@code C} the cluster, {@code S} index = member, {@code T} the slots, {@code R} the rebalance,
- * {@code G} id = replicated group, {@code K} the tokens, {@code F} index = last known figures.
- * Earlier releases also read {@code U} uuid = index of a worker, and {@code A} url = index reserved
- * for that address. Safe for use by many threads.
+ * {@code G} id = replicated group, {@code K} the tokens, {@code M} the masters, {@code F} index =
+ * last known figures. Earlier releases also read {@code U} uuid = index of a worker, and {@code A}
+ * url = index reserved for that address. Safe for use by many threads.
  */
 final class RegistryRows {
   /** The families that make up a {@link RegistrySnapshot}. The database keeps them in memory. */
-  private static final byte[] STATE = {'C', 'S', 'T', 'R', 'G', 'K'};
+  private static final byte[] STATE = {'C', 'S', 'T', 'R', 'G', 'K', 'M'};
 
   /** The contents of rows. The database returns the same array until a row changes. */
   private final Cache<byte[], Object> known = CacheBuilder.newBuilder().weakKeys().build();
@@ -55,7 +55,8 @@ final class RegistryRows {
         groups,
         read(rows.get(key('T')), SlotAssignments.EMPTY),
         read(rows.get(key('R')), Rebalance.NONE),
-        read(rows.get(key('K')), TokenRow.NONE));
+        read(rows.get(key('K')), TokenRow.NONE),
+        read(rows.get(key('M')), MastersRow.NONE));
   }
 
   @SuppressWarnings("unchecked")
@@ -98,6 +99,7 @@ final class RegistryRows {
     put(rows, key('T'), state.slots(), other.slots(), SlotAssignments.EMPTY);
     put(rows, key('R'), state.rebalance(), other.rebalance(), Rebalance.NONE);
     put(rows, key('K'), state.tokens(), other.tokens(), TokenRow.NONE);
+    put(rows, key('M'), state.mastersRow(), other.mastersRow(), MastersRow.NONE);
     for (GroupRow row : state.groups()) {
       int id = row.group().id();
       byte[] key = key('G', id >>> 16, id >>> 8, id);

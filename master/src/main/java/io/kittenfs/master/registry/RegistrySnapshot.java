@@ -14,6 +14,7 @@ import io.kittenfs.model.PeerId;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.wire.Masters;
 import io.kittenfs.wire.SlotReport;
 import java.time.Instant;
 import java.util.Collection;
@@ -39,6 +40,7 @@ public final class RegistrySnapshot {
   private final SlotAssignments slots;
   private final Rebalance rebalance;
   private final TokenRow tokens;
+  private final MastersRow masters;
 
   /** Calculated when first used, because most snapshots are only steps of a command. */
   private final Supplier<Derived> derived = Suppliers.memoize(this::derive);
@@ -55,13 +57,15 @@ public final class RegistrySnapshot {
       SortedMap<Integer, GroupRow> groups,
       SlotAssignments slots,
       Rebalance rebalance,
-      TokenRow tokens) {
+      TokenRow tokens,
+      MastersRow masters) {
     this.cluster = cluster;
     this.members = members;
     this.groups = groups;
     this.slots = slots;
     this.rebalance = rebalance;
     this.tokens = tokens;
+    this.masters = masters;
   }
 
   private Derived derive() {
@@ -74,7 +78,8 @@ public final class RegistrySnapshot {
             slots.table(),
             groups.values().stream().map(GroupRow::group).toList(),
             cluster.replicas(),
-            tokens.tokens());
+            tokens.tokens(),
+            masters.masters());
     return new Derived(
         view,
         Maps.uniqueIndex(
@@ -93,7 +98,7 @@ public final class RegistrySnapshot {
   RegistrySnapshot with(ClusterRow row) {
     return row.equals(cluster)
         ? this
-        : new RegistrySnapshot(row, members, groups, slots, rebalance, tokens);
+        : new RegistrySnapshot(row, members, groups, slots, rebalance, tokens, masters);
   }
 
   /** Marks the view as newer, after a change of the members, the groups or the slots. */
@@ -117,7 +122,7 @@ public final class RegistrySnapshot {
     after.putAll(changed);
     int next = Math.max(cluster.nextIndex(), after.lastKey() + 1);
     return new RegistrySnapshot(
-        cluster.withNextIndex(next), after, groups, slots, rebalance, tokens);
+        cluster.withNextIndex(next), after, groups, slots, rebalance, tokens, masters);
   }
 
   /** Adds or replaces a replicated group, whose id is never given again. */
@@ -128,7 +133,8 @@ public final class RegistrySnapshot {
     }
     SortedMap<Integer, GroupRow> after = new TreeMap<>(groups);
     after.put(id, row);
-    return new RegistrySnapshot(cluster.withGroup(id), members, after, slots, rebalance, tokens);
+    return new RegistrySnapshot(
+        cluster.withGroup(id), members, after, slots, rebalance, tokens, masters);
   }
 
   /** Replaces the owners and claims of the slots. */
@@ -138,7 +144,7 @@ public final class RegistrySnapshot {
     }
     long highest = Math.max(cluster.highestEpoch(), row.highestEpoch());
     return new RegistrySnapshot(
-        cluster.withHighestEpoch(highest), members, groups, row, rebalance, tokens);
+        cluster.withHighestEpoch(highest), members, groups, row, rebalance, tokens, masters);
   }
 
   /** Assigns slots to some of these groups, empty: their keys are lost. */
@@ -156,7 +162,7 @@ public final class RegistrySnapshot {
   RegistrySnapshot with(Rebalance row) {
     return row.equals(rebalance)
         ? this
-        : new RegistrySnapshot(cluster, members, groups, slots, row, tokens);
+        : new RegistrySnapshot(cluster, members, groups, slots, row, tokens, masters);
   }
 
   /** Replaces the tokens. A new version of the view brings them to the workers. */
@@ -165,7 +171,49 @@ public final class RegistrySnapshot {
       return this;
     }
     ClusterRow after = cluster.settled() ? cluster.changed() : cluster;
-    return new RegistrySnapshot(after, members, groups, slots, rebalance, row);
+    return new RegistrySnapshot(after, members, groups, slots, rebalance, row, masters);
+  }
+
+  /** Replaces the masters. */
+  RegistrySnapshot with(Masters others) {
+    return with(new MastersRow(others, masters.decided()));
+  }
+
+  private RegistrySnapshot with(MastersRow row) {
+    return row.equals(masters)
+        ? this
+        : new RegistrySnapshot(cluster, members, groups, slots, rebalance, tokens, row);
+  }
+
+  /** Marks this as the result of a decision, with this version. */
+  RegistrySnapshot decidedAs(long version) {
+    return with(cluster.withVersion(version)).with(new MastersRow(masters.masters(), version));
+  }
+
+  MastersRow mastersRow() {
+    return masters;
+  }
+
+  /** The masters; empty in a cluster that always had a single one. */
+  public Optional<Masters> masters() {
+    return Optional.ofNullable(masters.masters());
+  }
+
+  /** Orders the registries of different masters: the higher one has all decisions of the lower. */
+  public long decided() {
+    return masters.decided();
+  }
+
+  /** The group that keeps the registry; empty while one master decides alone. */
+  public Optional<Group> registryGroup() {
+    return masters()
+        .map(Masters::group)
+        .flatMap(
+            uuid ->
+                groups().stream()
+                    .map(GroupRow::group)
+                    .filter(group -> group.uuid().equals(uuid))
+                    .findAny());
   }
 
   /** Forgets the workers, the groups and the slots. */
@@ -176,7 +224,8 @@ public final class RegistrySnapshot {
         new TreeMap<>(),
         SlotAssignments.EMPTY,
         Rebalance.NONE,
-        tokens);
+        tokens,
+        masters);
   }
 
   /** The properties of the cluster, without its members. */

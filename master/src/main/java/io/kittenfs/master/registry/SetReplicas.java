@@ -13,4 +13,9 @@ public record SetReplicas(int copies) implements RegistryCommand<Void> {
         ? now.with(now.cluster().withCopies(copies)).answer(null)
         : now.answer(null);
   }
+
+  @Override
+  public boolean isDecision(RegistrySnapshot now) {
+    return false;
+  }
 }

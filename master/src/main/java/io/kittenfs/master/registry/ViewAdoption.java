@@ -28,6 +28,9 @@ final class ViewAdoption {
     if (newer) {
       after = after.with(after.cluster().withCopies(view.copies()));
     }
+    if (newer && view.masters() != null) {
+      after = after.with(view.masters());
+    }
     // Whichever view is newer: that of an older node has no tokens.
     return after.with(after.tokens().told(view.tokens()));
   }

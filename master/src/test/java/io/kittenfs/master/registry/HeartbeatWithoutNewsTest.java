@@ -46,7 +46,14 @@ class HeartbeatWithoutNewsTest {
             Engine.choose(TestEngine.choice(), directory.resolve("native")));
     log =
         new LocalLog(database, new RegistryStateMachine(), Fsync.OFF, "log", new SystemScheduler());
-    registry = new Registry(database, log, new SpaceGuard(() -> Long.MAX_VALUE, 0), () -> {});
+    registry =
+        new Registry(
+            database,
+            log,
+            new SpaceGuard(() -> Long.MAX_VALUE, 0),
+            () -> {},
+            null,
+            new SystemScheduler());
     worker.report = Samples.slotReport(List.of(new SlotRange(0, 9, 2)));
     assertThat(registry.change(worker.registration(null, true))).isEqualTo(FIRST);
     worker.index = 0;

@@ -101,7 +101,8 @@ class TokensOfARegistryTest {
             now.slots(),
             now.groups(),
             now.replicas(),
-            IntStream.range(1, TokenRow.MAX_TOKENS).mapToObj(number -> token(number)).toList());
+            IntStream.range(1, TokenRow.MAX_TOKENS).mapToObj(number -> token(number)).toList(),
+            null);
     worker.register(master);
     assertThatThrownBy(() -> master.apply(new CreateToken(token(-1)))).isInstanceOf(Refusal.class);
 

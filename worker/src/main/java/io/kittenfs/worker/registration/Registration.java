@@ -18,6 +18,8 @@ import io.kittenfs.wire.UsageStats;
 import io.kittenfs.worker.registration.RegistrationStatus.State;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -40,7 +42,7 @@ public final class Registration implements Closeable {
 
   private final WorkerIdentity identity;
   private final NodeClient client;
-  private final NodeUrl master;
+  private final MasterChoice masters;
   private final RegistrationHooks hooks;
   private final Pace pace;
 
@@ -53,7 +55,7 @@ public final class Registration implements Closeable {
   private volatile RegistrationStatus status = new RegistrationStatus(State.STARTING, null);
 
   // Only the queue uses these.
-  private final RepeatedFailure failure;
+  private final Map<NodeUrl, RepeatedFailure> failures = new HashMap<>();
   private UsageStats lastFigures = UsageStats.NONE;
   private boolean stopped;
 
@@ -75,14 +77,14 @@ public final class Registration implements Closeable {
   /**
    * A registration that is not running yet.
    *
-   * @param master the master's URL
+   * @param masters chooses the master for each heartbeat
    * @param hooks what is reported, and what receives the replies
    * @param clock compared with those of other workers; also decides when a failure is logged again
    */
   public Registration(
       WorkerIdentity identity,
       NodeClient client,
-      NodeUrl master,
+      MasterChoice masters,
       RegistrationHooks hooks,
       Pace pace,
       WorkerClock clock,
@@ -90,10 +92,10 @@ public final class Registration implements Closeable {
     this.clock = clock;
     this.identity = identity;
     this.client = client;
-    this.master = master;
+    this.masters = masters;
     this.hooks = hooks;
     this.pace = pace;
-    this.failure = new RepeatedFailure(clock);
+
     this.queue = new TaskQueue(scheduler, "registration");
     this.heartbeats = queue.job(pace.interval(), this::run);
     this.scheduler = scheduler;
@@ -104,9 +106,9 @@ public final class Registration implements Closeable {
     heartbeats.start();
   }
 
-  /** The master's URL. */
+  /** The URL of the master that gets the next heartbeat. */
   public NodeUrl master() {
-    return master;
+    return masters.current();
   }
 
   /** The state of the registration. */
@@ -142,27 +144,30 @@ public final class Registration implements Closeable {
       // Only the next heartbeat reports as a worker with this index.
       return SOON;
     }
-    boolean waits = now == State.WAITING && pace.interval().compareTo(WAITING_INTERVAL) > 0;
+    boolean isUrgent = now == State.WAITING || (now != State.REGISTERED && masters.hasSeveral());
+    boolean waits = isUrgent && pace.interval().compareTo(WAITING_INTERVAL) > 0;
     return pace.jitter().spread(waits ? WAITING_INTERVAL : pace.interval());
   }
 
   private RegistrationStatus register() {
     if (!stopped && !queue.isStopped()) {
-      enter(attempt());
+      NodeUrl master = master();
+      enter(master, attempt(master));
     }
     return status;
   }
 
-  private RegistrationStatus attempt() {
+  private RegistrationStatus attempt(NodeUrl master) {
     try {
       Heartbeat heartbeat = heartbeat();
-      HeartbeatReply reply = send(heartbeat);
+      HeartbeatReply reply = send(master, heartbeat);
       if (heartbeat.view() == null && identity.isNews(reply)) {
         // Another session of the master: it needs a full report first.
         identity.forgetSession();
-        reply = send(heartbeat());
+        reply = send(master, heartbeat());
       }
       identity.learn(reply);
+      masters.answered(reply);
       if (reply.index() != null) {
         hooks.replied().accept(reply);
       }
@@ -173,8 +178,10 @@ public final class Registration implements Closeable {
                   + " process of this one.")
           : new RegistrationStatus(State.REGISTERED, null);
     } catch (NodeRefusedException e) {
+      masters.failed(master);
       // An older master may refuse the short form, so the next heartbeat has everything.
       identity.forgetSession();
+      clock.forgetMaster();
       Optional<RejectionReason> reason = e.rejection();
       stopped = reason.filter(RejectionReason::mustStop).isPresent();
       if (reason.filter(RejectionReason.REMOVED::equals).isPresent()) {
@@ -184,6 +191,7 @@ public final class Registration implements Closeable {
       }
       return new RegistrationStatus(State.REFUSED, e.getMessage());
     } catch (NodeUnreachableException e) {
+      masters.failed(master);
       return new RegistrationStatus(
           e.isSomebodyElse() ? State.REFUSED : State.UNREACHABLE, e.getMessage());
     } catch (RuntimeException | Error e) {
@@ -194,10 +202,13 @@ public final class Registration implements Closeable {
     }
   }
 
-  private HeartbeatReply send(Heartbeat heartbeat) {
+  private HeartbeatReply send(NodeUrl master, Heartbeat heartbeat) {
     long sent = clock.steadyMillis();
     HeartbeatReply reply =
         client.heartbeat(NodeAddress.ofMaster(master), heartbeat, pace.deadline(), calls);
+    if (identity.isNews(reply)) {
+      clock.forgetMaster();
+    }
     clock.learn(reply.clock(), sent);
     return reply;
   }
@@ -220,11 +231,11 @@ public final class Registration implements Closeable {
     return lastFigures;
   }
 
-  private void enter(RegistrationStatus next) {
+  private void enter(NodeUrl master, RegistrationStatus next) {
     RegistrationStatus before = status;
     status = next;
     if (next.state() == State.REGISTERED) {
-      failure.ended();
+      failures.values().forEach(RepeatedFailure::ended);
       if (before.state() != State.REGISTERED) {
         LOGGER.info("Registered with {} as index {}", master, identity.index().orElseThrow());
       }
@@ -234,11 +245,14 @@ public final class Registration implements Closeable {
           .threads("registration-refused")
           .execute(() -> hooks.mustStop().accept(next.detail()));
     } else if (!queue.isStopped()) {
-      failure.failed(next.detail()).ifPresent(times -> warn(times, next.detail()));
+      failures
+          .computeIfAbsent(master, first -> new RepeatedFailure(clock))
+          .failed(next.detail())
+          .ifPresent(times -> warn(master, times, next.detail()));
     }
   }
 
-  private void warn(long times, String detail) {
+  private void warn(NodeUrl master, long times, String detail) {
     if (times == 1) {
       LOGGER.warn("Not registered with {}: {}", master, detail);
     } else {
@@ -256,7 +270,7 @@ public final class Registration implements Closeable {
             () -> {
               // A heartbeat that becomes due meanwhile would report the slots again.
               stopped = true;
-              return send(heartbeat(hooks.report().get().stopping()));
+              return send(master(), heartbeat(hooks.report().get().stopping()));
             });
     if (!scheduler.awaitUninterruptibly(goodbye, GOODBYE) || goodbye.isCompletedExceptionally()) {
       LOGGER.debug("The master did not answer the last heartbeat");

@@ -75,6 +75,11 @@ public final class WorkerClock implements InstantSource {
     }
   }
 
+  /** Forgets the steady clock of the master, because the next heartbeat may reach another one. */
+  void forgetMaster() {
+    toMaster = null;
+  }
+
   private void report(ClockSkew skew) {
     boolean before = apart;
     apart = skew.isApart(before);

@@ -46,11 +46,13 @@ class LastHeartbeatTest {
   void aHeartbeatThatIsDueMeanwhileIsNotSent() throws Exception {
     try (StubMaster master = new StubMaster(this::reply);
         NodeClient client = TestClients.of(Optional::empty)) {
+      WorkerIdentity identity =
+          WorkerIdentity.start(directory, "java", InstantSource.system(), UUID::randomUUID);
       try (Registration registration =
           new Registration(
-              WorkerIdentity.start(directory, "java", InstantSource.system(), UUID::randomUUID),
+              identity,
               client,
-              master.url(),
+              new MasterChoice(List.of(master.url()), identity, client),
               new RegistrationHooks(
                   () -> new NodeUrl("127.0.0.1", 3001),
                   () -> UsageStats.NONE,

@@ -61,7 +61,7 @@ class RegistrationTest {
         new Registration(
             identity,
             client,
-            master.url(),
+            new MasterChoice(List.of(master.url()), identity, client),
             hooks(),
             Registration.Pace.every(Duration.ofMillis(20), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
@@ -225,7 +225,7 @@ class RegistrationTest {
         new Registration(
             identity,
             client,
-            master.url(),
+            new MasterChoice(List.of(master.url()), identity, client),
             hooks,
             Registration.Pace.every(Duration.ofHours(1), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
@@ -262,7 +262,7 @@ class RegistrationTest {
           new Registration(
               identity,
               client,
-              master.url(),
+              new MasterChoice(List.of(master.url()), identity, client),
               hooks(),
               Registration.Pace.every(Duration.ofMillis(1), new Jitter(new Random(1))),
               new WorkerClock(InstantSource.system(), System::nanoTime),

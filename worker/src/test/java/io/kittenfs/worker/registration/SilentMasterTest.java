@@ -72,7 +72,7 @@ class SilentMasterTest {
     return new Registration(
         identity,
         client,
-        master.url(),
+        new MasterChoice(List.of(master.url()), identity, client),
         new RegistrationHooks(
             () -> new NodeUrl("127.0.0.1", 3001),
             () -> UsageStats.NONE,

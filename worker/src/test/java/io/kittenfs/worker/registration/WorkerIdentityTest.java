@@ -72,7 +72,7 @@ class WorkerIdentityTest {
   private static ClusterView viewWith(UUID worker, long version, AccessToken token) {
     ClusterView bare = viewWith(worker, 3);
     return new ClusterView(
-        bare.cluster(), version, 4, bare.members(), null, null, null, List.of(token));
+        bare.cluster(), version, 4, bare.members(), null, null, null, List.of(token), null);
   }
 
   @Test

@@ -91,7 +91,7 @@ class KeysOfReplicatedGroupsTest {
             index -> Optional.ofNullable(saidToBeDown.get(index)),
             ClusterClient.TIMEOUT);
     ClusterClient client =
-        new ClusterClient(nodes, maps, List.of(), local, down, new Jitter(new Random(1)));
+        new ClusterClient(nodes, maps, List::of, local, down, new Jitter(new Random(1)));
     HttpService service =
         HttpService.start(
             LoopbackSettings.anyPort(),

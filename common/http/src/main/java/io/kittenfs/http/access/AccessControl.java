@@ -99,6 +99,11 @@ public final class AccessControl {
     }
   }
 
+  /** Whether a request has the credentials of a node, as far as the cluster has any. */
+  public boolean isOfNode(Exchange exchange) {
+    return callers == null || callers.isNode(exchange);
+  }
+
   /** Whether every request is allowed, because the cluster has no secret. */
   public boolean isOpen() {
     return callers == null;
@@ -197,7 +202,7 @@ public final class AccessControl {
       return callers.of(exchange);
     } catch (KittenException e) {
       // A request without credentials is no attempt: browsers begin with one.
-      if (exchange.header("Authorization").isPresent()) {
+      if (e.code() == ErrorCode.UNAUTHENTICATED && exchange.header("Authorization").isPresent()) {
         failed.add(exchange.remoteAddress());
       }
       throw e;

@@ -74,6 +74,10 @@ final class Callers {
     return secret.hasHash(sha256) ? Caller.OPERATOR : Caller.of(token(sha256));
   }
 
+  boolean isNode(Exchange exchange) {
+    return exchange.header("Authorization").filter(secret::isOfNode).isPresent();
+  }
+
   private AccessToken token(HashCode sha256) {
     AccessToken token = known().byHash().get(sha256);
     if (token == null) {
@@ -132,9 +136,7 @@ final class Callers {
   }
 
   private static KittenException unknown() {
-    return unauthenticated(
-        "Unknown token: it was deleted, belongs to another cluster, or is new. A new token is known"
-            + " on all nodes within a second.");
+    return unauthenticated("Unknown token: it was deleted, or belongs to another cluster.");
   }
 
   private static KittenException unauthenticated(String detail) {

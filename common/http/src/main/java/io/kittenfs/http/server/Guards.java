@@ -15,17 +15,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Checks every request before its route runs. Immutable. */
+/** Checks every request before its route runs. Thread-safe. */
 final class Guards {
   /** Replaces bytes in a request target that are not UTF-8. */
   private static final char REPLACEMENT = '\ufffd';
 
   private final List<Pattern> allowed;
   private final Supplier<NodeIdentity> self;
+  private volatile Consumer<Exchange> misdirected = exchange -> {};
 
   /**
    * @param allowed host names besides IP addresses and localhost, without ports; a {@code *} stands
@@ -35,6 +37,10 @@ final class Guards {
   Guards(Collection<String> allowed, Supplier<NodeIdentity> self) {
     this.allowed = allowed.stream().map(Guards::pattern).toList();
     this.self = self;
+  }
+
+  void onMisdirected(Consumer<Exchange> listener) {
+    misdirected = listener;
   }
 
   /**
@@ -124,6 +130,7 @@ final class Guards {
     }
     NodeIdentity identity = self.get();
     if (!identity.isMeant(cluster, worker)) {
+      misdirected.accept(exchange);
       throw new KittenException(
           ErrorCode.MISDIRECTED,
           "This is "

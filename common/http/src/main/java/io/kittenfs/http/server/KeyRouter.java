@@ -61,6 +61,10 @@ final class KeyRouter {
     this.forNodes = new ThreadShare(threads, ThreadBudget.NODE_BODIES);
   }
 
+  Guards guards() {
+    return guards;
+  }
+
   void add(String method, String path, KeyRoute route) {
     routes.computeIfAbsent(path, wanted -> new TreeMap<>()).put(method, route);
   }

@@ -18,7 +18,9 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -38,14 +40,21 @@ public final class Routes {
   private final Metrics metrics;
   private final AccessControl control;
   private final Access access;
+  private final UnaryOperator<Route> wrapper;
 
   Routes(OtherRoutes others, KeyRouter keys, Metrics metrics, AccessControl control) {
 
-    this(others, keys, metrics, control, Access.ADMINS);
+    this(others, keys, metrics, control, Access.ADMINS, UnaryOperator.identity());
   }
 
   private Routes(
-      OtherRoutes others, KeyRouter keys, Metrics metrics, AccessControl control, Access access) {
+      OtherRoutes others,
+      KeyRouter keys,
+      Metrics metrics,
+      AccessControl control,
+      Access access,
+      UnaryOperator<Route> wrapper) {
+    this.wrapper = wrapper;
 
     this.metrics = metrics;
     this.others = others;
@@ -57,7 +66,17 @@ public final class Routes {
 
   /** Declares routes that are open to these callers; routes declared elsewhere stay as they are. */
   public Routes openTo(Access callers) {
-    return new Routes(others, keys, metrics, control, callers);
+    return new Routes(others, keys, metrics, control, callers, wrapper);
+  }
+
+  /** Declares routes without a key that are wrapped, after all checks of their requests. */
+  public Routes wrappedBy(UnaryOperator<Route> wrapping) {
+    return new Routes(others, keys, metrics, control, access, wrapping);
+  }
+
+  /** Sets what learns of requests that are meant for another node. It must not wait. */
+  public void onMisdirected(Consumer<Exchange> listener) {
+    keys.guards().onMisdirected(listener);
   }
 
   /** The access control, for a route that must know more of its caller. */
@@ -318,21 +337,21 @@ public final class Routes {
     return this;
   }
 
-  private static Route checked(Route route, String... parameters) {
+  private Route checked(Route route, String... parameters) {
     List<String> known = List.of(parameters);
     return exchange -> {
       exchange.query().requireOnly(known);
-      route.handle(exchange);
+      wrapper.apply(route).handle(exchange);
     };
   }
 
   /**
    * Ignores unknown parameters: the route changes nothing, and health checks and caches add some.
    */
-  private static Route readable(Route route) {
+  private Route readable(Route route) {
     return exchange -> {
       exchange.query().requireReadable();
-      route.handle(exchange);
+      wrapper.apply(route).handle(exchange);
     };
   }
 

@@ -21,8 +21,8 @@ import java.util.Arrays;
  * c slot(2) move(8) index(8) hash(32)           a key that this command changed while the slot moved
  * b id                               a blob that a record names
  * d id                               a dropped blob: index of the command that dropped it
- * m…                                 last version, format version, whether it is dissolved, and
- *                                    what the log keeps
+ * m…                                 last version, format version, whether it is dissolved, the
+ *                                    registry of the masters, and what the log keeps
  * </pre>
  *
  * A generation here is that of a {@link Layer}.

@@ -197,6 +197,13 @@ public final class ReplicaManager implements Closeable {
     if (takesPart && vote == null) {
       queue.execute(this::start);
     }
+    if (reply.view() != null) {
+      // All groups, also unchanged ones: a copy may have been closed when its group changed.
+      queue.execute(this::updateGroups);
+    }
+    if (reply.interim()) {
+      return;
+    }
     Set<Integer> losing =
         reply.groups().stream()
             .filter(order -> !order.revoked().isEmpty())
@@ -207,13 +214,13 @@ public final class ReplicaManager implements Closeable {
           .find(group.id())
           .ifPresent(replica -> replica.answered(group, losing.contains(group.id())));
     }
-    if (reply.view() != null) {
-      // All groups, also unchanged ones: a copy may have been closed when its group changed.
-      queue.execute(() -> identity.view().groups().forEach(this::updateGroup));
-    }
     if (!reply.groups().isEmpty() || replicas.all().stream().anyMatch(Replica::isLeaving)) {
       queue.execute(() -> follow(reply.groups()));
     }
+  }
+
+  private void updateGroups() {
+    identity.view().groups().forEach(this::updateGroup);
   }
 
   private void follow(List<GroupOrder> ordered) {

@@ -1,0 +1,86 @@
+package io.kittenfs.master.registry;
+
+import com.google.common.math.LongMath;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.wire.Masters;
+import io.kittenfs.wire.SavedRegistry;
+
+/**
+ * Turns changes into decisions of a cluster with several masters. Each method returns the registry
+ * that this master may then use. See docs/design/masters.md.
+ */
+final class Decisions {
+  /**
+   * A decision raises the view's version to the next multiple of this. So a master that has missed
+   * it never has the newer view, however many heartbeats it counts.
+   */
+  private static final long STEP = 1L << 24;
+
+  /**
+   * The same for a decision without a conditional write, which outranks those of a former master.
+   */
+  private static final long LEAP = STEP << 16;
+
+  /** With more, no token is added, so that there is room for other decisions. */
+  private static final int MAX_BYTES_FOR_TOKENS = 400_000;
+
+  private final SharedRegistry shared;
+
+  Decisions(SharedRegistry shared) {
+    this.shared = shared;
+  }
+
+  /** Applies a command, and saves its result. */
+  <R> RegistryCommand.Applied<R> decide(RegistrySnapshot before, RegistryCommand<R> command) {
+    shared.requireActing(before);
+    RegistryCommand.Applied<R> applied;
+    try {
+      applied = command.applyTo(before);
+    } catch (Refusal e) {
+      shared.requireLatest(before);
+      throw e;
+    }
+    if (applied.state() == before) {
+      shared.requireLatest(before);
+      return applied;
+    }
+    return save(before, before.decided(), applied.state()).answer(applied.answer());
+  }
+
+  /** Saves a change, if a group keeps the registry and has the expected version of it. */
+  RegistrySnapshot save(RegistrySnapshot before, long expected, RegistrySnapshot changed) {
+    boolean keepsGroup = changed.registryGroup().isPresent() && changed.view().copies() > 1;
+    Masters masters = changed.masters().orElseThrow();
+    RegistrySnapshot after =
+        raised(changed.with(keepsGroup ? masters : masters.withGroup(null)), STEP);
+    if (before.registryGroup().isPresent()) {
+      byte[] content = RegistryCodec.encode(after);
+      boolean addsToken = after.view().tokens().size() > before.view().tokens().size();
+      if (content.length > (addsToken ? MAX_BYTES_FOR_TOKENS : SavedRegistry.MAX_BYTES)) {
+        throw new KittenException(
+            ErrorCode.CONFLICT,
+            "The registry is full, so nothing was changed. Reuse tokens instead of creating one for"
+                + " each use; deleted ones take space for three months.");
+      }
+      shared.replace(before, expected, new SavedRegistry(after.decided(), content));
+    }
+    return after;
+  }
+
+  /** Changes the masters without asking any group. */
+  static RegistrySnapshot impose(RegistrySnapshot before, Masters masters) {
+    return raised(before.with(masters), LEAP);
+  }
+
+  /** Whether a group could keep this registry. */
+  static boolean fitsInGroup(RegistrySnapshot now) {
+    return RegistryCodec.encode(now).length <= MAX_BYTES_FOR_TOKENS;
+  }
+
+  private static RegistrySnapshot raised(RegistrySnapshot now, long by) {
+    long version = now.cluster().version();
+    return now.decidedAs(LongMath.saturatedAdd(version - version % STEP, by));
+  }
+}

@@ -1,0 +1,406 @@
+package io.kittenfs.master.standby;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.registry.RegistryCodec;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.Masters;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the {@link Role} of this master, keeps its registry up to date, and takes over when no
+ * other master acts. Thread-safe.
+ */
+public final class Election implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Election.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration SHORT_INTERVAL = Duration.ofMillis(250);
+
+  /** How long a start or a takeover usually takes at most. */
+  private static final Duration SETTLING = Duration.ofSeconds(4);
+
+  private final Seeds seeds;
+  private final Registry registry;
+  private final RegistryGroup group;
+  private final MasterPeers peers;
+  private final Master master;
+  private final Scheduler scheduler;
+  private final Job job;
+  private final Mutex stepping;
+
+  private volatile Role role;
+  private volatile long lastReachedActing;
+
+  /** Whether this process has had a registry as new as that of another node. */
+  private volatile boolean hasCompared;
+
+  // Guarded by stepping.
+  private boolean hasFollowed;
+
+  /** The rest of this master. */
+  public interface Master {
+    /** The present facts. */
+    ClusterFacts facts();
+
+    /** Its part of a report. Must not wait. */
+    MasterReport.Details details();
+
+    /**
+     * Forgets all heartbeats, because another master has had them, or the registry was replaced.
+     */
+    void startOver();
+
+    /** Called after the role has changed. */
+    void entered(Role before, Role now);
+  }
+
+  /** A master without others acts at once. */
+  public Election(
+      Seeds seeds, Registry registry, RegistryGroup group, NodeHttp http, Master master) {
+    this.seeds = seeds;
+    this.registry = registry;
+    this.group = group;
+    this.master = master;
+    this.scheduler = http.scheduler();
+    this.stepping = new Mutex(scheduler);
+    this.job = new TaskQueue(scheduler, "master-election").job(INTERVAL, this::run);
+    this.peers = new MasterPeers(seeds, registry, http, this::report, this::peersChanged);
+    this.lastReachedActing = scheduler.nanoTime();
+    this.role =
+        peers.areAllAsked() && group.acts(registry.snapshot())
+            ? Role.ACTING
+            : new Role(Role.Kind.STARTING, null, "Looking for the other masters.");
+  }
+
+  /** Begins to ask the other masters. */
+  public void start() {
+    peers.start();
+    job.start();
+  }
+
+  /** The URL of this master. */
+  public String self() {
+    return seeds.self();
+  }
+
+  /** The other masters. */
+  public MasterPeers peers() {
+    return peers;
+  }
+
+  /** The present role. */
+  public Role role() {
+    return role;
+  }
+
+  /** Whether this master gives orders and decides now. */
+  public boolean isActing() {
+    return role.kind() == Role.Kind.ACTING && group.acts(registry.snapshot());
+  }
+
+  /** Whether a master will probably act in a moment, so that a request should wait for it. */
+  public boolean isSettling() {
+    boolean isExpected =
+        role.kind() == Role.Kind.STARTING || registry.snapshot().registryGroup().isPresent();
+    return !role.reachesActing()
+        && isExpected
+        && scheduler.nanoTime() - lastReachedActing < SETTLING.toNanos();
+  }
+
+  /** Whether this master knows the tokens of its cluster. */
+  public boolean knowsTokens() {
+    Role.Kind kind = role.kind();
+    return kind == Role.Kind.ACTING
+        || (kind != Role.Kind.STARTING && registry.snapshot().masters().isPresent());
+  }
+
+  /**
+   * Whether it can tell if the directory of a starting worker is from a backup. That of a worker on
+   * its own host may have been restored together with this registry.
+   */
+  public boolean canCheckStartOf(String worker) {
+    return hasCompared
+        || isActing()
+        || registry.snapshot().masters().filter(it -> it.urls().size() > 1).isEmpty()
+        || !MasterPlan.host(worker).equals(MasterPlan.host(self()));
+  }
+
+  /** Answers the report of another master with that of this one. */
+  public MasterReport exchange(MasterReport other) {
+    peers.called(other);
+    return report();
+  }
+
+  private MasterReport report() {
+    RegistrySnapshot now = registry.snapshot();
+    Role.Kind kind =
+        role.kind() == Role.Kind.ACTING && !group.acts(now) ? Role.Kind.WAITING : role.kind();
+    return new MasterReport(
+        self(),
+        kind,
+        now.view().cluster() != null || now.masters().isPresent(),
+        now.decided(),
+        now.view().version(),
+        seeds.founder(),
+        master.details());
+  }
+
+  /**
+   * Acts alone from now on, with the registry as it is here, on the word of an operator.
+   *
+   * @throws KittenException CONFLICT if this master has no registry, or knows that another one acts
+   */
+  public void takeOverAlone() {
+    stepping.run(
+        () -> {
+          if (!role.answersItself()) {
+            throw new KittenException(
+                ErrorCode.CONFLICT, "Another master has taken over meanwhile. Repeat the request.");
+          }
+          registry
+              .snapshot()
+              .masters()
+              .ifPresent(
+                  masters -> registry.impose(new Masters(masters.urls(), self(), null, true)));
+          enter(Role.ACTING);
+        });
+  }
+
+  private void peersChanged() {
+    if (!isActing() || newer(peers.live()).isPresent()) {
+      job.wake();
+    }
+  }
+
+  private Duration run() {
+    try {
+      stepping.run(this::step);
+    } catch (KittenException e) {
+      LOGGER.debug("A step of the election failed, and is repeated", e);
+    }
+    return isActing() ? INTERVAL : SHORT_INTERVAL;
+  }
+
+  private void step() {
+    boolean areAllAsked = peers.areAllAsked();
+    copyFromPeers();
+    Optional<Role> following = following();
+    if (following.isPresent()) {
+      hasFollowed = true;
+      enter(following.get());
+      return;
+    }
+    if (!areAllAsked && role.kind() == Role.Kind.STARTING) {
+      return;
+    }
+    RegistrySnapshot now = registry.snapshot();
+    enter(now.registryGroup().isPresent() ? withGroup(now) : withoutGroup(now, areAllAsked));
+    if (isActing()) {
+      registry.runExclusively(this::updateMasters);
+    }
+  }
+
+  /**
+   * Copies a registry with later decisions, or else that of the master to which this one forwards.
+   */
+  private void copyFromPeers() {
+    List<MasterPeers.Peer> live = peers.live();
+    RegistrySnapshot now = registry.snapshot();
+    Optional<MasterPeers.Peer> source =
+        newer(live)
+            .or(
+                () ->
+                    live.stream()
+                        .filter(
+                            peer ->
+                                peer.url().equals(role.target())
+                                    && peer.report().decided() == now.decided()
+                                    && peer.report().version() != now.view().version())
+                        .findAny());
+    try {
+      source.map(peers::fetch).ifPresent(this::copy);
+      hasCompared |= !live.isEmpty();
+    } catch (KittenException e) {
+      LOGGER.debug("The registry could not be copied", e);
+    }
+  }
+
+  private Optional<MasterPeers.Peer> newer(List<MasterPeers.Peer> live) {
+    return live.stream()
+        .filter(peer -> peer.report().decided() > registry.snapshot().decided())
+        .max(Comparator.comparing(peer -> peer.report().decided()));
+  }
+
+  private void copy(RegistrySnapshot other) {
+    boolean isCopied =
+        registry.exclusively(
+            now -> {
+              boolean isNews =
+                  other.decided() > now.decided()
+                      || (other.decided() == now.decided()
+                          && other.masters().isPresent()
+                          && !role.answersItself());
+              if (isNews) {
+                group.lost();
+                registry.copy(other);
+              }
+              return isNews;
+            });
+    if (isCopied && role.answersItself()) {
+      master.startOver();
+    }
+  }
+
+  /** The role of this master if another one is known to act. */
+  private Optional<Role> following() {
+    return peers
+        .acting()
+        .map(peer -> new Role(Role.Kind.STANDBY, peer.url(), null))
+        .or(
+            () ->
+                peers.live().stream()
+                    .filter(
+                        peer ->
+                            peer.report().role() == Role.Kind.STANDBY
+                                && !seeds.isNamedIn(registry.snapshot()))
+                    .map(peer -> new Role(Role.Kind.DETACHED, peer.url(), null))
+                    .findFirst());
+  }
+
+  /** Renews the lease, or takes over. */
+  private Role withGroup(RegistrySnapshot now) {
+    if (!registry.isWritable()) {
+      group.lost();
+      return waiting("The disk of the master at " + self() + " is full, or has failed.");
+    }
+    if (role.kind() != Role.Kind.ACTING
+        && (role.reachesActing() || role.kind() == Role.Kind.STARTING)) {
+      // Workers may need an answer before the group can have a leader.
+      enter(waiting("One is taking over."));
+    }
+    try {
+      RegistryGroup.Grant grant = group.lease(now, now.registryGroup().orElseThrow());
+      if (grant.version() > registry.exclusively(RegistrySnapshot::decided)) {
+        copy(RegistryCodec.decode(group.read(now, grant).content()));
+      }
+      boolean wasActing = isActing();
+      boolean acts = registry.exclusively(latest -> hold(latest, now.decided(), grant.version()));
+      if (acts && !wasActing) {
+        master.startOver();
+      }
+      return acts ? Role.ACTING : waiting("One is taking over.");
+    } catch (KittenException e) {
+      if (e.code() == ErrorCode.CONFLICT) {
+        group.lost();
+        return new Role(
+            Role.Kind.DETACHED, null, e.getMessage() + " This one cannot reach it; use that one.");
+      }
+      return isActing() ? Role.ACTING : waiting(e.getMessage());
+    }
+  }
+
+  /**
+   * Makes the saved registry name this master, unless it does. Returns whether this master acts.
+   *
+   * @param before the version of the registry here before the group reported the saved one
+   */
+  private boolean hold(RegistrySnapshot now, long before, long saved) {
+    if (now.registryGroup().isEmpty() || saved > now.decided()) {
+      return false;
+    }
+    if (!seeds.isNamedIn(now) || saved < before) {
+      registry.takeOver(self(), saved);
+    }
+    group.renewed();
+    return true;
+  }
+
+  /** Without a group, only the way in which a master is started can change which one acts. */
+  private Role withoutGroup(RegistrySnapshot now, boolean areAllAsked) {
+    if (seeds.isNamedIn(now)) {
+      return Role.ACTING;
+    }
+    if (now.masters().isEmpty()) {
+      Optional<String> obstacle = Founding.obstacle(seeds, peers);
+      if (obstacle.isPresent()) {
+        return new Role(Role.Kind.STARTING, null, obstacle.get());
+      }
+      registry.saveWith(new Masters(seeds.urls(), self(), null, false));
+      return Role.ACTING;
+    }
+    Masters masters = now.masters().get();
+    if (seeds.urls().isEmpty() && !masters.elected() && !hasFollowed && areAllAsked) {
+      registry.impose(masters.withActing(self()));
+      return Role.ACTING;
+    }
+    return waiting(
+        "The one at "
+            + masters.acting()
+            + " does not answer, and others take over only with three copies.");
+  }
+
+  private Role waiting(String reason) {
+    String first =
+        peers.live().stream()
+            .filter(
+                peer ->
+                    peer.report().role() == Role.Kind.WAITING
+                        && peer.report().url().compareTo(self()) < 0)
+            .min(Comparator.comparing(peer -> peer.report().url()))
+            .map(MasterPeers.Peer::url)
+            .orElse(null);
+    return new Role(Role.Kind.WAITING, first, reason);
+  }
+
+  /** Saves what has changed, and hands the registry to a group once that is possible. */
+  private void updateMasters(RegistrySnapshot now) {
+    Optional<Masters> planned =
+        MasterPlan.masters(seeds, now, peers).filter(masters -> group.acts(now));
+    planned.ifPresent(registry::saveWith);
+    planned
+        .filter(masters -> masters.group() == null && masters.urls().size() > 1)
+        .flatMap(masters -> MasterPlan.group(master.facts()))
+        .filter(keeper -> registry.fitsInGroup())
+        .ifPresent(
+            keeper -> {
+              RegistryGroup.Grant grant = group.lease(now, keeper);
+              group.renewed();
+              registry.impose(planned.get().withGroup(keeper.uuid()));
+              registry.takeOver(self(), grant.version());
+            });
+  }
+
+  private void enter(Role next) {
+    Role before = role;
+    if (next.reachesActing()) {
+      lastReachedActing = scheduler.nanoTime();
+    }
+    if (next.answersItself() && !before.answersItself()) {
+      master.startOver();
+    }
+    role = next;
+    if (next.kind() != before.kind() || !Objects.equals(next.target(), before.target())) {
+      peers.askNow();
+      master.entered(before, next);
+    }
+  }
+
+  @Override
+  public void close() {
+    peers.close();
+    job.close();
+  }
+}

@@ -1,0 +1,246 @@
+package io.kittenfs.master.standby;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.NodeRefusedException;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.registry.RegistryCodec;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.TaskQueue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.eclipse.jetty.client.Request;
+
+/**
+ * Exchanges reports with the other masters, and knows which of them answer. A standby asks only the
+ * acting master while that answers. Never waits, except in {@link #fetch}. Thread-safe.
+ */
+public final class MasterPeers implements AutoCloseable {
+  /** The route for reports. */
+  public static final String REPORTS = "/local/masters";
+
+  /** The route for the whole registry. */
+  public static final String REGISTRY = "/local/registry";
+
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration SEARCH_INTERVAL = Duration.ofMillis(300);
+  private static final Duration DEADLINE = Duration.ofSeconds(2);
+  private static final Duration SILENT_AFTER = Duration.ofSeconds(3);
+
+  /** Ten minutes or more. */
+  private static final int FAILURES_UNTIL_FORGOTTEN = 600;
+
+  private final Seeds seeds;
+  private final Registry registry;
+  private final NodeHttp http;
+  private final Supplier<MasterReport> own;
+  private final Runnable changed;
+  private final Job job;
+
+  /** By the URL at which they are asked. Guarded by this. */
+  private final SortedMap<String, Contact> contacts = new TreeMap<>();
+
+  /** A master that answers at this URL, which may be another name for that in its report. */
+  public record Peer(String url, MasterReport report) {}
+
+  private static final class Contact {
+    MasterReport report;
+    long answeredAt;
+    String failure;
+    long failures;
+    boolean isBeingAsked;
+
+    /** When it last sent a report by itself; null if it never did. */
+    Long calledAt;
+  }
+
+  /**
+   * @param changed called after each answer and each failure; must not wait
+   */
+  MasterPeers(
+      Seeds seeds, Registry registry, NodeHttp http, Supplier<MasterReport> own, Runnable changed) {
+    this.seeds = seeds;
+    this.registry = registry;
+    this.http = http;
+    this.own = own;
+    this.changed = changed;
+    this.job = new TaskQueue(http.scheduler(), "master-peers").job(INTERVAL, this::ask);
+  }
+
+  void start() {
+    job.start();
+  }
+
+  /** Asks now instead of at the next turn. */
+  public void askNow() {
+    job.wake();
+  }
+
+  /** Notes a master that has sent its report. It counts once it also answers. */
+  synchronized void called(MasterReport caller) {
+    if (caller.url().equals(seeds.self())) {
+      return;
+    }
+    Contact contact = contacts.computeIfAbsent(caller.url(), url -> new Contact());
+    contact.calledAt = now();
+    if (!isAsked(contact)
+        || caller.decided() > registry.snapshot().decided()
+        || (contact.report != null && caller.role() != contact.report.role())) {
+      ask(caller.url(), contact);
+      job.wakeWithin(INTERVAL);
+    }
+  }
+
+  private synchronized Duration ask() {
+    updateContacts();
+    Optional<String> acting =
+        acting()
+            .map(Peer::url)
+            .filter(url -> isWithin(contacts.get(url).answeredAt, SILENT_AFTER.dividedBy(2)));
+    contacts.forEach(
+        (url, contact) -> {
+          if (acting.orElse(url).equals(url)) {
+            ask(url, contact);
+          }
+        });
+    return contacts.isEmpty() || acting.isPresent() || own.get().role() == Role.Kind.ACTING
+        ? INTERVAL
+        : SEARCH_INTERVAL;
+  }
+
+  private void updateContacts() {
+    Set<String> known = new TreeSet<>(seeds.urls());
+    registry.snapshot().masters().ifPresent(masters -> known.addAll(masters.urls()));
+    known.remove(seeds.self());
+    known.forEach(url -> contacts.computeIfAbsent(url, first -> new Contact()));
+    contacts
+        .entrySet()
+        .removeIf(entry -> !known.contains(entry.getKey()) && !isCalling(entry.getValue()));
+  }
+
+  private boolean isCalling(Contact contact) {
+    return contact.calledAt != null && isWithin(contact.calledAt, SILENT_AFTER.multipliedBy(2));
+  }
+
+  private void ask(String url, Contact contact) {
+    if (!contact.isBeingAsked) {
+      contact.isBeingAsked = true;
+      Future<?> unused =
+          http.ask(
+                  request(url, "POST", REPORTS).body(http.body(own.get())),
+                  DEADLINE,
+                  MasterReport.class)
+              .whenComplete((report, failure) -> answered(contact, report, failure));
+    }
+  }
+
+  private synchronized void answered(Contact contact, MasterReport report, Throwable failure) {
+    contact.isBeingAsked = false;
+    contact.failures = failure == null ? 0 : contact.failures + 1;
+    if (failure == null) {
+      contact.report = report;
+      contact.answeredAt = now();
+      contact.failure = null;
+    } else if (failure instanceof NodeRefusedException refusal
+        && refusal.code() == ErrorCode.NOT_FOUND) {
+      contact.failure =
+          "It is a worker, or a master of an earlier release, which must be upgraded.";
+    } else {
+      contact.failure = String.valueOf(failure.getMessage());
+    }
+    changed.run();
+  }
+
+  private Request request(String url, String method, String path) {
+    return http.request(NodeAddress.ofMaster(NodeUrl.parse(url)), method, RequestTarget.of(path));
+  }
+
+  /** The registry of another master. */
+  RegistrySnapshot fetch(Peer peer) {
+    return RegistryCodec.decode(http.call(request(peer.url(), "GET", REGISTRY), DEADLINE));
+  }
+
+  /** The other masters that have answered in the last seconds, sorted by URL. */
+  public synchronized List<Peer> live() {
+    return contacts.entrySet().stream()
+        .filter(entry -> isLive(entry.getValue()))
+        .map(entry -> new Peer(entry.getKey(), entry.getValue().report))
+        .filter(peer -> !peer.report().url().equals(seeds.self()))
+        .toList();
+  }
+
+  /** The last answer of a master; empty for null. */
+  public synchronized Optional<MasterReport> lastReport(String url) {
+    return Optional.ofNullable(url).map(contacts::get).map(contact -> contact.report);
+  }
+
+  private boolean isLive(Contact contact) {
+    return contact.report != null && isWithin(contact.answeredAt, SILENT_AFTER);
+  }
+
+  /** The other master that acts, unless the registry names a later one. */
+  Optional<Peer> acting() {
+    RegistrySnapshot now = registry.snapshot();
+    return live().stream()
+        .filter(peer -> peer.report().role() == Role.Kind.ACTING && !seeds.isNamedIn(now))
+        .filter(
+            peer -> now.masters().map(it -> it.acting().equals(peer.report().url())).orElse(true))
+        .findFirst();
+  }
+
+  /** Why masters do not answer, by their URLs. */
+  public synchronized SortedMap<String, String> failures() {
+    SortedMap<String, String> failures = new TreeMap<>();
+    contacts.forEach(
+        (url, contact) -> {
+          if (!isLive(contact) && contact.failure != null) {
+            failures.put(url, contact.failure);
+          }
+        });
+    return failures;
+  }
+
+  /** Whether the master at this URL sends reports, whether or not it answers. */
+  public synchronized boolean isCalling(String url) {
+    return contacts.containsKey(url) && isCalling(contacts.get(url));
+  }
+
+  /** Whether a master has not answered any of the many requests since its last answer. */
+  synchronized boolean isLongSilent(String url) {
+    return contacts.containsKey(url) && contacts.get(url).failures > FAILURES_UNTIL_FORGOTTEN;
+  }
+
+  /** Whether each known master has answered or failed once. */
+  synchronized boolean areAllAsked() {
+    updateContacts();
+    return contacts.values().stream().allMatch(MasterPeers::isAsked);
+  }
+
+  private static boolean isAsked(Contact contact) {
+    return contact.report != null || contact.failure != null;
+  }
+
+  private boolean isWithin(long time, Duration limit) {
+    return now() - time < limit.toNanos();
+  }
+
+  private long now() {
+    return http.scheduler().nanoTime();
+  }
+
+  @Override
+  public void close() {
+    job.close();
+  }
+}

@@ -1,0 +1,66 @@
+package io.kittenfs.master.standby;
+
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.Masters;
+import io.kittenfs.wire.SavedRegistry;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which masters the registry lists, and when a group begins to keep it. */
+final class MasterPlan {
+  private MasterPlan() {}
+
+  /**
+   * The masters that the acting one should save; empty while it never had company. A silent master
+   * is forgotten with the last worker on its host, and listed again when it answers.
+   */
+  static Optional<Masters> masters(Seeds seeds, RegistrySnapshot now, MasterPeers peers) {
+    List<String> live = peers.live().stream().map(peer -> peer.report().url()).toList();
+    if (now.masters().isEmpty()) {
+      boolean hasCompany =
+          !live.isEmpty() || peers.failures().keySet().stream().anyMatch(peers::isCalling);
+      return hasCompany && !now.isEmpty()
+          ? Optional.of(new Masters(live, seeds.self(), null, false))
+          : Optional.empty();
+    }
+    Masters before = now.masters().get();
+    Set<String> hosts =
+        now.workers().stream().map(worker -> host(worker.url())).collect(Collectors.toSet());
+    Stream<String> kept =
+        before.urls().stream().filter(url -> hosts.contains(host(url)) || !peers.isLongSilent(url));
+    boolean elected = before.group() != null || (before.elected() && !seeds.urls().isEmpty());
+    return Optional.of(
+        new Masters(
+            Stream.concat(kept, live.stream()).toList(), seeds.self(), before.group(), elected));
+  }
+
+  static String host(String url) {
+    return NodeUrl.parse(url).host();
+  }
+
+  /** The group that can begin to keep the registry: the first one, once it is complete. */
+  static Optional<Group> group(ClusterFacts facts) {
+    if (facts.members().values().stream()
+        .anyMatch(worker -> worker.format() < SavedRegistry.WORKER_FORMAT)) {
+      return Optional.empty();
+    }
+    return facts.replicatedGroups().stream()
+        .findFirst()
+        .filter(group -> group.members().size() >= group.copies() && facts.isReached(group))
+        .filter(
+            group ->
+                group.members().stream()
+                    .allMatch(
+                        worker ->
+                            facts
+                                .member(worker)
+                                .filter(it -> it.takesPartIn(group.id()))
+                                .isPresent()));
+  }
+}

@@ -1,0 +1,42 @@
+package io.kittenfs.master.standby;
+
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.Traffic;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What masters tell each other about themselves: request and response of {@code POST
+ * /local/masters}.
+ *
+ * @param hasCluster whether it knows a cluster, or has founded one
+ * @param decided as {@link RegistrySnapshot#decided}
+ * @param version that of its view
+ * @param founder as {@link Seeds#founder}
+ */
+public record MasterReport(
+    String url,
+    Role.Kind role,
+    boolean hasCluster,
+    long decided,
+    long version,
+    String founder,
+    Details details) {
+  /** Checks what arrives from other nodes. */
+  public MasterReport {
+    url = NodeUrl.parse(url).toString();
+    Objects.requireNonNull(role, "role");
+    Objects.requireNonNull(details, "details");
+  }
+
+  /**
+   * What plays no part in elections.
+   *
+   * @param flags the settings that must be the same on all masters
+   * @param down the workers that are down, as far as it gets their heartbeats
+   * @param traffic the requests for keys that it has answered
+   */
+  public record Details(String flags, Map<Integer, Instant> down, Traffic traffic) {}
+}

@@ -1,0 +1,183 @@
+package io.kittenfs.master.standby;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.NodeRefusedException;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.registry.SharedRegistry;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.SavedRegistry;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+
+/** The client of the group that keeps the registry, and this master's lease there. Thread-safe. */
+public final class RegistryGroup implements SharedRegistry {
+  /**
+   * A master stops acting when it could not renew its lease for this long. Longer than an election.
+   */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration DEADLINE = Duration.ofMillis(1500);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+  private final Seeds seeds;
+  private final NodeHttp http;
+  private final Scheduler scheduler;
+  private volatile long leaseEnd;
+
+  /** The leader that has granted the lease, and the version of the registry that it knows. */
+  record Grant(NodeAddress leader, long version) {}
+
+  /** Begins without the lease. */
+  public RegistryGroup(Seeds seeds, NodeHttp http) {
+    this.seeds = seeds;
+    this.http = http;
+    this.scheduler = http.scheduler();
+    this.leaseEnd = scheduler.nanoTime();
+  }
+
+  /** Whether this master may decide, as far as it knows. */
+  boolean acts(RegistrySnapshot now) {
+    return seeds.isNamedIn(now)
+        && (now.registryGroup().isEmpty() || scheduler.nanoTime() - leaseEnd < 0);
+  }
+
+  /** Notes that this master has the lease and the latest registry. */
+  void renewed() {
+    leaseEnd = scheduler.nanoTime() + TIMEOUT.toNanos();
+  }
+
+  /** Notes that another master may act. */
+  void lost() {
+    leaseEnd = scheduler.nanoTime();
+  }
+
+  /**
+   * Asks all members for the lease at once, so that none that is down delays it.
+   *
+   * @throws KittenException CONFLICT while another master has it; UNAVAILABLE without a leader
+   */
+  Grant lease(RegistrySnapshot now, Group group) {
+    RequestTarget target =
+        RequestTarget.ofGroup(group.id(), "registry/lease")
+            .with("uuid", group.uuid())
+            .with("master", seeds.self());
+    CompletableFuture<Grant> granted = new CompletableFuture<>();
+    CompletableFuture<?>[] answers =
+        group.members().stream()
+            .flatMap(member -> now.worker(member).stream())
+            .map(member -> lease(member.address(), target, granted))
+            .toArray(CompletableFuture<?>[]::new);
+    Future<?> unused =
+        CompletableFuture.allOf(answers)
+            .whenComplete(
+                (nothing, failure) ->
+                    granted.completeExceptionally(
+                        new KittenException(
+                            ErrorCode.UNAVAILABLE,
+                            "Group %d on the workers %s, which keeps the registry, has no leader that answers."
+                                .formatted(group.id(), group.members()))));
+    return CommandLog.await(scheduler, granted);
+  }
+
+  private CompletableFuture<Long> lease(
+      NodeAddress member, RequestTarget target, CompletableFuture<Grant> granted) {
+    return http.ask(http.command(member, target), DEADLINE, Long.class)
+        .whenComplete(
+            (version, failure) -> {
+              if (failure == null) {
+                granted.complete(new Grant(member, version));
+              } else if (failure instanceof NodeRefusedException refusal
+                  && refusal.code() == ErrorCode.CONFLICT) {
+                granted.completeExceptionally(refusal);
+              }
+            });
+  }
+
+  /** The latest registry. */
+  SavedRegistry read(RegistrySnapshot now, Grant grant) {
+    return http.call(
+        http.request(grant.leader(), "GET", target(now)),
+        DEADLINE.multipliedBy(2),
+        SavedRegistry.class);
+  }
+
+  private static RequestTarget target(RegistrySnapshot now) {
+    Group group = now.registryGroup().orElseThrow();
+    return RequestTarget.ofGroup(group.id(), "registry").with("uuid", group.uuid());
+  }
+
+  @Override
+  public void requireActing(RegistrySnapshot now) {
+    if (!acts(now)) {
+      throw unchanged("No master acts at the moment; kittenfs status shows why.");
+    }
+  }
+
+  @Override
+  public void requireLatest(RegistrySnapshot now) {
+    if (now.registryGroup().isPresent()) {
+      untilDone(
+          now,
+          false,
+          grant -> {
+            if (read(now, grant).version() != now.decided()) {
+              throw new KittenException(
+                  ErrorCode.PRECONDITION_FAILED, "Another master has taken over.");
+            }
+          });
+    }
+  }
+
+  @Override
+  public void replace(RegistrySnapshot now, long expected, SavedRegistry next) {
+    RequestTarget target = target(now).with("expected", expected);
+    untilDone(
+        now,
+        true,
+        grant ->
+            http.call(
+                http.request(grant.leader(), "PUT", target).body(http.body(next)),
+                DEADLINE.multipliedBy(2)));
+  }
+
+  /** Repeats a request while the group elects a leader. If it fails, this master stops acting. */
+  private void untilDone(RegistrySnapshot now, boolean writes, Consumer<Grant> request) {
+    long end = scheduler.nanoTime() + TIMEOUT.toNanos();
+    boolean mayHaveWritten = false;
+    while (true) {
+      try {
+        request.accept(lease(now, now.registryGroup().orElseThrow()));
+        renewed();
+        return;
+      } catch (KittenException e) {
+        mayHaveWritten |=
+            writes && (e.code().mayHaveWritten() || e.code() == ErrorCode.BAD_GATEWAY);
+        boolean isDeposed =
+            e.code() == ErrorCode.CONFLICT || e.code() == ErrorCode.PRECONDITION_FAILED;
+        if (isDeposed || scheduler.nanoTime() - end >= 0) {
+          lost();
+          throw mayHaveWritten ? unknown() : unchanged(e.getMessage());
+        }
+      }
+      scheduler.sleepUninterruptibly(RETRY_PAUSE);
+    }
+  }
+
+  private static KittenException unchanged(String reason) {
+    return new KittenException(ErrorCode.UNAVAILABLE, reason + " Nothing was changed; try again.");
+  }
+
+  private static KittenException unknown() {
+    return new KittenException(
+        ErrorCode.OUTCOME_UNKNOWN,
+        "The group that keeps the registry did not answer. The change may or may not have been made.");
+  }
+}

@@ -1,0 +1,28 @@
+package io.kittenfs.master.standby;
+
+import io.kittenfs.master.registry.RegistrySnapshot;
+import java.util.List;
+
+/**
+ * The URL of this master, and those of its {@code --join}.
+ *
+ * @param urls sorted, so that all machines agree on the first
+ */
+public record Seeds(String self, List<String> urls) {
+  /** The master that founds the cluster if there is none; null if this one only joins a cluster. */
+  String founder() {
+    return urls.contains(self) ? urls.get(0) : null;
+  }
+
+  /** Whether this master acts on a registry that names no masters. */
+  boolean actsAlone(RegistrySnapshot now) {
+    return urls.isEmpty() || (founder() != null && now.view().cluster() != null);
+  }
+
+  /** Whether a registry names this master as the acting one, or belongs to it alone. */
+  boolean isNamedIn(RegistrySnapshot now) {
+    return now.masters()
+        .map(masters -> masters.acting().equals(self))
+        .orElseGet(() -> actsAlone(now));
+  }
+}

@@ -1,0 +1,84 @@
+package io.kittenfs.worker.registration;
+
+import io.kittenfs.client.NodeClient;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Masters;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the master to which a worker sends its requests. Any will do, because standbys forward
+ * them, but the acting one is preferred. Never waits for a master. Thread-safe.
+ */
+public final class MasterChoice {
+  private static final Duration PROBE_DEADLINE = Duration.ofSeconds(2);
+
+  private final List<NodeUrl> configured;
+  private final WorkerIdentity identity;
+  private final NodeClient client;
+  private final AtomicReference<NodeUrl> current;
+
+  /**
+   * @param configured those of {@code --master}, at least one; the worker's view names the others
+   */
+  public MasterChoice(List<NodeUrl> configured, WorkerIdentity identity, NodeClient client) {
+    this.configured = List.copyOf(configured);
+    this.identity = identity;
+    this.client = client;
+    this.current = new AtomicReference<>(acting().orElse(configured.get(0)));
+  }
+
+  /** The master to ask now. */
+  public NodeUrl current() {
+    return current.get();
+  }
+
+  /** Whether there is another master to try. */
+  boolean hasSeveral() {
+    return all().size() > 1;
+  }
+
+  /** Goes on to the next master, or to one that turns out to reach the acting master. */
+  void failed(NodeUrl master) {
+    List<NodeUrl> all = all();
+    current.compareAndSet(master, all.get((all.indexOf(master) + 1) % all.size()));
+    all.stream().filter(other -> !other.equals(master)).forEach(this::probe);
+  }
+
+  /** Looks for a better master than the one that sent this reply. */
+  void answered(HeartbeatReply reply) {
+    (reply.interim() ? all().stream() : acting().stream()).forEach(this::probe);
+  }
+
+  private void probe(NodeUrl master) {
+    NodeUrl before = current();
+    if (!master.equals(before)) {
+      Future<?> unused =
+          client
+              .hasActingMaster(NodeAddress.ofMaster(master), PROBE_DEADLINE)
+              .thenApply(has -> has && current.compareAndSet(before, master));
+    }
+  }
+
+  private Optional<NodeUrl> acting() {
+    return known().map(masters -> NodeUrl.parse(masters.acting()));
+  }
+
+  private List<NodeUrl> all() {
+    return Stream.concat(
+            configured.stream(),
+            known().stream().flatMap(masters -> masters.urls().stream()).map(NodeUrl::parse))
+        .distinct()
+        .toList();
+  }
+
+  private Optional<Masters> known() {
+    return Optional.ofNullable(identity.view().masters());
+  }
+}
