@@ -16,6 +16,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +28,16 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.util.Promise;
 
 /**
  * Forwards requests to the owner of their key, and its responses to the client, with constant
  * memory. Safe for use by many threads.
  */
 final class RequestProxy {
+  private static final int MAX_WRITE_RESPONSE_BYTES = 16 << 10;
+
   /** Header fields that are forwarded to the owner. */
   private static final Set<String> FORWARDED_REQUEST_HEADERS =
       with(
@@ -110,8 +115,25 @@ final class RequestProxy {
         body,
         (status, fields, answer) -> {
           describe(exchange, status, fields);
-          return exchange.send(answer);
+          if (exchange.method().equals("GET") || exchange.method().equals("HEAD")) {
+            return exchange.send(answer);
+          }
+          // Read first, so that a client that leaves early does not look like a failure of the
+          // owner.
+          CompletableFuture<byte[]> whole = new CompletableFuture<>();
+          Content.Source.asByteArrayAsync(
+              answer, MAX_WRITE_RESPONSE_BYTES, Promise.Invocable.toPromise(whole));
+          return whole.thenApply(bytes -> write(exchange, bytes));
         });
+  }
+
+  private static boolean write(Exchange exchange, byte[] body) {
+    try {
+      exchange.output().write(body);
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void describe(Exchange exchange, int status, HttpFields fields) {
