@@ -12,17 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.EnumSet;
-import java.util.Optional;
 import java.util.Set;
 
 /** Reads the file with a cluster's secret. Refuses one that other users of the machine may read. */
 final class SecretFile {
-  private static final Set<PosixFilePermission> OWNER_PERMISSIONS =
-      EnumSet.of(
-          PosixFilePermission.OWNER_READ,
-          PosixFilePermission.OWNER_WRITE,
-          PosixFilePermission.OWNER_EXECUTE);
 
   private SecretFile() {}
 
@@ -43,12 +36,16 @@ final class SecretFile {
     }
   }
 
-  /** Without POSIX permissions, as on Windows, this is up to the operator. */
+  /**
+   * Container platforms give a group access to volumes, and mount secrets read-only with a mode
+   * that nobody can change. Without POSIX permissions, as on Windows, this is up to the operator.
+   */
   private static void requirePrivate(Path file) throws IOException {
-    Optional<PosixFileAttributeView> rights =
-        Optional.ofNullable(Files.getFileAttributeView(file, PosixFileAttributeView.class));
-    if (rights.isPresent()
-        && !OWNER_PERMISSIONS.containsAll(rights.get().readAttributes().permissions())) {
+    PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+    Set<PosixFilePermission> mode = view == null ? Set.of() : view.readAttributes().permissions();
+    boolean isReadOnly = !mode.contains(PosixFilePermission.OWNER_WRITE) || !Files.isWritable(file);
+    if (mode.contains(PosixFilePermission.OTHERS_WRITE)
+        || (mode.contains(PosixFilePermission.OTHERS_READ) && !isReadOnly)) {
       throw invalid("Other users of this machine may read it. Run chmod 600 " + file);
     }
   }

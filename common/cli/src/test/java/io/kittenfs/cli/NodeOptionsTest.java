@@ -329,7 +329,7 @@ class NodeOptionsTest {
   @CsvSource({
     "too short, rw-------, 32 characters",
     "this one has spaces in it and more than 32, rw-------, without spaces",
-    "nobody-guesses-what-the-kittens-know, rw-r-----, chmod 600",
+    "nobody-guesses-what-the-kittens-know, rw-rw--w-, chmod 600",
     "nobody-guesses-what-the-kittens-know, rw----r--, chmod 600"
   })
   void aSecretThatIsNoneIsRefused(
@@ -349,5 +349,16 @@ class NodeOptionsTest {
     assertThatThrownBy(() -> options.http(Optional.empty()))
         .hasMessageContaining("KITTEN_CLUSTER_SECRET_FILE")
         .hasMessageContaining("cannot be read");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"r--r-----", "r--r--r--", "rw-rw----"})
+  void aSecretMayHaveTheModesOfContainerPlatforms(String mode, @TempDir Path directory)
+      throws IOException {
+    assertThat(
+            parse(Map.of(), secretFile(directory, GuardedRoutes.SECRET, mode))
+                .http(Optional.empty())
+                .secret())
+        .isPresent();
   }
 }
