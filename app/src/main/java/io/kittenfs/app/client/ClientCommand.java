@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "kv: stands for the cluster, as in kv:photos/cat.jpg. Choose the cluster with",
       "these variables, or with the same lines in ~/.config/kittenfs/config:",
-      "  KITTEN_URL      http://localhost:3000 by default",
+      "  KITTEN_URL      http://localhost:3000 by default; several with commas",
       "  KITTEN_TOKEN    token, if the cluster has a secret",
       "  KITTEN_TLS_CA   certificate file of its authority, if Java does not trust it"
     })

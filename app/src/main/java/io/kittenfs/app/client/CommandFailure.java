@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The failure of a command, with its exit code. */
 public final class CommandFailure extends IOException {
@@ -50,6 +52,24 @@ public final class CommandFailure extends IOException {
   /** The failure to connect to a node. */
   static CommandFailure unreachable(String message) {
     return new CommandFailure(message, UNAVAILABLE, UNREACHABLE);
+  }
+
+  /** The failure of a request that each node refused or did not answer. A refusal says the most. */
+  static CommandFailure ofAll(List<CommandFailure> failures) {
+    return failures.stream()
+        .filter(failure -> failure.status != UNREACHABLE)
+        .findFirst()
+        .orElseGet(
+            () ->
+                unreachable(
+                    failures.stream()
+                        .map(CommandFailure::getMessage)
+                        .collect(Collectors.joining(System.lineSeparator()))));
+  }
+
+  /** Whether nothing was changed, and the same request may succeed soon, or on another node. */
+  boolean isTemporary() {
+    return exitCode == UNAVAILABLE && !is(ErrorCode.DISK_FULL);
   }
 
   /** Any failure, in words for users. */

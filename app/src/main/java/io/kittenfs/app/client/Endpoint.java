@@ -1,6 +1,7 @@
 package io.kittenfs.app.client;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tls.NodeTls;
@@ -13,9 +14,13 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import okhttp3.Credentials;
@@ -27,7 +32,9 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 import okio.BufferedSink;
 
-/** Sends requests to the node that the user has named, each write at most once. Thread-safe. */
+/**
+ * Sends requests to one of the nodes that the user has named, each write at most once. Thread-safe.
+ */
 final class Endpoint {
   private static final String DEFAULT_URL = "http://localhost:3000";
 
@@ -36,29 +43,61 @@ final class Endpoint {
 
   private final OkHttpClient http;
 
-  /** Ends in a slash, and has no password. */
-  private final HttpUrl node;
+  /** Each ends in a slash, and has no password. */
+  private final List<HttpUrl> nodes;
+
+  /** The position of the node that is asked first. */
+  private final AtomicInteger current = new AtomicInteger();
 
   private final Optional<String> credentials;
 
-  /** The node that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
+  /** The nodes that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
   Endpoint(Map<String, String> environment) throws IOException {
-    http = client(EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of));
-    String text = EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(DEFAULT_URL);
-    HttpUrl url = HttpUrl.parse(text);
-    if (url == null) {
-      throw new CommandFailure(
-          "KITTEN_URL is not a URL such as " + DEFAULT_URL + ": " + text, CommandFailure.USAGE);
+    Optional<Path> authorities =
+        EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of);
+    List<HttpUrl> urls =
+        parse(
+            EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(DEFAULT_URL),
+            authorities.isPresent());
+    nodes = urls.stream().map(Endpoint::base).toList();
+    http = client(authorities, Duration.ofSeconds(hasSeveral() ? 2 : 10));
+    credentials = credentials(EnvironmentDefaults.read(environment, "KITTEN_TOKEN"), urls.get(0));
+  }
+
+  /** In a list, a host will do, as in {@code --join}. */
+  private static List<HttpUrl> parse(String text, boolean hasAuthorities) throws CommandFailure {
+    // A password may contain commas.
+    List<String> entries =
+        Splitter.onPattern(text.contains("@") ? ",(?= *https?://)" : ",")
+            .trimResults()
+            .splitToList(text);
+    String scheme =
+        text.startsWith("https://") || (hasAuthorities && !text.startsWith("http://"))
+            ? "https://"
+            : "http://";
+    List<HttpUrl> urls = new ArrayList<>();
+    for (String entry : entries) {
+      boolean isHost = entries.size() > 1 && !entry.contains("/");
+      HttpUrl url =
+          HttpUrl.parse(
+              isHost ? scheme + entry + (entry.matches(".*:[0-9]+") ? "" : ":3000") : entry);
+      if (url == null) {
+        throw new CommandFailure(
+            "KITTEN_URL is not a URL such as " + DEFAULT_URL + ": " + text, CommandFailure.USAGE);
+      }
+      urls.add(url);
     }
-    node =
-        url.newBuilder()
-            .username("")
-            .password("")
-            .query(null)
-            .fragment(null)
-            .encodedPath(OWN_PATHS.matcher(url.encodedPath()).replaceFirst("/"))
-            .build();
-    credentials = credentials(EnvironmentDefaults.read(environment, "KITTEN_TOKEN"), url);
+    return urls;
+  }
+
+  private static HttpUrl base(HttpUrl url) {
+    return url.newBuilder()
+        .username("")
+        .password("")
+        .query(null)
+        .fragment(null)
+        .encodedPath(OWN_PATHS.matcher(url.encodedPath()).replaceFirst("/"))
+        .build();
   }
 
   private static Optional<String> credentials(Optional<String> token, HttpUrl url)
@@ -78,11 +117,18 @@ final class Endpoint {
     return Optional.of("Bearer " + token.get());
   }
 
-  private static OkHttpClient client(Optional<Path> authorities) throws IOException {
+  private static OkHttpClient client(Optional<Path> authorities, Duration connectTimeout)
+      throws IOException {
     OkHttpClient.Builder client =
         new OkHttpClient.Builder()
             // A write would be followed with a GET, and seem to have succeeded.
             .followRedirects(false)
+            .connectTimeout(connectTimeout)
+            .addNetworkInterceptor(
+                chain -> {
+                  chain.request().tag(AtomicBoolean.class).set(true);
+                  return chain.proceed(chain.request());
+                })
             .readTimeout(Duration.ofMinutes(1))
             .writeTimeout(Duration.ofMinutes(1));
     if (authorities.isPresent()) {
@@ -96,21 +142,53 @@ final class Endpoint {
     return client.build();
   }
 
+  boolean hasSeveral() {
+    return nodes.size() > 1;
+  }
+
+  /** The node that answered last. */
+  HttpUrl node() {
+    return nodes.get(current.get());
+  }
+
   boolean hasCredentials() {
     return credentials.isPresent();
   }
 
-  /** The URL of a percent-encoded path of the node, with or without a query. */
+  /** The URL of a percent-encoded path of the first node, with or without a query. */
   HttpUrl url(String target) {
-    return HttpUrl.get(node + target.substring(1));
+    return HttpUrl.get(nodes.get(0) + target.substring(1));
   }
 
   /**
-   * Returns a successful response, which the caller closes.
+   * Returns a successful response, which the caller closes. Tries the next node as long as nothing
+   * can have changed.
    *
    * @throws CommandFailure for any other, and if there is none
    */
   Response send(Request request) throws IOException {
+    String target = request.url().toString().substring(nodes.get(0).toString().length());
+    int first = current.get();
+    List<CommandFailure> failures = new ArrayList<>();
+    for (int tried = 0; tried < nodes.size(); tried++) {
+      int position = (first + tried) % nodes.size();
+      HttpUrl node = nodes.get(position);
+      try {
+        return sendTo(node, request.newBuilder().url(node + target).build());
+      } catch (CommandFailure e) {
+        if (e.isTemporary() || e.exitCode() == CommandFailure.UNKNOWN) {
+          current.compareAndSet(position, (position + 1) % nodes.size());
+        }
+        if (!e.isTemporary()) {
+          throw e;
+        }
+        failures.add(e);
+      }
+    }
+    throw CommandFailure.ofAll(failures);
+  }
+
+  private Response sendTo(HttpUrl node, Request request) throws IOException {
     // Without this field OkHttp unpacks values that are stored with Content-Encoding: gzip.
     Request.Builder whole = request.newBuilder().header("Accept-Encoding", "identity");
     credentials.ifPresent(it -> whole.header("Authorization", it));
@@ -119,12 +197,12 @@ final class Endpoint {
           request.method(),
           new OneShot(Objects.requireNonNullElse(request.body(), RequestBody.EMPTY)));
     }
-    Response answer = answer(whole.build());
+    Response answer = answer(node, whole.build());
     if (answer.isSuccessful()) {
       return answer;
     }
     try (answer) {
-      throw CommandFailure.ofStatus(message(answer), answer.code());
+      throw CommandFailure.ofStatus(message(node, answer), answer.code());
     }
   }
 
@@ -161,10 +239,12 @@ final class Endpoint {
     }
   }
 
-  private Response answer(Request request) throws IOException {
+  private Response answer(HttpUrl node, Request request) throws IOException {
+    AtomicBoolean isConnected = new AtomicBoolean();
     String silence = "No answer from " + node + ": ";
     try {
-      return http.newCall(request).execute();
+      return http.newCall(request.newBuilder().tag(AtomicBoolean.class, isConnected).build())
+          .execute();
     } catch (ConnectException e) {
       throw CommandFailure.unreachable(
           silence
@@ -177,6 +257,9 @@ final class Endpoint {
     } catch (UnknownHostException | NoRouteToHostException e) {
       throw CommandFailure.unreachable(silence + e.getMessage() + ". Check KITTEN_URL.");
     } catch (IOException e) {
+      if (!isConnected.get()) {
+        throw CommandFailure.unreachable(silence + e.getMessage() + ". Check KITTEN_URL.");
+      }
       throw new CommandFailure(
           silence
               + e.getMessage()
@@ -189,7 +272,7 @@ final class Endpoint {
   }
 
   /** What a refusal means, and what to do. */
-  private String message(Response answer) throws IOException {
+  private String message(HttpUrl node, Response answer) throws IOException {
     if (answer.isRedirect()) {
       return node
           + " redirects to "

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.Request;
@@ -77,6 +78,11 @@ public final class RemoteKeys {
   /** Receives the keys of a list one by one. */
   public interface Reader {
     void read(Entry entry) throws IOException;
+  }
+
+  /** The URL of a percent-encoded path on the node that answered last. */
+  HttpUrl liveUrl(String target) {
+    return HttpUrl.get(node.node() + target.substring(1));
   }
 
   boolean hasToken() {
@@ -155,7 +161,29 @@ public final class RemoteKeys {
     parameters.forEach(url::addQueryParameter);
     Request.Builder request = new Request.Builder().url(url.build()).put(body);
     headers.forEach(request::header);
-    sendWithRetries(request.build()).close();
+    if (node.hasSeveral()) {
+      request.header("Idempotency-Key", UUID.randomUUID().toString());
+    }
+    try {
+      sendWithRetries(request.build()).close();
+    } catch (CommandFailure e) {
+      if (e.exitCode() != CommandFailure.UNKNOWN || !node.hasSeveral()) {
+        throw e;
+      }
+      repeat(request.build(), e);
+    }
+  }
+
+  /**
+   * Repeats a write that takes effect only once. Unless that succeeds, its outcome stays unknown.
+   */
+  private void repeat(Request request, CommandFailure unknown) throws IOException {
+    try {
+      sendWithRetries(request).close();
+    } catch (CommandFailure e) {
+      unknown.addSuppressed(e);
+      throw unknown;
+    }
   }
 
   /** Sends a request about one key. The caller closes the response. */
@@ -257,7 +285,7 @@ public final class RemoteKeys {
       try {
         return node.send(request);
       } catch (CommandFailure e) {
-        if (e.exitCode() != CommandFailure.UNAVAILABLE || e.is(ErrorCode.DISK_FULL)) {
+        if (!e.isTemporary()) {
           throw e;
         }
         if (hasGivenUp || attempt == ATTEMPTS) {

@@ -41,7 +41,7 @@ public final class Share extends ClientCommand {
     keys.send("HEAD", key(place)).close();
     if (!keys.hasToken()) {
       // The key can be read without a token, so anyone can read it.
-      out().println(keys.url(KeyPath.target(key(place))).build());
+      out().println(keys.liveUrl(KeyPath.target(key(place))));
       messages()
           .println(
               "This cluster has no secret: the URL never expires, and works wherever the cluster"
@@ -51,7 +51,7 @@ public final class Share extends ClientCommand {
     JsonNode signed =
         keys.post(
             "/kv:sign", Map.of("key", key(place), "method", "GET", "ttl", time.toSeconds() + "s"));
-    out().println(keys.url(signed.path("url").asText()).build());
+    out().println(keys.liveUrl(signed.path("url").asText()));
     return ExitCode.OK;
   }
 }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -47,9 +49,21 @@ public final class Status extends ClientCommand {
 
   private static ObjectNode read(RemoteKeys keys) throws IOException {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
+    JsonNode node = keys.ask("/");
+    if (node.path("node").asText().equals("worker")) {
+      throw new CommandFailure(
+          keys.liveUrl("/")
+              + " is a worker, which does not know the state of the cluster. Set KITTEN_URL to "
+              + node.path("master").asText("a master")
+              + ".",
+          CommandFailure.NOT_FOUND);
+    }
     for (String part : List.of("problems", "workers", "rebalance")) {
       all.set(part, keys.ask("/" + part));
     }
+    Stream.of("replicas", "masters", "takeover")
+        .filter(node::has)
+        .forEach(part -> all.set(part, node.get(part)));
     return all;
   }
 
@@ -63,10 +77,11 @@ public final class Status extends ClientCommand {
       out().println(now);
       return;
     }
-    out().println("Cluster at " + keys.url("/").build());
+    out().println("Cluster at " + keys.liveUrl("/"));
     if (isReady(now)) {
       out().println("All keys can be read and written.");
     }
+    printCopies(now);
     for (JsonNode problem : now.path("problems")) {
       out().println(problem.path("text").asText() + " " + problem.path("remedy").asText());
     }
@@ -103,6 +118,27 @@ public final class Status extends ClientCommand {
       out().println(rebalance.path("waiting_for").asText());
     }
     out().flush();
+  }
+
+  private void printCopies(JsonNode now) {
+    int copies = now.path("replicas").asInt(1);
+    out()
+        .println(
+            "The cluster keeps "
+                + (copies == 1 ? "one copy" : copies + " copies")
+                + " of each value.");
+    if (now.has("masters")) {
+      out()
+          .println(
+              now.path("masters").properties().stream()
+                  .map(master -> master.getKey() + " (" + master.getValue().asText() + ")")
+                  .collect(Collectors.joining(", ", "Masters: ", ".")));
+      if (!now.path("takeover").asBoolean()) {
+        out()
+            .println(
+                "A standby takes over only with three copies, and once all workers are upgraded.");
+      }
+    }
   }
 
   /** Workers of earlier releases, and those that have not reported yet, are left out. */
