@@ -36,7 +36,7 @@ public final class OneMachine implements Closeable {
         io.kittenfs.worker.Main.settings(
             environment, "--port=0", "--data=" + data.resolve("w"), "--master=" + master.url()),
         reason -> {});
-    await().until(master::isReady);
+    await().until(() -> master.whyNotReady().isEmpty());
   }
 
   /** Runs a command and returns its exit code. */

@@ -88,9 +88,11 @@ final class AdminRoutes {
 
   /** Null while the store is closed. */
   private Object clusterFigures() {
-    return node.answersItself()
-        ? node.find(this::figures).orElse(null)
-        : proxy.fetch(FIGURES).orElseGet(() -> Map.of("master_acts", false));
+    try {
+      return node.answersItself() ? node.find(this::figures).orElse(null) : proxy.fetch(FIGURES);
+    } catch (KittenException e) {
+      return Map.of("master_acts", false);
+    }
   }
 
   /** The answer to {@code GET /health}: sent whether or not the store is open. */

@@ -65,8 +65,9 @@ public final class Main implements Callable<Integer> {
       names = "--replicas",
       paramLabel = "N",
       description =
-          "Number of copies of each value in a new cluster, each on another worker: 1 (default) or"
-              + " 3. Ignored in an existing cluster. [KITTEN_REPLICAS]")
+          "Number of copies of each value in a new cluster, each on another worker: 1 or 3."
+              + " By default 3 if --join names three or more masters, else 1."
+              + " Ignored in an existing cluster. [KITTEN_REPLICAS]")
   private Integer replicas;
 
   @Option(

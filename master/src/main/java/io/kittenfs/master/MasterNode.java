@@ -80,6 +80,17 @@ final class MasterNode implements Closeable {
     return known == null ? ClusterView.EMPTY : known.snapshot().view();
   }
 
+  /** Gives an existing cluster time to make itself known, counted from now. */
+  void beginGraceIfEmpty() throws IOException {
+    boolean unused =
+        store.use(
+            open -> {
+              if (open.registry().snapshot().isEmpty()) {
+                open.registrar().beginGrace();
+              }
+            });
+  }
+
   /** Since when a worker is down; empty while it is not, or the store is closed. */
   Optional<Instant> downSince(int worker) {
     return find(store -> store.downSince(worker)).flatMap(since -> since);

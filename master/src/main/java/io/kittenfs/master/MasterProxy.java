@@ -213,18 +213,18 @@ final class MasterProxy implements Closeable {
     return new KittenException(ErrorCode.UNAVAILABLE, detail);
   }
 
-  /** The JSON at a path of the master to which this one forwards; empty if that does not answer. */
-  Optional<Object> fetch(String path) {
-    try {
-      return Optional.ofNullable(node.use(MasterStore::election).role().target())
-          .map(
-              target ->
-                  http.request(
-                      NodeAddress.ofMaster(NodeUrl.parse(target)), "GET", RequestTarget.of(path)))
-          .map(request -> http.call(request, SHORT_TIMEOUT, Object.class));
-    } catch (KittenException e) {
-      return Optional.empty();
+  /**
+   * The JSON at a path of the master to which this one forwards. Throws as {@link NodeHttp#call}.
+   */
+  Object fetch(String path) {
+    String target = node.use(MasterStore::election).role().target();
+    if (target == null) {
+      throw unavailable("No other master answers.");
     }
+    return http.call(
+        http.request(NodeAddress.ofMaster(NodeUrl.parse(target)), "GET", RequestTarget.of(path)),
+        SHORT_TIMEOUT,
+        Object.class);
   }
 
   /** Aborts the requests that are on their way. */

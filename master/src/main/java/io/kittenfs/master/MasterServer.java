@@ -30,6 +30,7 @@ import io.kittenfs.master.membership.WorkerProbe;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.master.standby.Role;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.model.WireName;
@@ -37,6 +38,7 @@ import io.kittenfs.s3.S3Routes;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Traffic;
 import java.io.Closeable;
 import java.io.IOException;
@@ -45,6 +47,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,9 +65,12 @@ public final class MasterServer implements Closeable {
   private final Closer parts;
   private final MasterNode node;
   private final Port.Service http;
+  private final MasterProxy proxy;
   private final String url;
 
-  private MasterServer(Closer parts, MasterNode node, Port.Service http, String url) {
+  private MasterServer(
+      Closer parts, MasterNode node, MasterProxy proxy, Port.Service http, String url) {
+    this.proxy = proxy;
     this.url = url;
     this.parts = parts;
     this.node = node;
@@ -84,8 +90,7 @@ public final class MasterServer implements Closeable {
    *     new workers are registered at once
    * @param autoRebalance whether slots move automatically when workers join
    * @param replaceAfter how long a member of a replicated group may be silent before it is replaced
-   * @param replicas how many copies of each value a new cluster keeps; empty for the default, which
-   *     is one
+   * @param replicas how many copies of each value a new cluster keeps; empty for the default
    * @param maxGroups the most replicated groups that the master creates
    * @param keepDeleted how long deleted and replaced values can be brought back
    * @param join how it finds the other masters
@@ -258,11 +263,14 @@ public final class MasterServer implements Closeable {
                   addKeys(routes, node, client, local, clock, machine);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(forwarded);
                 }));
+    if (!settings.newCluster()) {
+      node.beginGraceIfEmpty();
+    }
     // Closed first, because the HTTP service waits for open feeds.
     parts.register(proxy);
     parts.register(ofEvents);
     parts.register(ofRebalances);
-    MasterServer server = new MasterServer(parts, node, http, port.url().toString());
+    MasterServer server = new MasterServer(parts, node, proxy, http, port.url().toString());
     LoggerFactory.getLogger(MasterServer.class)
         .info(
             "KittenFS master {} listens on {}, data in {}, {} LevelDB, fsync {}",
@@ -301,11 +309,27 @@ public final class MasterServer implements Closeable {
     return url;
   }
 
-  /** Whether every key of the cluster can be read and written now, as far as it knows. */
-  public boolean isReady() {
-    return node.use(
-        store ->
-            store.election().role().answersItself() && Readiness.problem(store.facts()).isEmpty());
+  /** Why not every key of the cluster can be read and written here now; empty if all can. */
+  public Optional<String> whyNotReady() {
+    Role role = role();
+    if (role.answersItself()) {
+      return node.use(store -> Readiness.problem(store.facts()));
+    }
+    if (role.target() == null) {
+      return Optional.of(role.reason());
+    }
+    try {
+      List<AccessToken> unused = node.tokens();
+      Object unusedAnswer = proxy.fetch("/ready");
+      return Optional.empty();
+    } catch (KittenException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  /** What it knows of its cluster. */
+  public ClusterView view() {
+    return node.view();
   }
 
   /** Whether it acts, and if not, what it does. */

@@ -143,7 +143,10 @@ final class MasterStore implements Closeable {
                 parts.newUuid(),
                 parts.scheduler()));
     askedCopies = settings.replicas();
-    beginWithCopies();
+    beginWithCopies(
+        settings.join().seeds().stream().distinct().count() >= 3
+            ? OptionalInt.of(askedCopies.orElse(3))
+            : askedCopies);
     events = new ClusterEvents(overview(), parts.history());
     steps.start(interval.active());
     election.start();
@@ -300,11 +303,11 @@ final class MasterStore implements Closeable {
     return database.diskBytes();
   }
 
-  private void beginWithCopies() {
+  private void beginWithCopies(OptionalInt copies) {
     RegistrySnapshot now = registry.snapshot();
     boolean isNew = now.view().cluster() == null;
-    if (isNew && askedCopies.isPresent() && askedCopies.getAsInt() != now.view().copies()) {
-      registry.change(new SetReplicas(askedCopies.getAsInt()));
+    if (isNew && copies.isPresent() && copies.getAsInt() != now.view().copies()) {
+      registry.change(new SetReplicas(copies.getAsInt()));
     }
     warnOfCopies();
   }

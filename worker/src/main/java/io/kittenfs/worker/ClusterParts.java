@@ -228,6 +228,24 @@ final class ClusterParts implements Closeable {
     return replicas;
   }
 
+  ClusterView view() {
+    return identity.view();
+  }
+
+  /** Whether it has copies of replicated groups, and no master has let it open them. */
+  boolean waitsForMaster() {
+    return !startsWithoutMaster && identity.waitsToVote();
+  }
+
+  /** The replicated groups whose copy here knows no leader. */
+  List<Integer> leaderlessReplicas() {
+    return replicas.replicated().stream()
+        .filter(replica -> !replica.leads())
+        .map(replica -> replica.group().id())
+        .filter(group -> replicas.leaderElsewhere(group).isEmpty())
+        .toList();
+  }
+
   /** Chooses its master; empty without one. */
   Optional<MasterChoice> masters() {
     return masters;

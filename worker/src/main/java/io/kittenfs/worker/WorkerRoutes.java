@@ -17,6 +17,7 @@ import io.kittenfs.model.WireName;
 import io.kittenfs.store.Store;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.Starts;
 import io.kittenfs.wire.WorkerEntries;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.storage.OpenableStore;
@@ -129,10 +130,27 @@ final class WorkerRoutes {
     if (identity.view().slots().count(SlotTable.NOBODY) > 0) {
       return "Some slots of the cluster have no owner yet.";
     }
+    return problemOfReplicas();
+  }
+
+  private String problemOfReplicas() {
     List<Integer> closed = cluster.closedReplicas();
-    return closed.isEmpty()
+    if (!closed.isEmpty()) {
+      return "This worker's copies of groups "
+          + closed
+          + " are not open. "
+          + (cluster.waitsForMaster() ? Starts.WAITING_COPIES : "GET /stats shows why.");
+    }
+    // Otherwise the master reports this, and an election does not make all workers unready.
+    boolean hasMaster =
+        facts.registration().orElseThrow().status().state() == RegistrationStatus.State.REGISTERED;
+    List<Integer> leaderless = hasMaster ? List.of() : cluster.leaderlessReplicas();
+    return leaderless.isEmpty()
         ? null
-        : "This worker's copies of groups " + closed + " are not open. GET /stats shows why.";
+        : "No master answers, and the groups "
+            + leaderless
+            + " have no leader. "
+            + Starts.WAITING_COPIES;
   }
 
   /** Answers a worker whose {@code --master} is the URL of this worker. */
@@ -160,6 +178,7 @@ final class WorkerRoutes {
     document.put("index", identity.index().orElse(null));
     document.put("state", own.isOpen() ? "open" : "closed");
     document.put("version", NodeVersion.text());
+    facts.master().ifPresent(master -> document.put("master", master.toString()));
     document.put("cluster", identity.cluster().orElse(null));
     document.put(
         "routes", List.of("/kv", "/gets", "/map", "/stats", "/metrics", "/health", "/ready"));

@@ -15,6 +15,7 @@ import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.wire.ClusterView;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.LogMetrics;
 import io.kittenfs.worker.groups.storage.OpenableStore;
@@ -201,6 +202,11 @@ public final class WorkerServer implements Closeable {
   /** The URL under which other nodes reach it. */
   String url() {
     return url.last().toString();
+  }
+
+  /** What it knows of its cluster. */
+  public ClusterView view() {
+    return cluster.view();
   }
 
   /** Its stores of cluster keys. */

@@ -1,6 +1,7 @@
 package io.kittenfs.app.home;
 
 import io.kittenfs.cli.UserHome;
+import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +101,16 @@ public record Home(Path directory, Path secret) {
         && Stream.of(masters(0), workers(0))
             .flatMap(List::stream)
             .noneMatch(node -> Files.exists(node.data()));
+  }
+
+  /** Whether a worker here belongs to a cluster. */
+  public boolean hasJoined() throws IOException {
+    for (Node worker : workers(0)) {
+      if (WorkerIdentity.hasJoined(worker.data())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private List<Node> nodes(String role, int port) throws IOException {

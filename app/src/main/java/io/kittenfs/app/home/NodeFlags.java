@@ -1,5 +1,6 @@
 package io.kittenfs.app.home;
 
+import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
@@ -13,11 +14,12 @@ import java.util.Set;
  *
  * @param host address to listen on
  * @param address at which other machines reach this one; null if they do not
+ * @param hasOwnCertificate whether variables name a certificate outside the home
  */
-public record NodeFlags(Home home, String host, String address) {
+public record NodeFlags(Home home, String host, String address, boolean hasOwnCertificate) {
   /** Flags of nodes that only this machine reaches, or that other flags protect. */
   public static NodeFlags plain(Home home, String host) {
-    return new NodeFlags(home, host, null);
+    return new NodeFlags(home, host, null, false);
   }
 
   /**
@@ -27,13 +29,14 @@ public record NodeFlags(Home home, String host, String address) {
    * @param host address to listen on
    * @param address at which other machines reach this one
    */
-  public static NodeFlags open(Home home, String host, String address)
+  public static NodeFlags open(Home home, String host, String address, List<String> furtherNames)
       throws IOException, GeneralSecurityException {
     Protection.addSecret(home);
     Set<String> names = new LinkedHashSet<>(Certificate.namesOfThisMachine());
     names.add(address);
+    names.addAll(furtherNames);
     Protection.addCertificate(home, names);
-    return new NodeFlags(home, host, address);
+    return new NodeFlags(home, host, address, false);
   }
 
   public boolean isOpen() {
@@ -42,7 +45,15 @@ public record NodeFlags(Home home, String host, String address) {
 
   /** The URL of a node on this machine. */
   public String url(int port) {
-    return home.url(isOpen() ? address : "localhost", port);
+    return new NodeUrl(
+            hasTls() ? NodeUrl.Scheme.HTTPS : NodeUrl.Scheme.HTTP,
+            isOpen() ? address : "localhost",
+            port)
+        .toString();
+  }
+
+  public boolean hasTls() {
+    return hasOwnCertificate || home.hasCertificate();
   }
 
   /** These flags and those of a single node. */

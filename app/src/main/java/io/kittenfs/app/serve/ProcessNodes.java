@@ -1,6 +1,7 @@
 package io.kittenfs.app.serve;
 
 import com.google.common.io.Closer;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.machine.SystemMachine;
@@ -41,9 +42,12 @@ public final class ProcessNodes implements Closeable {
    *
    * @param mustStop gets a message for the operator when the master says that it must stop
    */
-  public void startWorker(WorkerSettings settings, Consumer<String> mustStop) throws IOException {
+  @CanIgnoreReturnValue
+  public WorkerServer startWorker(WorkerSettings settings, Consumer<String> mustStop)
+      throws IOException {
     WorkerServer worker = workers.register(WorkerServer.start(settings, clock, mustStop, local));
     front.register(worker::deregister);
+    return worker;
   }
 
   @Override

@@ -1,46 +1,29 @@
 package io.kittenfs.app.serve;
 
-import com.google.common.net.InetAddresses;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
-import io.kittenfs.app.home.Protection;
-import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.files.TextFile;
-import io.kittenfs.machine.HostAddress;
-import io.kittenfs.master.MasterServer;
-import io.kittenfs.master.membership.MasterTimes;
-import io.kittenfs.model.NodeUrl;
 import io.kittenfs.worker.groups.storage.Rehearsal;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a master and workers, or a further worker, in this process. */
+/** Runs a master and workers in this process. */
 @Command(
     name = "serve",
     description = {
@@ -53,11 +36,6 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class Serve implements Callable<Integer> {
-  private static final int MASTER_PORT = 3000;
-
-  /** The secret of the cluster that this machine founds or joins. */
-  private static final String SECRET = "KITTEN_CLUSTER_SECRET";
-
   /** Variables of a single node, which cannot apply to all nodes of this process. */
   private static final List<String> SINGLE_NODE_VARIABLES =
       List.of(
@@ -66,14 +44,8 @@ public final class Serve implements Callable<Integer> {
           "KITTEN_MASTER",
           "KITTEN_ADVERTISE",
           "KITTEN_NEW_CLUSTER",
-          SECRET);
-
-  /** Variables with which users configure the protection themselves. */
-  private static final List<String> PROTECTION_VARIABLES =
-      List.of("KITTEN_INSECURE", "KITTEN_CLUSTER_SECRET_FILE", "KITTEN_TLS_CERT");
-
-  private static final Set<String> THIS_MACHINE = Set.of("127.0.0.1", "::1", "localhost");
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+          "KITTEN_JOIN",
+          ServeProtection.SECRET);
 
   @Parameters(
       arity = "0..1",
@@ -85,7 +57,8 @@ public final class Serve implements Callable<Integer> {
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      description = "Port to listen on: 3000 by default, 3001 with --join. [KITTEN_PORT]")
+      description =
+          "Port to listen on: 3000 by default, 3001 with --join and one host. [KITTEN_PORT]")
   private Integer port;
 
   @Option(
@@ -98,146 +71,122 @@ public final class Serve implements Callable<Integer> {
 
   @Option(
       names = "--join",
-      paramLabel = "HOST[:PORT]",
-      description = "Run another worker for the cluster whose master is at this address.")
+      paramLabel = "HOST[:PORT],...",
+      description =
+          "Machines of the cluster to join. Give new machines the same list, with themselves in it,"
+              + " and the same KITTEN_CLUSTER_SECRET: they found a cluster. [KITTEN_JOIN]")
   private String join;
+
+  @Option(
+      names = "--replicas",
+      paramLabel = "N",
+      description =
+          "Copies of each value in a new cluster: 1 or 3. By default 3 if --join names three or more"
+              + " machines. [KITTEN_REPLICAS]")
+  private String replicas;
+
+  @Option(
+      names = "--zone",
+      paramLabel = "NAME",
+      description =
+          "What fails together with this machine, such as its rack. Copies lie in different zones."
+              + " [KITTEN_ZONE]")
+  private String zone;
+
+  @Option(
+      names = "--allowed-host",
+      paramLabel = "NAME,...",
+      description =
+          "Further names by which clients reach this machine, such as one for the whole cluster."
+              + " [KITTEN_ALLOWED_HOST]")
+  private String allowedHosts;
 
   @Spec private CommandSpec command;
 
-  private final Map<String, String> nodes;
-  private final Optional<String> secret;
+  private final Map<String, String> environment;
 
   public Serve(Map<String, String> environment) {
-    this.nodes = new HashMap<>(environment);
-    this.secret = EnvironmentDefaults.read(environment, SECRET);
-    SINGLE_NODE_VARIABLES.forEach(nodes::remove);
+    this.environment = new HashMap<>(environment);
   }
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
     Rehearsal.ifRequested();
-    Home home = new Home(directory);
-    CompletableFuture<Integer> end = new CompletableFuture<>();
+    passOn("KITTEN_REPLICAS", replicas);
+    passOn("KITTEN_ZONE", zone);
+    passOn("KITTEN_ALLOWED_HOST", allowedHosts);
+    Placement placement = placement();
+    ServeProtection protection =
+        new ServeProtection(environment, placement, command.commandLine().getErr());
+    Home home = protection.home(directory);
+    boolean hadSecret = Files.exists(home.secret());
+    boolean isNew = new Home(directory).isNew();
+    protection.useGivenSecret(home);
+    Startup.Before before =
+        new Startup.Before(
+            isNew,
+            home.isNew(),
+            hadSecret,
+            home.hasJoined(),
+            !hadSecret && !protection.isSecretGiven());
     ProcessNodes running = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
     NodeProcess.closeAtExit(running);
-    if (join == null) {
-      serve(home, running, end);
+    Startup startup =
+        new Startup(
+            placement,
+            flags(protection, home),
+            variablesOfNodes(placement, home),
+            running,
+            command.commandLine());
+    if (join == null || placement.hasList()) {
+      startup.serve(master(home, placement), before);
     } else {
-      join(home, running, end);
+      startup.join();
     }
-    out().println("Ctrl-C stops it.");
-    return end.join();
+    return startup.awaitEnd();
   }
 
-  private void serve(Home home, ProcessNodes running, CompletableFuture<Integer> end)
-      throws IOException, GeneralSecurityException {
-    boolean isFirst = !Files.exists(home.secret());
-    boolean isNew = home.isNew();
-    if (secret.isPresent()) {
-      useSecret(home, secret.get());
-    }
-    // With a given secret, this machine may replace the master of a cluster that still runs.
-    boolean isNewCluster = home.isNew();
-    NodeFlags flags = flags(home, Optional.empty());
-    Home.Node place = master(home);
-    MasterServer master =
-        running.startMaster(
-            io.kittenfs.master.Main.settings(
-                    nodes, flags.with(place, "--new-cluster=" + isNewCluster))
-                .withTimes(MasterTimes.ONE_MACHINE));
-    String url = flags.url(URI.create(master.url()).getPort());
-    for (Home.Node worker : home.workers(flags.isOpen() ? place.port() + 1 : 0)) {
-      startWorker(worker, flags, url, running, end);
-    }
-    while (!master.isReady() && !end.isDone()) {
-      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
-    }
-    out().printf("KittenFS is ready: %s/%n", url);
-    out()
-        .printf(
-            "Data is in %s%s%n%n",
-            home.directory().toAbsolutePath().normalize(), isNew ? " (new)" : "");
-    if (flags.isOpen()) {
-      FirstSteps.print(out(), flags, url, isFirst, isFirst && secret.isEmpty());
-    } else {
-      out().printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
+  private void passOn(String variable, String value) {
+    if (value != null) {
+      environment.put(variable, value);
     }
   }
 
-  /** Stores a given secret where one would be generated. Otherwise warns, unless it is in use. */
-  private void useSecret(Home home, String given) throws IOException {
-    if (Files.exists(home.secret())) {
-      if (!TextFile.read(home.secret()).strip().equals(given)) {
-        warnIgnored("it differs from " + home.secret() + ", which stays in use.");
-      }
-    } else if (protectionVariable().isPresent()) {
-      warnIgnored(
-          protectionVariable().get()
-              + " is set. Name a secret with KITTEN_CLUSTER_SECRET_FILE then.");
-    } else if (host == null || THIS_MACHINE.contains(host)) {
-      warnIgnored(
-          "only this machine reaches the store, and it needs no token. --host changes that.");
-    } else {
-      Protection.keepSecret(home, given);
-    }
-  }
-
-  private void warnIgnored(String reason) {
-    command.commandLine().getErr().println("Warning: " + SECRET + " is ignored: " + reason);
-  }
-
-  private Optional<String> protectionVariable() {
-    return PROTECTION_VARIABLES.stream()
-        .filter(name -> EnvironmentDefaults.read(nodes, name).isPresent())
-        .findFirst();
-  }
-
-  private void join(Home home, ProcessNodes running, CompletableFuture<Integer> end)
-      throws IOException, GeneralSecurityException {
-    if (secret.isPresent()) {
-      Protection.keepSecret(home, secret.get());
-    }
-    NodeUrl master = other(Files.exists(home.secret()) ? "https://" : "http://");
-    NodeFlags flags = flags(home, Optional.of(master));
-    for (Home.Node worker : home.workers(port == null ? MASTER_PORT + 1 : port)) {
-      startWorker(worker, flags, master.toString(), running, end);
-      out().printf("A worker at %s joins %s.%n%n", flags.url(worker.port()), master);
-      out().println("It takes a share of the keys. With one copy of each value, they are");
-      out().println("unavailable while it is stopped. To remove it for good, first drain it at");
-      out().println(master + "/ui#/workers");
-    }
-  }
-
-  private NodeUrl other(String scheme) {
-    String url = join.contains("://") ? join : scheme + join;
+  private Placement placement() throws IOException {
     try {
-      return NodeUrl.parse(url.matches(".*:[0-9]+/?") ? url : url + ":" + MASTER_PORT);
+      return Placement.of(host, port, join);
     } catch (KittenException e) {
-      throw wrong("--join needs a host, such as --join storage-1 or --join 10.0.0.5:3000.");
+      throw wrong(e.getMessage());
     }
   }
 
-  /**
-   * The flags that all nodes of this process share.
-   *
-   * @param other the master of the cluster that this machine joins
-   */
-  private NodeFlags flags(Home home, Optional<NodeUrl> other)
+  private NodeFlags flags(ServeProtection protection, Home home)
       throws IOException, GeneralSecurityException {
-    boolean joinsOpen = other.isPresent() && Files.exists(home.secret());
-    boolean isOpen = host == null ? joinsOpen : !THIS_MACHINE.contains(host);
-    if (!isOpen || protectionVariable().isPresent()) {
-      return NodeFlags.plain(home, host == null ? "127.0.0.1" : host);
+    try {
+      return protection.flags(home);
+    } catch (KittenException e) {
+      throw wrong(e.getMessage());
     }
-    boolean isNamed = host != null && !InetAddress.getByName(host).isAnyLocalAddress();
-    String address = isNamed ? host : InetAddresses.toAddrString(HostAddress.find(other));
-    return NodeFlags.open(home, host == null ? address : host, address);
   }
 
-  private Home.Node master(Home home) throws IOException {
-    List<Home.Node> known = home.masters(port == null ? MASTER_PORT : port);
+  private Map<String, String> variablesOfNodes(Placement placement, Home home) throws IOException {
+    Map<String, String> nodes = new HashMap<>(environment);
+    SINGLE_NODE_VARIABLES.forEach(nodes::remove);
+    // A known port, for firewalls.
+    if (placement.hasList()
+        && home.workers(0).size() == 1
+        && EnvironmentDefaults.read(nodes, "KITTEN_RAFT_PORT").isEmpty()) {
+      nodes.put("KITTEN_RAFT_PORT", Integer.toString(placement.workerPort() + 1));
+    }
+    return nodes;
+  }
+
+  private Home.Node master(Home home, Placement placement) throws IOException {
+    List<Home.Node> known = home.masters(placement.masterPort());
     List<Home.Node> wanted =
-        known.stream().filter(node -> port == null || node.port() == port).toList();
+        known.stream()
+            .filter(node -> (port == null && join == null) || node.port() == placement.masterPort())
+            .toList();
     if (wanted.size() != 1) {
       throw wrong(
           directory
@@ -246,25 +195,6 @@ public final class Serve implements Callable<Integer> {
               + ". Choose one with --port.");
     }
     return wanted.get(0);
-  }
-
-  private void startWorker(
-      Home.Node worker,
-      NodeFlags flags,
-      String master,
-      ProcessNodes running,
-      CompletableFuture<Integer> end)
-      throws IOException {
-    running.startWorker(
-        io.kittenfs.worker.Main.settings(nodes, flags.with(worker, "--master=" + master)),
-        reason -> {
-          command.commandLine().getErr().println("This worker must stop: " + reason);
-          end.complete(ExitCode.USAGE);
-        });
-  }
-
-  private PrintWriter out() {
-    return command.commandLine().getOut();
   }
 
   private ParameterException wrong(String message) {

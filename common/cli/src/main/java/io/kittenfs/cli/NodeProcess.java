@@ -2,6 +2,7 @@ package io.kittenfs.cli;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.security.Security;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
@@ -15,6 +16,9 @@ public final class NodeProcess {
   public static void run(Supplier<CommandLine> command, String[] arguments) {
     // Programs read the log, so its dates must not depend on the locale.
     Locale.setDefault(Locale.ROOT);
+    // A container that restarts keeps its name, but not its address.
+    Security.setProperty("networkaddress.cache.ttl", "2");
+    Security.setProperty("networkaddress.cache.negative.ttl", "1");
     int exitCode = command.get().execute(arguments);
     if (exitCode != CommandLine.ExitCode.OK) {
       System.exit(exitCode);

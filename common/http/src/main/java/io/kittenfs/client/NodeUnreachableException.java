@@ -32,8 +32,9 @@ public final class NodeUnreachableException extends KittenException {
 
   private static String advice(IOException cause) {
     return isUntrusted(cause)
-        ? " has no trusted certificate for that name. Check its --tls-cert, and --tls-ca of the"
-            + " node that connects to it."
+        ? " has no trusted certificate for that name. With kittenfs serve, both machines need the"
+            + " same KITTEN_CLUSTER_SECRET, and the address must be that of its --host. Otherwise check"
+            + " its --tls-cert, and --tls-ca of the node that connects to it."
         : " cannot be reached. Check that it is running, then try again.";
   }
 

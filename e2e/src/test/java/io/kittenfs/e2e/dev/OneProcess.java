@@ -52,7 +52,7 @@ public final class OneProcess implements Closeable {
             "--min-free=0",
             "--master=" + master.url()),
         reason -> {});
-    await().until(master::isReady);
+    await().until(() -> master.whyNotReady().isEmpty());
     map = connections.map(NodeAddress.ofMaster(NodeUrl.parse(master.url())), GenerousWaits.TIMEOUT);
   }
 

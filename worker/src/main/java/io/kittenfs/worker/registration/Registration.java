@@ -14,6 +14,7 @@ import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.RejectionReason;
+import io.kittenfs.wire.Starts;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.worker.registration.RegistrationStatus.State;
 import java.io.Closeable;
@@ -248,8 +249,15 @@ public final class Registration implements Closeable {
       failures
           .computeIfAbsent(master, first -> new RepeatedFailure(clock))
           .failed(next.detail())
-          .ifPresent(times -> warn(master, times, next.detail()));
+          .ifPresent(times -> warn(master, times, explained(next)));
     }
+  }
+
+  private String explained(RegistrationStatus failed) {
+    return failed.detail()
+        + (failed.state() == State.UNREACHABLE && identity.waitsToVote()
+            ? " " + Starts.WAITING_COPIES
+            : "");
   }
 
   private void warn(NodeUrl master, long times, String detail) {

@@ -175,6 +175,20 @@ public final class WorkerIdentity {
     return common != null && common >= 2;
   }
 
+  /** Whether it has voted before, but not since this start, which no master has accepted yet. */
+  public boolean waitsToVote() {
+    return identity.starts() != null
+        && vote().filter(last -> last.incarnation() < incarnation()).isPresent();
+  }
+
+  /** Whether the worker of a data directory has joined a cluster. */
+  public static boolean hasJoined(Path directory) throws IOException {
+    return new IdentityFile(directory)
+        .load()
+        .filter(known -> known.view().cluster() != null)
+        .isPresent();
+  }
+
   /** The tokens of the cluster, as last received. */
   public List<AccessToken> tokens() {
     return tokens;

@@ -1,0 +1,87 @@
+package io.kittenfs.app.serve;
+
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import io.kittenfs.model.NodeUrl;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The addresses of {@code --join}.
+ *
+ * @param masters without a scheme where none was given
+ */
+record JoinList(List<String> masters) {
+  /**
+   * Reads addresses such as {@code a,b:3000,https://c}.
+   *
+   * @param port of those that name none
+   * @throws KittenException if one is no address
+   */
+  static JoinList parse(String text, int port) {
+    JoinList list =
+        new JoinList(
+            Splitter.on(',')
+                .trimResults()
+                .splitToStream(text)
+                .map(entry -> entry.replaceFirst("/$", ""))
+                .map(entry -> entry.matches(".*:[0-9]+") ? entry : entry + ":" + port)
+                .toList());
+    List<NodeUrl> unused = list.urls(false);
+    return list;
+  }
+
+  /** The URLs of the masters. */
+  List<NodeUrl> urls(boolean hasTls) {
+    return masters.stream()
+        .map(
+            entry ->
+                NodeUrl.parse(
+                    entry.contains("://") ? entry : (hasTls ? "https://" : "http://") + entry))
+        .distinct()
+        .toList();
+  }
+
+  /** The same as the value of a flag. */
+  String flag(boolean hasTls) {
+    return Joiner.on(',').join(urls(hasTls));
+  }
+
+  /**
+   * The addresses that are of this machine.
+   *
+   * @param host that of {@code --host}; null without it
+   */
+  List<NodeUrl> here(String host) throws IOException {
+    Optional<InetAddress> only =
+        Optional.ofNullable(host)
+            .flatMap(JoinList::resolve)
+            .filter(address -> !address.isAnyLocalAddress());
+    List<NodeUrl> found = new ArrayList<>();
+    for (NodeUrl url : urls(false)) {
+      Optional<InetAddress> address = resolve(url.host());
+      if (address.isPresent() && (only.isPresent() ? only.equals(address) : isOwn(address.get()))) {
+        found.add(url);
+      }
+    }
+    return found;
+  }
+
+  private static boolean isOwn(InetAddress address) throws IOException {
+    return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+  }
+
+  /** The name of a machine that has not started may be unknown. */
+  private static Optional<InetAddress> resolve(String host) {
+    try {
+      return Optional.of(InetAddress.getByName(host));
+    } catch (UnknownHostException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.kittenfs.app.serve;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.net.InetAddresses;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.machine.HostAddress;
+import io.kittenfs.model.NodeUrl;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Where the nodes of {@code kittenfs serve} listen, by its flags.
+ *
+ * @param host address to listen on; null to choose one
+ * @param join empty without {@code --join}
+ * @param own this machine in a list of several; empty if it is in none
+ * @param masterPort 0 if it runs no master
+ * @param workerPort 0 to choose one
+ */
+record Placement(
+    String host, Optional<JoinList> join, Optional<NodeUrl> own, int masterPort, int workerPort) {
+  private static final int MASTER_PORT = 3000;
+
+  /**
+   * Reads the flags, each of which is null if it is missing.
+   *
+   * @throws KittenException with a message for the user if they are wrong
+   */
+  static Placement of(String host, Integer port, String join) throws IOException {
+    int given = port == null ? MASTER_PORT : port;
+    if (join == null) {
+      return new Placement(host, Optional.empty(), Optional.empty(), given, 0);
+    }
+    boolean isList = join.contains(",");
+    JoinList list = parse(join, isList ? given : MASTER_PORT);
+    List<NodeUrl> here = list.here(host);
+    if (!isList) {
+      int workerPort = port == null ? MASTER_PORT + 1 : port;
+      return new Placement(
+          host,
+          Optional.of(list),
+          Optional.empty(),
+          here.isEmpty() ? list.urls(false).get(0).port() : 0,
+          workerPort);
+    }
+    List<NodeUrl> own = here.stream().filter(url -> port == null || url.port() == port).toList();
+    if (own.size() > 1) {
+      throw KittenException.invalid(
+          "Several addresses of --join are of this machine. Choose one with --host or --port.");
+    }
+    if (own.isEmpty()) {
+      return new Placement(host, Optional.of(list), Optional.empty(), given, given + 1);
+    }
+    NodeUrl self = own.get(0);
+    return new Placement(
+        host == null ? listenAddress(self.host()) : host,
+        Optional.of(list),
+        Optional.of(self),
+        self.port(),
+        self.port() + 1);
+  }
+
+  private static JoinList parse(String join, int port) {
+    try {
+      return JoinList.parse(join, port);
+    } catch (KittenException e) {
+      throw KittenException.invalid(
+          "--join needs a host, such as --join storage-1 or --join 10.0.0.5:3000, or several with"
+              + " commas between them.");
+    }
+  }
+
+  /** Many machines resolve their own name to loopback, where no other machine reaches them. */
+  private static String listenAddress(String name) throws IOException {
+    boolean isName = !InetAddresses.isUriInetAddress(name) && !name.equals("localhost");
+    return isName && InetAddress.getByName(name).isLoopbackAddress() ? "0.0.0.0" : name;
+  }
+
+  /** Whether {@code --join} names several machines. */
+  boolean hasList() {
+    return join.filter(list -> list.masters().size() > 1).isPresent();
+  }
+
+  /** Whether other machines should reach the nodes, as far as the address says. */
+  boolean isBeyondThisMachine() {
+    return host == null
+        ? hasList()
+        : !Set.of("127.0.0.1", "::1", "[::1]", "localhost").contains(host);
+  }
+
+  /** The address at which other machines reach this one. */
+  String address() throws IOException {
+    if (own.isPresent()) {
+      return CharMatcher.anyOf("[]").trimFrom(own.get().host());
+    }
+    boolean isNamed = host != null && !InetAddress.getByName(host).isAnyLocalAddress();
+    return isNamed
+        ? host
+        : InetAddresses.toAddrString(HostAddress.find(join.map(list -> list.urls(false).get(0))));
+  }
+}
