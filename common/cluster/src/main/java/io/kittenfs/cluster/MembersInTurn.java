@@ -135,8 +135,7 @@ final class MembersInTurn {
     return who
         + (lacksMajority(missing.size())
             ? "so there is no majority."
-            : "and no other member leads it now. One that has restarted waits for a master; its"
-                + " GET /ready shows that.");
+            : "and no other member leads it now.");
   }
 
   /** The name of a group in messages. */

@@ -44,6 +44,9 @@ final class RoutedCall {
 
   private boolean leaderIsClosed;
 
+  /** Why the copy of some member is closed, which may be why none leads. */
+  private String closedMember = "";
+
   /** Whether the slot is moving between two groups, which does not affect their other slots. */
   private boolean isBetweenGroups;
 
@@ -196,6 +199,7 @@ final class RoutedCall {
       throw unavailable(text);
     }
     requireReplayable();
+    closedMember = " " + text;
     // Another copy may be new enough by the next round: the leader is being asked meanwhile.
     pass(member, text, !request.takesAnyReplica());
   }
@@ -316,7 +320,7 @@ final class RoutedCall {
   }
 
   private String nobodyLeads() {
-    return "Slot " + slot + " is in " + members.text() + " Nothing was stored.";
+    return "Slot " + slot + " is in " + members.text() + closedMember + " Nothing was stored.";
   }
 
   private void requireTime(String detail) {

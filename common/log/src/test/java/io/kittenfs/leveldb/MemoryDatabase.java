@@ -187,4 +187,11 @@ final class MemoryDatabase implements EngineDatabase {
       afterPowerLoss = false;
     }
   }
+
+  MemoryDatabase copyFor(MemoryEngine other) {
+    MemoryDatabase copy = new MemoryDatabase(other, sizes);
+    copy.disk = disk.copy();
+    copy.content = disk.content();
+    return copy;
+  }
 }

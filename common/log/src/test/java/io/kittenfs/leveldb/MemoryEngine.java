@@ -81,6 +81,11 @@ public final class MemoryEngine implements Engine {
     atTheCut = then;
   }
 
+  /** Copies all databases, which are closed, to an empty engine. */
+  public synchronized void copyTo(MemoryEngine other) {
+    databases.forEach((path, database) -> other.databases.put(path, database.copyFor(other)));
+  }
+
   /** Whether the power is cut. */
   public synchronized boolean isPowerCut() {
     return !cut.isEmpty();

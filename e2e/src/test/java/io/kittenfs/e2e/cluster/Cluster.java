@@ -9,6 +9,7 @@ import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
 import io.kittenfs.model.Member;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A master and workers as separate processes. Workers that are added later have indices in the
@@ -38,6 +40,8 @@ public final class Cluster implements AutoCloseable {
   private final List<String> workerFlags;
   private final UnaryOperator<NodeSetup> place;
   private final Node master;
+  private final List<String> masterFlags;
+  private final List<Node> standbys = new CopyOnWriteArrayList<>();
   private final List<Node> workers = new CopyOnWriteArrayList<>();
 
   private Cluster(
@@ -49,6 +53,7 @@ public final class Cluster implements AutoCloseable {
     this.directory = directory;
     this.workerFlags = workerFlags;
     this.place = place;
+    this.masterFlags = masterFlags;
     this.master =
         place
             .apply(NodeSetup.master(directory, "master"))
@@ -146,7 +151,41 @@ public final class Cluster implements AutoCloseable {
     return worker;
   }
 
-  /** The master. */
+  /** Starts two standby masters, and waits until they can take over. */
+  public void addStandbys() throws IOException {
+    for (String name : List.of("master1", "master2")) {
+      standbys.add(
+          place
+              .apply(NodeSetup.master(directory, name))
+              .flags(masterFlags.toArray(String[]::new))
+              .flags("--join", master.url(""))
+              .launch());
+    }
+    await("the standbys can take over")
+        .until(
+            () -> json("/"),
+            status -> status.path("takeover").asBoolean() && status.path("masters").size() == 3);
+  }
+
+  /** The first master and the standbys. */
+  public List<Node> masters() {
+    return Stream.concat(Stream.of(master), standbys.stream()).toList();
+  }
+
+  /** The master that acts, or the first one if that is not known now. */
+  public Node actingMaster() throws InterruptedException {
+    try {
+      JsonNode roles = json("/").path("masters");
+      return standbys.stream()
+          .filter(it -> roles.path(it.url("")).asText().equals("acting"))
+          .findAny()
+          .orElse(master);
+    } catch (IOException | UncheckedIOException e) {
+      return master;
+    }
+  }
+
+  /** The first master. */
   public Node master() {
     return master;
   }
@@ -161,10 +200,10 @@ public final class Cluster implements AutoCloseable {
     return List.copyOf(workers);
   }
 
-  /** The master and all workers. */
+  /** All masters and workers. */
   public List<Node> nodes() {
     List<Node> nodes = new ArrayList<>(workers);
-    nodes.add(master);
+    nodes.addAll(masters());
     return nodes;
   }
 
@@ -212,14 +251,16 @@ public final class Cluster implements AutoCloseable {
 
   /**
    * Starts to drain a worker. Retries while the worker counts as down, because a busy machine may
-   * have delayed its heartbeats for ten seconds.
+   * have delayed its heartbeats for ten seconds, and during a takeover.
    */
   public void drain(int index) {
     await("worker " + index + " is drained")
         .until(
             () -> {
               HttpResponse<String> answer = master.send("POST", "/workers/" + index + "/drain");
-              assertThat(answer.statusCode()).as(answer.body()).isIn(200, 409);
+              assertThat(answer.statusCode())
+                  .as(answer.body())
+                  .isIn(standbys.isEmpty() ? List.of(200, 409) : List.of(200, 409, 503, 504));
               return answer.statusCode() == 200;
             });
   }

@@ -15,6 +15,8 @@ final class Faults {
   private static final Duration CONGESTION = Duration.ofSeconds(4);
 
   private final SimulatedCluster cluster;
+  private final Administrator administrator;
+  private final boolean hasStandbys;
   private final Simulator simulator;
   private final Random random;
   private final Consumer<String> happened;
@@ -32,15 +34,22 @@ final class Faults {
   private final int copies;
   private boolean hasChangedCopies;
 
-  /** A new worker that reaches an empty master first would found another cluster. */
+  /** A new worker that reaches a single, empty master first would found another cluster. */
   private boolean mayMasterBeEmpty;
 
   /**
    * @param happened receives the kind of each fault
    * @param isolated receives each host that is cut off
    */
-  Faults(SimulatedCluster cluster, int copies, Consumer<String> happened, Consumer<Host> isolated) {
+  Faults(
+      SimulatedCluster cluster,
+      Administrator administrator,
+      int copies,
+      Consumer<String> happened,
+      Consumer<Host> isolated) {
     this.isolated = isolated;
+    this.administrator = administrator;
+    this.hasStandbys = cluster.masters().size() > 1;
     this.happened = happened;
     this.cluster = cluster;
     this.simulator = cluster.simulator();
@@ -52,7 +61,9 @@ final class Faults {
   /** Causes the first fault: mostly one that needs a calm cluster, which is rare later. */
   void first() {
     Host worker = any(cluster.workers());
-    switch (random.nextInt(5)) {
+    switch (random.nextInt(hasStandbys ? 8 : 5)) {
+      case 5, 6 -> loseMachine();
+      case 7 -> restoreMachine();
       case 0, 1 -> loseDisk(worker);
       case 2 -> damageValue(worker);
       case 3 -> isolate(worker);
@@ -64,7 +75,7 @@ final class Faults {
   void next() {
     Host node = any(cluster.nodes());
     Host worker = any(cluster.workers());
-    switch (random.nextInt(18)) {
+    switch (random.nextInt(hasStandbys ? 25 : 18)) {
       case 0, 1 -> crash(node, false);
       case 2 -> cutPowerDuringWrite(node);
       case 3 -> cluster.nodes().forEach(host -> crash(host, true));
@@ -74,11 +85,65 @@ final class Faults {
       case 9 -> join();
       case 10 -> drain(random.nextInt(cluster.workers().size()));
       case 11 -> changeCopies();
-      case 12 -> loseDisk(cluster.master());
+      case 12 -> loseDisk(any(cluster.masters()));
       case 13, 14 -> stop(node);
       case 15 -> fillDisk(worker);
       case 16 -> damageValue(worker);
+      case 18 -> loseMachine();
+      case 19, 20 -> interruptDecision();
+      case 21 -> cutLink(likelyActing(), any(cluster.masters()));
+      case 22 -> {
+        happened.accept("machines cut off");
+        cluster.isolateMachine(likelyActing(), length());
+      }
+      case 23 -> cluster.machineOf(likelyActing()).forEach(host -> crash(host, true));
+      case 24 -> twoMachinesReturn();
       default -> loseDisk(worker);
+    }
+  }
+
+  private Host likelyActing() {
+    return cluster.acting().orElseGet(() -> any(cluster.masters()));
+  }
+
+  /** Stops the acting master at some point between the arrival of a request and its answer. */
+  private void interruptDecision() {
+    Host master = likelyActing();
+    happened.accept("interrupted decisions");
+    cluster.test().threads("operator").execute(() -> administrator.reserve(master));
+    cluster.client().pause(simulator.between(0, 7));
+    switch (random.nextInt(4)) {
+      case 0 -> freeze(master);
+      case 1 -> crash(master, true);
+      default -> isolate(master);
+    }
+  }
+
+  /** A machine vanishes, the others go on, and it returns empty. */
+  private void loseMachine() {
+    if (mayLoseDisk && isCalm()) {
+      happened.accept("lost machines");
+      mayLoseDisk = false;
+      new LostMachine(
+              cluster,
+              administrator,
+              random.nextBoolean() ? likelyActing() : any(cluster.masters()))
+          .vanishAndReturnEmpty();
+    }
+  }
+
+  private void restoreMachine() {
+    if (mayLoseDisk && isCalm()) {
+      happened.accept("restored machines");
+      mayLoseDisk = false;
+      new LostMachine(cluster, administrator, any(cluster.masters())).returnFromBackup();
+    }
+  }
+
+  private void twoMachinesReturn() {
+    if (isCalm() && cluster.acting().isPresent()) {
+      happened.accept("power cuts after which a machine stays off");
+      new LostMachine(cluster, administrator, any(cluster.masters())).stayOffAfterPowerCut();
     }
   }
 
@@ -239,8 +304,8 @@ final class Faults {
 
   /** Only while nothing else is wrong, so that others have all that it had. */
   private void loseDisk(Host host) {
-    boolean isMaster = host.equals(cluster.master());
-    if ((isMaster || mayLoseDisk) && isCalm()) {
+    boolean isMaster = cluster.masters().contains(host);
+    if (((isMaster && !hasStandbys) || mayLoseDisk) && isCalm()) {
       // Large values are then still on their way when the disk is lost.
       cluster.network().congest(CONGESTION);
       cluster.client().pause(CONGESTION);
@@ -249,7 +314,7 @@ final class Faults {
       happened.accept(isMaster ? "disks lost by the master" : "disks lost by a member");
       host.replaceDisk(cluster.emptyDisk());
       mayLoseDisk &= isMaster;
-      mayMasterBeEmpty |= isMaster;
+      mayMasterBeEmpty |= isMaster && !hasStandbys;
     }
   }
 }

@@ -40,7 +40,7 @@ final class Host {
   private static final Instant EPOCH = Instant.parse("2020-01-01T00:00:00Z");
 
   private final String name;
-  private final int port;
+  private final NodeUrl url;
   private final SimulatedNetwork network;
   private final Simulator simulator;
   private final Program program;
@@ -59,24 +59,24 @@ final class Host {
     Closeable start(Host host, Machine machine) throws IOException;
   }
 
-  Host(String name, int port, SimulatedNetwork network, SimulatedDisk disk, Program program) {
+  Host(String name, NodeUrl url, SimulatedNetwork network, SimulatedDisk disk, Program program) {
     this.name = name;
-    this.port = port;
+    this.url = url;
     this.network = network;
     this.simulator = network.simulator();
     this.disk = disk;
     this.program = program;
     this.clockError = simulator.between(-200, 200);
-    network.attach(port, this);
+    network.attach(url.port(), this);
     network.attach(raftPort(), this);
   }
 
   NodeUrl url() {
-    return new NodeUrl("127.0.0.1", port);
+    return url;
   }
 
   int raftPort() {
-    return port + 1000;
+    return url.port() + 1000;
   }
 
   InstantSource clock() {

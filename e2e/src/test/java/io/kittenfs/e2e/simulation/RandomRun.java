@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 final class RandomRun {
   static final int REQUESTS = 1000;
   private static final int CLIENTS = 12;
+  private static final int ADMINISTRATORS = 2;
   private static final int PROBES = 20;
   private static final int LARGE = 70_000;
 
@@ -37,6 +38,7 @@ final class RandomRun {
   private final Simulator simulator;
   private final History history;
   private final int copies;
+  private final boolean hasStandbys;
   private final List<String> faults = new ArrayList<>();
   private final List<String> archive = new ArrayList<>();
   private final List<CompletableFuture<Void>> probes = new ArrayList<>();
@@ -48,17 +50,18 @@ final class RandomRun {
     this.simulator = simulation.simulator();
     this.history = new History(simulator::now);
     this.copies = simulator.random().nextInt(3) == 0 ? 1 : 3;
+    this.hasStandbys = simulator.random().nextInt(3) < (copies == 1 ? 1 : 2);
   }
 
   /** As {@link Simulation#run}. */
   @CanIgnoreReturnValue
   RandomRun run(Path parent) throws IOException {
-    simulation.run(parent, copies, this::play);
+    simulation.run(parent, copies, hasStandbys, this::play);
     return this;
   }
 
   private void play(SimulatedCluster cluster) {
-    int workers = Math.max(copies, simulator.random().nextInt(2, 5));
+    int workers = Math.max(hasStandbys ? 3 : copies, simulator.random().nextInt(2, 5));
     IntStream.range(0, workers).forEach(worker -> cluster.addWorker());
     cluster.awaitRest();
     RandomRequests requests =
@@ -70,7 +73,12 @@ final class RandomRun {
                 client -> CompletableFuture.runAsync(() -> use(cluster, requests, client), threads))
             .toList();
     CompletableFuture<Void> archiving = CompletableFuture.runAsync(() -> archive(cluster), threads);
-    Faults causes = new Faults(cluster, copies, faults::add, host -> probe(cluster, host));
+    Administrator administrator = new Administrator(cluster);
+    for (int i = 0; hasStandbys && i < ADMINISTRATORS; i++) {
+      probes.add(CompletableFuture.runAsync(() -> administer(cluster, administrator), threads));
+    }
+    Faults causes =
+        new Faults(cluster, administrator, copies, faults::add, host -> probe(cluster, host));
     cluster.client().pause(simulator.between(1000, 5000));
     causes.first();
     while (clients.stream().noneMatch(CompletableFuture::isDone)) {
@@ -84,6 +92,15 @@ final class RandomRun {
     causes.awaitEnd();
     cluster.awaitRest();
     check(cluster, requests);
+    cluster.masters().forEach(administrator::check);
+  }
+
+  /** A single master may lose decisions with its disk. */
+  private void administer(SimulatedCluster cluster, Administrator administrator) {
+    while (sent < REQUESTS) {
+      administrator.turn();
+      cluster.client().pause(simulator.between(0, 3000));
+    }
   }
 
   private void use(SimulatedCluster cluster, RandomRequests requests, int client) {

@@ -51,11 +51,26 @@ final class Scenario {
 
   /** Runs steps on a cluster at rest, once for each seed that the effort asks for. */
   static void play(Path directory, int copies, int workers, Steps steps) throws IOException {
+    play(directory, copies, workers, false, steps);
+  }
+
+  /** The same on three machines, each with a master and a worker. */
+  static void playOnMachines(Path directory, int copies, Steps steps) throws IOException {
+    play(directory, copies, 3, true, steps);
+  }
+
+  private static void play(
+      Path directory, int copies, int workers, boolean hasStandbys, Steps steps)
+      throws IOException {
     Closeable logs = Journal.captureLogs();
     try (logs) {
       for (long seed : Effort.seeds(1).toArray()) {
         new Simulation(seed)
-            .run(directory, copies, cluster -> new Scenario(cluster).play(workers, steps));
+            .run(
+                directory,
+                copies,
+                hasStandbys,
+                cluster -> new Scenario(cluster).play(workers, steps));
       }
     }
   }

@@ -139,6 +139,14 @@ final class SimulatedClient implements KeySender {
     return putAt(host, "/kv/" + key, value, headers);
   }
 
+  Reply post(Host host, String target, String json) {
+    return ask(
+        request(host.url(), "POST", target)
+            .body(
+                new BytesRequestContent(
+                    "application/json", json.getBytes(StandardCharsets.UTF_8))));
+  }
+
   Reply putAt(Host host, String target, String value, String... headers) {
     return ask(
         request(host.url(), "PUT", target)

@@ -1,6 +1,7 @@
 package io.kittenfs.e2e.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Joiner;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.http.access.GuardedRoutes;
@@ -11,6 +12,7 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.JoinSettings;
+import io.kittenfs.model.NodeUrl;
 import io.kittenfs.raft.FakeLibrary;
 import io.kittenfs.worker.WorkerOnMachine;
 import java.io.Closeable;
@@ -19,14 +21,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** A master and its workers on simulated hosts, with a secret and the default settings. */
+/** Masters and their workers on simulated hosts, with a secret and the default settings. */
 final class SimulatedCluster {
   /** So short that members are replaced during faults. */
   private static final Duration REPLACE_AFTER = Duration.ofSeconds(12);
@@ -41,7 +45,12 @@ final class SimulatedCluster {
   private final FakeLibrary consensus;
   private final Host users;
   private final SimulatedClient client;
-  private final Host master;
+  private final boolean hasStandbys;
+  private final List<Host> masters = new ArrayList<>();
+
+  /** Workers that a master is expected to refuse, and those that it has refused. */
+  private final Map<Host, CompletableFuture<String>> refusals = new HashMap<>();
+
   private final List<Host> workers = new ArrayList<>();
   private int disks;
 
@@ -50,8 +59,12 @@ final class SimulatedCluster {
    *
    * @param directory for the files of all hosts
    * @param copies of each value
+   * @param hasStandbys whether there are three masters instead, on the machines of the first
+   *     workers
    */
-  SimulatedCluster(Simulator simulator, Path directory, int copies) throws IOException {
+  SimulatedCluster(Simulator simulator, Path directory, int copies, boolean hasStandbys)
+      throws IOException {
+    this.hasStandbys = hasStandbys;
     this.simulator = simulator;
     this.directory = directory;
     // Only its owner can read a temporary file.
@@ -60,10 +73,32 @@ final class SimulatedCluster {
     this.copies = copies;
     this.network = new SimulatedNetwork(simulator);
     this.consensus = new FakeLibrary(simulator.random());
-    this.users = new Host("test", 2000, network, emptyDisk(), (host, machine) -> () -> {});
+    this.users =
+        new Host(
+            "test",
+            new NodeUrl("127.0.0.1", 2000),
+            network,
+            emptyDisk(),
+            (host, machine) -> () -> {});
     this.client = new SimulatedClient(users.start());
-    this.master = new Host("master", 3000, network, emptyDisk(), this::startMaster);
-    master.start();
+    for (int i = 0; i < (hasStandbys ? 3 : 1); i++) {
+      masters.add(
+          new Host(
+              hasStandbys ? "master-" + (i + 1) : "master",
+              url(i, 3000 - i),
+              network,
+              emptyDisk(),
+              this::startMaster));
+    }
+    masters.forEach(Host::start);
+  }
+
+  private NodeUrl url(int machine, int port) {
+    return new NodeUrl("127.0.0." + (hasStandbys ? machine + 1 : 1), port);
+  }
+
+  private List<NodeUrl> urlsOfMasters() {
+    return masters.stream().map(Host::url).toList();
   }
 
   SimulatedDisk emptyDisk() {
@@ -90,7 +125,7 @@ final class SimulatedCluster {
             OptionalInt.of(copies),
             MasterServer.Settings.MAX_GROUPS,
             MasterServer.Settings.KEEP_DELETED,
-            JoinSettings.NONE),
+            hasStandbys ? new JoinSettings(Optional.empty(), urlsOfMasters()) : JoinSettings.NONE),
         host.clock(),
         machine,
         new LocalWorkers<>());
@@ -103,11 +138,12 @@ final class SimulatedCluster {
             "--cluster-secret-file=" + secret,
             "--port=" + host.url().port(),
             "--raft-port=" + host.raftPort(),
-            "--master=" + master.url(),
+            "--host=" + host.url().host(),
+            "--master=" + Joiner.on(',').join(urlsOfMasters()),
             "--min-free=" + SimulatedDisk.MIN_FREE,
             "--data=" + host.disk().data()),
         host.clock(),
-        reason -> simulator.fail(new AssertionError(host + " must stop: " + reason)),
+        reason -> refused(host, reason),
         machine,
         host.disk()::usableBytes,
         (settings, addresses, scheduler) ->
@@ -122,12 +158,29 @@ final class SimulatedCluster {
                 }));
   }
 
+  private void refused(Host worker, String reason) {
+    Optional.ofNullable(refusals.remove(worker))
+        .ifPresentOrElse(
+            expected -> expected.complete(reason),
+            () -> simulator.fail(new AssertionError(worker + " must stop: " + reason)));
+  }
+
+  /** Completes with the reason when a master tells this worker to stop. */
+  CompletableFuture<String> expectRefusal(Host worker) {
+    return refusals.computeIfAbsent(worker, first -> new CompletableFuture<>());
+  }
+
   /** Starts a worker with an empty disk. */
   @CanIgnoreReturnValue
   Host addWorker() {
     int number = workers.size();
     Host worker =
-        new Host("host-" + (number + 1), 3001 + number, network, emptyDisk(), this::startWorker);
+        new Host(
+            "host-" + (number + 1),
+            url(number, 3001 + number),
+            network,
+            emptyDisk(),
+            this::startWorker);
     workers.add(worker);
     worker.start();
     return worker;
@@ -178,17 +231,52 @@ final class SimulatedCluster {
     return client;
   }
 
+  /** The first master, which forwards requests if it does not act. */
   Host master() {
-    return master;
+    return masters.get(0);
+  }
+
+  List<Host> masters() {
+    return List.copyOf(masters);
+  }
+
+  /** The master that acts, according to the first one that runs; empty if there is no takeover. */
+  Optional<Host> acting() {
+    for (Host asked : masters) {
+      if (asked.isServing()) {
+        JsonNode status = client.ask(asked, "GET", "/").json();
+        return masters.stream()
+            .filter(master -> status.path("takeover").asBoolean())
+            .filter(
+                master ->
+                    status.path("masters").path(master.url().toString()).asText().equals("acting"))
+            .findFirst();
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The nodes that share the address of this one, its master first. */
+  List<Host> machineOf(Host node) {
+    return nodes().stream().filter(other -> other.url().host().equals(node.url().host())).toList();
+  }
+
+  /** Cuts the machine of a node off from the others. */
+  void isolateMachine(Host node, Duration length) {
+    note("the machine of " + node + " is cut off for " + length.toMillis() + " ms");
+    List<Host> machine = machineOf(node);
+    nodes().stream()
+        .filter(other -> !machine.contains(other))
+        .forEach(other -> machine.forEach(host -> network.partition(host, other, length)));
   }
 
   List<Host> workers() {
     return List.copyOf(workers);
   }
 
-  /** The master and the workers. */
+  /** The masters and the workers. */
   List<Host> nodes() {
-    return Stream.concat(Stream.of(master), workers.stream()).toList();
+    return Stream.concat(masters.stream(), workers.stream()).toList();
   }
 
   /**
@@ -196,11 +284,20 @@ final class SimulatedCluster {
    * nothing.
    */
   Optional<String> unrest() {
-    SimulatedClient.Reply ready = client.ask(master, "GET", "/ready");
+    SimulatedClient.Reply ready = client.ask(master(), "GET", "/ready");
     if (ready.status() != 200) {
       return Optional.of(ready.toString());
     }
-    JsonNode moves = client.ask(master, "GET", "/rebalance").json();
+    if (hasStandbys) {
+      JsonNode status = client.ask(master(), "GET", "/").json();
+      List<String> roles =
+          status.path("masters").valueStream().map(JsonNode::asText).sorted().toList();
+      if (!roles.equals(List.of("acting", "standby", "standby"))
+          || status.path("takeover").asBoolean() != (status.path("replicas").asInt() > 1)) {
+        return Optional.of(status.toString());
+      }
+    }
+    JsonNode moves = client.ask(master(), "GET", "/rebalance").json();
     boolean isAtRest =
         moves.path("state").asText().equals("idle")
             && Stream.of("waiting_for", "short", "members").noneMatch(moves::hasNonNull);

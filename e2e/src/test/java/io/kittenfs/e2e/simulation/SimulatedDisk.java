@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The disk of a host. Its databases are in memory, and lose unsynced writes with the power. Other
@@ -57,6 +58,22 @@ final class SimulatedDisk {
   /** Ends the limit on its size. */
   void enlarge() {
     resize(Long.MAX_VALUE);
+  }
+
+  /**
+   * Copies everything to an empty disk, while no process runs. The logs of groups are not on it.
+   */
+  void copyTo(SimulatedDisk backup) {
+    try (Stream<Path> files = Files.walk(data())) {
+      Files.createDirectories(backup.parent);
+      for (Path file : files.toList()) {
+        Files.copy(file, backup.data().resolve(data().relativize(file)));
+      }
+      memory.copyTo(backup.memory);
+      backup.databases = databases;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The directory of the copy of a group. */

@@ -30,10 +30,11 @@ final class Simulation {
    * @param copies of each value
    * @throws AssertionError with the seed, and the file that has the journal
    */
-  void run(Path parent, int copies, Consumer<SimulatedCluster> script) throws IOException {
+  void run(Path parent, int copies, boolean hasStandbys, Consumer<SimulatedCluster> script)
+      throws IOException {
     Path directory = Files.createTempDirectory(parent, "seed");
     try {
-      SimulatedCluster cluster = new SimulatedCluster(simulator, directory, copies);
+      SimulatedCluster cluster = new SimulatedCluster(simulator, directory, copies, hasStandbys);
       simulator.run(cluster.test(), () -> script.accept(cluster));
       assertThat(simulator.journal().unexpectedErrors()).as("errors in the logs").isEmpty();
     } catch (AssertionError | RuntimeException e) {

@@ -23,12 +23,14 @@ final class MomentaryFaults {
   /** Maximum wait for a new leader, because the chosen worker may be unable to take over. */
   private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  private static final long TAKEOVER_MILLIS = 3_000;
   private static final long POLL_MILLIS = 50;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Cluster cluster;
   private final Machines machines;
   private final Random random;
+  private Node acting;
   private final Deque<Supplier<Fault>> ofNodes = new ArrayDeque<>();
   private final Deque<Supplier<Fault>> betweenNodes = new ArrayDeque<>();
 
@@ -42,8 +44,9 @@ final class MomentaryFaults {
   }
 
   /** The next faults: either one, or a fault of nodes together with one of the network. */
-  List<Fault> next() throws IOException {
+  List<Fault> next() throws IOException, InterruptedException {
     cluster.startEnded(machines::mayEnd);
+    acting = cluster.actingMaster();
     return switch (random.nextInt(3)) {
       case 0 -> List.of(next(ofNodes, ofNodes()));
       case 1 -> List.of(next(betweenNodes, betweenNodes()));
@@ -74,6 +77,12 @@ final class MomentaryFaults {
                 () -> freeze(anyNode()),
                 () -> leading(freeze(anyWorker())),
                 this::killAll));
+    if (cluster.masters().size() > 1) {
+      kinds.addAll(
+          List.of(
+              () -> untilTakeover(down("kill -9", List.of(acting), node -> {})),
+              () -> untilTakeover(freeze(acting))));
+    }
     if (machines.haveDisks()) {
       kinds.addAll(List.of(this::losePower, this::losePowerEverywhere, this::fillDisk));
     }
@@ -106,12 +115,29 @@ final class MomentaryFaults {
               () -> leading(loseAnswers(network)),
               () -> loseAnswers(network),
               () -> narrow(network)));
+      if (cluster.masters().size() > 1) {
+        kinds.addAll(
+            Collections.nCopies(
+                3, () -> untilTakeover(cut("disconnected", acting, network::isolate, network))));
+      }
     }
     if (machines.clocks().isPresent()) {
       Clocks clocks = machines.clocks().get();
       kinds.addAll(List.of(() -> setClock(clocks), () -> setClock(clocks)));
     }
     return kinds;
+  }
+
+  /** Makes a fault of the acting master last long enough for another one to take over. */
+  private static Fault untilTakeover(Fault fault) {
+    return new Fault(
+        fault.what() + " while acting",
+        fault.nodes(),
+        () -> {
+          fault.begin().run();
+          Thread.sleep(TAKEOVER_MILLIS);
+        },
+        fault.end());
   }
 
   private <T> T oneOf(List<T> all) {

@@ -65,7 +65,11 @@ final class Round {
     boolean clocksDiffer = (random.nextInt(4) + seed / 2) % 4 == 0 && means.clocks().isPresent();
     try (Machines machines = new Machines(directory, means, clocksDiffer);
         Cluster cluster = start(directory, machines);
+        Reservations reservations = new Reservations(cluster);
         Traffic traffic = new Traffic(begin(), !clocksDiffer)) {
+      if (copies > 1) {
+        cluster.addStandbys();
+      }
       name(cluster);
       traffic.fill(urls(cluster));
       traffic.start(() -> urls(cluster), seed);
@@ -76,6 +80,7 @@ final class Round {
       progress.accept("all faults are over, the cluster recovers");
       recover(cluster, machines, traffic);
       traffic.stop();
+      reservations.check();
       progress.accept("reading all keys");
       traffic.checkAll(urls(cluster));
       compareCopies(cluster, traffic);

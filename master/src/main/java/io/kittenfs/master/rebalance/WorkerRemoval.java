@@ -59,8 +59,9 @@ final class WorkerRemoval {
       int index = worker.index();
       if (now.isReplaced(index)
           && holdsNothing(facts, worker)
-          && orders.senders(now, Group.solo(index).id()).isEmpty()) {
-        Discarded unused = remove(index, false, facts.available());
+          && facts.isReplicated()
+          && facts.isDown(index)) {
+        Discarded unused = remove(index, true, facts.available());
       }
     }
   }

@@ -47,6 +47,8 @@ final class MasterPlan {
   /** The group that can begin to keep the registry: the first one, once it is complete. */
   static Optional<Group> group(ClusterFacts facts) {
     if (facts.members().values().stream()
+        .filter(
+            worker -> !facts.isDown(worker.index()) || !facts.groupsWith(worker.index()).isEmpty())
         .anyMatch(worker -> worker.format() < SavedRegistry.WORKER_FORMAT)) {
       return Optional.empty();
     }

@@ -7,6 +7,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.Store;
+import io.kittenfs.wire.Starts;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.WorkerIdentity;
@@ -104,7 +105,19 @@ public final class Replicas {
 
   /** The same, or else the copy of the solo group, which refuses requests and names the owner. */
   public Replica forSlot(int slot) {
-    return withSlot(slot).orElseGet(() -> ofGroup(OptionalInt.empty()));
+    return withSlot(slot)
+        .orElseGet(
+            () -> {
+              requireAcceptedStart(slot);
+              return ofGroup(OptionalInt.empty());
+            });
+  }
+
+  private void requireAcceptedStart(int slot) {
+    if (identity.waitsToVote() && owners.applyAsInt(slot) > Member.MAX_INDEX) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "This worker has restarted. " + Starts.WAITING_COPIES);
+    }
   }
 
   /**

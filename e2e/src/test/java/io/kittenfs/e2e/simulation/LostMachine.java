@@ -1,0 +1,108 @@
+package io.kittenfs.e2e.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** The ways in which a calm cluster with three copies loses a machine, and what must hold then. */
+final class LostMachine {
+  private final SimulatedCluster cluster;
+  private final Administrator administrator;
+  private final List<Host> machine;
+  private final List<Host> survivors;
+
+  /**
+   * @param master that of the machine
+   */
+  LostMachine(SimulatedCluster cluster, Administrator administrator, Host master) {
+    this.cluster = cluster;
+    this.administrator = administrator;
+    this.machine = cluster.machineOf(master);
+    this.survivors = cluster.masters().stream().filter(other -> !other.equals(master)).toList();
+  }
+
+  /** Both survivors decide within ten seconds, and again after one of them has restarted. */
+  void vanishAndReturnEmpty() {
+    cutPower(machine);
+    assertSurvivorsDecideWithin(Duration.ofSeconds(10));
+    List<Host> restarted =
+        cluster.machineOf(survivors.get(cluster.simulator().random().nextInt(2)));
+    cutPower(restarted);
+    restarted.forEach(Host::start);
+    assertSurvivorsDecideWithin(Duration.ofSeconds(25));
+    startEmpty();
+  }
+
+  /** All lose power, and the others decide without this one. */
+  void stayOffAfterPowerCut() {
+    cutPower(cluster.nodes());
+    cluster.nodes().stream().filter(node -> !machine.contains(node)).forEach(Host::start);
+    assertSurvivorsDecideWithin(Duration.ofSeconds(25));
+    machine.forEach(Host::start);
+  }
+
+  /** Its worker is refused, also if it first reaches only its own master, which is as old. */
+  void returnFromBackup() {
+    cutPower(machine);
+    List<SimulatedDisk> backups = machine.stream().map(host -> cluster.emptyDisk()).toList();
+    for (int i = 0; i < machine.size(); i++) {
+      machine.get(i).disk().copyTo(backups.get(i));
+      machine.get(i).start();
+    }
+    cluster.client().pause(Duration.ofSeconds(5));
+    cluster.awaitRest();
+    cutPower(machine);
+    Host worker = machine.get(1);
+    CompletableFuture<String> refusal = cluster.expectRefusal(worker);
+    cluster.isolateMachine(worker, Duration.ofSeconds(15));
+    for (int i = 0; i < machine.size(); i++) {
+      machine.get(i).replaceDisk(backups.get(i));
+      machine.get(i).start();
+    }
+    assertThat(cluster.test().awaitUninterruptibly(refusal, Duration.ofMinutes(1)))
+        .as("the restored worker is refused")
+        .isTrue();
+    assertThat(cluster.client().ask(worker, "GET", "/stats").json().path("groups"))
+        .as("its open copies")
+        .isEmpty();
+    cutPower(machine);
+    startEmpty();
+  }
+
+  private void cutPower(List<Host> hosts) {
+    hosts.forEach(host -> cluster.crash(host, true));
+  }
+
+  private void startEmpty() {
+    for (Host host : machine) {
+      cluster.note(host + " returns empty");
+      host.replaceDisk(cluster.emptyDisk());
+      host.start();
+    }
+  }
+
+  /** Requests are repeated, because a takeover is under way. */
+  private void assertSurvivorsDecideWithin(Duration limit) {
+    long end = cluster.simulator().now() + limit.toNanos();
+    Executor threads = cluster.test().threads("operator");
+    survivors.stream()
+        .map(
+            master ->
+                CompletableFuture.runAsync(
+                    () -> {
+                      while (administrator.createToken(master).status() != 201
+                          && cluster.simulator().now() < end) {
+                        cluster.client().pause(Duration.ofMillis(200));
+                      }
+                    },
+                    threads))
+        .toList()
+        .forEach(cluster.test()::join);
+    assertThat(cluster.simulator().now())
+        .withFailMessage("The survivors create no token within %s", limit)
+        .isLessThan(end);
+  }
+}

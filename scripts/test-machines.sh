@@ -1,0 +1,207 @@
+#!/usr/bin/env bash
+# Tests kittenfs serve on three hosts with TLS, under load through /kv and S3: each machine is lost and replaced in
+# turn, then all lose power. The hosts are network namespaces, so this needs Linux, ip and unshare.
+# usage: test-machines.sh [EARLIER_JAR]
+# With the kittenfs.jar of an earlier release, it upgrades a cluster of that instead, and loses its first machine.
+set -euo pipefail
+self=$(readlink -f "${BASH_SOURCE[0]}")
+# shellcheck source=scripts/lib.sh
+. "${self%/*}/lib.sh"
+
+help_if_asked "$@"
+PATH=$PATH:/usr/sbin:/sbin
+java=$(find_java)
+# All processes, hosts and mounts end with these namespaces.
+if [ $$ -ne 1 ]; then
+  build_if_needed "$java"
+  user=()
+  [ "$(id -u)" -eq 0 ] || user=(--user --map-root-user)
+  exec unshare "${user[@]}" --net --mount --pid --fork --kill-child --mount-proc "$self" "$@"
+fi
+
+scratch=$(mktemp -d)
+jar=$(jar_of app)
+all=10.99.0.1,10.99.0.2,10.99.0.3
+export KITTEN_CLUSTER_SECRET=the-secret-of-three-test-machines
+token=$KITTEN_CLUSTER_SECRET
+pids=()
+arguments=([1]="--join=$all" [2]="--join=$all" [3]="--join=$all")
+trap '[ $? -eq 0 ] || say "The logs are in $scratch"' EXIT
+
+create_hosts() {
+  local n
+  mount -t tmpfs none /run
+  ip link set lo up
+  ip link add switch up type bridge
+  ip address add 10.99.0.100/24 dev switch
+  for n in 1 2 3; do
+    ip netns add "host$n"
+    ip link add "cable$n" up master switch type veth peer name eth0 netns "host$n"
+    ip -n "host$n" address add "10.99.0.$n/24" dev eth0
+    ip -n "host$n" link set eth0 up
+    ip -n "host$n" link set lo up
+  done
+}
+
+start() { # MACHINE [JAR]
+  ip link set "cable$1" master switch
+  # Three optimizing compilers would take all processors of a small machine.
+  ip netns exec "host$1" "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "${2:-$jar}" \
+    serve "$scratch/$1" "${arguments[$1]}" >>"$scratch/$1.log" 2>&1 &
+  pids[$1]=$!
+}
+
+end() { # MACHINE SIGNAL
+  kill "-$2" "${pids[$1]}"
+  wait "${pids[$1]}" 2>/dev/null || true
+}
+
+# No connection is reset: the machine just falls silent.
+vanish() { ip link set "cable$1" nomaster && end "$1" KILL; }
+
+send() { command curl -q --noproxy '*' -fs --connect-timeout 2 -m 10 --cacert "$scratch/ca.pem" "$@"; }
+
+ask() { send -u "me:$token" "https://10.99.0.$1:3000$2" "${@:3}"; } # MACHINE TARGET [OPTION...]
+
+await() { # WHAT COMMAND...
+  local until=$((SECONDS + 240))
+  until "${@:2}" >/dev/null; do
+    [ "$SECONDS" -lt "$until" ] || fail "waited in vain for $1: $(ask 1 /problems) $(ask 2 /problems)"
+    sleep 0.2
+  done
+}
+
+field() { sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
+
+new_token() { ask "$1" /tokens -d '{"name": "test", "rights": ["admin"]}'; }
+
+# Stores each key as its own value, and notes those that are acknowledged.
+write() { # kv|s3
+  local number=0 key node
+  until [ -f "$scratch/done" ]; do
+    key=box/$1-$((++number))
+    node=https://10.99.0.$((number % 3 + 1)):3000
+    if [ "$1" = kv ]; then
+      send -u "me:$token" -T - "$node/kv/$key"
+    else
+      send -u "$s3_keys" --aws-sigv4 aws:amz:us-east-1:s3 -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' \
+        -H 'Content-Type: text/plain' -X PUT --data-binary @- "$node/$key"
+    fi <<<"$key" >/dev/null && say "$key" >>"$scratch/acknowledged"
+    sleep 0.1
+  done
+}
+
+start_load() {
+  local created
+  created=$(new_token 1)
+  token=$(field token <<<"$created")
+  s3_keys=$(field access_key <<<"$created"):$(field secret_key <<<"$created")
+  write kv &
+  load=($!)
+  write s3 &
+  load+=($!)
+}
+
+check_load() {
+  touch "$scratch/done"
+  wait "${load[@]}"
+  sed 's|^|url=https://10.99.0.1:3000/kv/|' "$scratch/acknowledged" | send -u "me:$token" -K - |
+    cmp - "$scratch/acknowledged" || fail "an acknowledged write is lost"
+  if ! grep -q kv- "$scratch/acknowledged" || ! grep -q s3- "$scratch/acknowledged"; then fail "a client stored nothing"; fi
+  say "all $(wc -l <"$scratch/acknowledged") acknowledged writes are there"
+}
+
+# Twelve keys are in all groups.
+serves() { # MACHINE
+  new_token "$1" && ask "$1" '/kv/probe/[1-12]' --fail-early -X PUT -d x && ask "$1" '/kv/probe/[1-12]' --fail-early &&
+    ask "$1" '/{ui,ready,problems,workers,rebalance}' --fail-early
+}
+
+is_complete() { # [TEXT of the status]
+  local status
+  status=$(ask 1 /) && [[ $status == *'"up":3'*'"problems":[]'*"${1-}"* ]] &&
+    [[ $(ask 1 /rebalance) == *'"state":"idle"'* && $(ask 1 /rebalance) != *'"members"'* ]]
+}
+
+await_complete() { await "a complete cluster" is_complete '"takeover":true'; }
+
+millis() { date +%s%3N; }
+
+await_others() { # MACHINE WHAT
+  local since n waiting=()
+  since=$(millis)
+  for n in 1 2 3; do
+    [ "$n" = "$1" ] || { await "machine $n" serves "$n" & waiting+=($!); }
+  done
+  for n in "${waiting[@]}"; do wait "$n"; done
+  say "$2: both others serve everything after $(($(millis) - since)) ms"
+}
+
+lose() { # MACHINE
+  local other=$(($1 % 3 + 1)) role since
+  role=$(ask 1 / | field "https:..10.99.0.$1:3000")
+  vanish "$1"
+  await_others "$1" "machine $1 ($role) vanishes"
+  KITTEN_URL=$all KITTEN_TOKEN=$token KITTEN_TLS_CA=$scratch/ca.pem "$java" -XX:TieredStopAtLevel=1 -jar "$jar" status \
+    >>"$scratch/status.log"
+  end "$other" TERM
+  start "$other"
+  await_others "$1" "machine $other restarts"
+  rm -r "${scratch:?}/$1"
+  since=$SECONDS
+  start "$1"
+  await_complete
+  say "machine $1 returns empty: three copies and no problem after $((SECONDS - since)) s"
+}
+
+cut_power() { # MACHINE that stays off at first
+  local n
+  for n in 1 2 3; do vanish "$n"; done
+  for n in 1 2 3; do [ "$n" = "$1" ] || start "$n"; done
+  await_others "$1" "all lose power, and $1 stays off"
+  start "$1"
+  await_complete
+}
+
+trust() { await "a certificate" test -f "$scratch/1/tls/ca.pem" && cp "$scratch/1/tls/ca.pem" "$scratch"; }
+
+new_cluster() {
+  local n
+  for n in $(shuf -i 1-3); do start "$n"; done
+  trust
+  await_complete
+  start_load
+  for n in 1 2 3; do lose "$n"; done
+  for n in 1 2 3; do cut_power "$n"; done
+}
+
+upgrade() { # EARLIER_JAR
+  local n
+  arguments=([1]=--host=10.99.0.1 [2]=--join=10.99.0.1 [3]=--join=10.99.0.1)
+  start 1 "$1"
+  trust
+  KITTEN_CLUSTER_SECRET=$(cat "$scratch/1/cluster-secret")
+  token=$KITTEN_CLUSTER_SECRET
+  for n in 2 3; do start "$n" "$1"; done
+  await "three machines" is_complete
+  await "three copies" ask 1 '/replicas?n=3' -X PUT
+  await "the move to three copies" is_complete
+  start_load
+  # Neither first nor last, so that each release meets the master of the other.
+  for n in 2 1 3; do
+    end "$n" TERM
+    start "$n"
+    await "worker $n" send "https://10.99.0.$n:3001/ready"
+    await "machine 1" serves 1
+    say "machine $n is upgraded"
+  done
+  await_complete
+  lose 1
+}
+
+create_hosts
+if [ $# -eq 0 ]; then new_cluster; else upgrade "$1"; fi
+check_load
+cat "$scratch"/[123].log >"$ROOT/app/target/test-machines.log"
+for machine in 1 2 3; do end "$machine" KILL; done
+rm -r "$scratch"
