@@ -16,13 +16,13 @@ command -v timeout >/dev/null 2>&1 || timeout() { shift && "$@"; }
 
 has_compose() { docker compose version >/dev/null 2>&1 || command -v docker-compose >/dev/null 2>&1; }
 
-# compose ARGUMENT...: version 2 if it is installed, else version 1
+# compose ARGUMENT...: version 2 if it is installed, else version 1. Set compose_file for another file.
 # shellcheck disable=SC2153
 compose() {
   if docker compose version >/dev/null 2>&1; then
-    timeout 600 docker compose -f "$ROOT/docker/docker-compose.yml" "$@"
+    timeout 600 docker compose -f "$ROOT/docker/${compose_file:-docker-compose.yml}" "$@"
   else
-    timeout 600 docker-compose -f "$ROOT/docker/docker-compose.yml" "$@"
+    timeout 600 docker-compose -f "$ROOT/docker/${compose_file:-docker-compose.yml}" "$@"
   fi
 }
 

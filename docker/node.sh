@@ -2,7 +2,11 @@
 # Runs the node or the command of this image. Java replaces the shell, so that it receives SIGTERM and closes the store.
 # Without a secret, anyone in the container's network has full access. With one, replicated groups need certificates or
 # an explicit KITTEN_INSECURE=true, because the secret does not protect them.
-case "${KITTEN_CLUSTER_SECRET_FILE:-} $*" in
+secret=${KITTEN_CLUSTER_SECRET_FILE:-}
+case "${KITTEN_JOIN:-} $*" in
+  *,*" serve "* | *" serve "*--join*,*) secret=$secret${KITTEN_CLUSTER_SECRET:-} ;;
+esac
+case "$secret $*" in
   " "*--cluster-secret-file*) ;;
   " "*) export KITTEN_INSECURE="${KITTEN_INSECURE:-true}" ;;
 esac

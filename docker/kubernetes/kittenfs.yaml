@@ -1,0 +1,111 @@
+# Three pods with three copies of each value, tokens and TLS. docs/docker.md has the steps.
+apiVersion: v1
+kind: Service
+metadata:
+  name: kittenfs
+spec:
+  selector: {app: kittenfs}
+  ports:
+    - {name: https, port: 3000}
+---
+# Gives each pod a name. They must find each other before any of them is ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: kittenfs-pods
+spec:
+  selector: {app: kittenfs}
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: kittenfs
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: kittenfs}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: kittenfs
+spec:
+  serviceName: kittenfs-pods
+  replicas: 3
+  # The pods found the cluster together.
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  selector:
+    matchLabels: {app: kittenfs}
+  template:
+    metadata:
+      labels: {app: kittenfs}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: kittenfs}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: kittenfs
+          image: kittenfs:latest
+          imagePullPolicy: IfNotPresent
+          env:
+            - name: NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            # With the whole domain, a pod finds its own name without DNS.
+            - name: PODS
+              value: kittenfs-pods.$(NAMESPACE).svc.cluster.local
+            - name: KITTEN_JOIN
+              value: kittenfs-0.$(PODS),kittenfs-1.$(PODS),kittenfs-2.$(PODS)
+            - name: KITTEN_ALLOWED_HOST
+              value: kittenfs,kittenfs.$(NAMESPACE),kittenfs.$(NAMESPACE).svc,kittenfs.$(NAMESPACE).svc.cluster.local
+            - name: KITTEN_ZONE
+              valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+            - name: KITTEN_CLUSTER_SECRET_FILE
+              value: /secret/cluster-secret
+          ports:
+            - {name: https, containerPort: 3000}
+            - {name: worker, containerPort: 3001}
+            - {name: raft, containerPort: 3002}
+          livenessProbe:
+            httpGet: {scheme: HTTPS, port: 3000, path: /health}
+            timeoutSeconds: 5
+            failureThreshold: 12
+          # That of the worker: a master's /ready is about the cluster, and would fail on all pods at once.
+          readinessProbe:
+            httpGet: {scheme: HTTPS, port: 3001, path: /ready}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            requests: {cpu: 250m, memory: 1Gi}
+            limits: {memory: 1Gi}
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: secret, mountPath: /secret, readOnly: true}
+      volumes:
+        - name: secret
+          secret: {secretName: kittenfs, defaultMode: 0440}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 10Gi}

@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# three-machines.yml: three equal services.
+set -euo pipefail
+self=$(readlink -f "${BASH_SOURCE[0]}")
+# shellcheck source=docker/test-lib.sh
+. "${self%/*}/../test-lib.sh"
+
+compose_file=three-machines.yml
+export KITTEN_TAG=$KITTEN_TAG-machines PORT_A=$base PORT_B=$((base + 1)) PORT_C=$((base + 2))
+remove_cluster() { compose down --volumes --timeout 0 --rmi all; }
+
+is_complete() { [[ $(curl -fs -m 10 "$(url_of "$PORT_B")/") == *'"replicas":3'*'"problems":[]'*'"takeover":true'* ]]; }
+
+founds() {
+  quietly compose build a
+  quietly compose up -d --no-build
+  await "a cluster with three copies" is_complete
+}
+set_up "three equal services found one cluster" founds
+
+replaces_the_first() {
+  put_file "$(url_of "$PORT_A")/kv/cat.jpg" "$scratch/cat.jpg"
+  quietly docker rm -f "$(service a)"
+  quietly docker volume rm "${cluster}_a"
+  await "a takeover" curl -fs -m 10 -o /dev/null -X POST "$(url_of "$PORT_C")/add_worker?url=http://later:3001"
+  quietly compose up -d --no-build a
+  await "three copies again" is_complete
+  has_file "$(url_of "$PORT_A")/kv/cat.jpg" "$scratch/cat.jpg"
+}
+check "the first one is lost with its volume, and returns empty" replaces_the_first
+
+finish
