@@ -18,6 +18,12 @@ function health(problems) {
       h('p', {}, h('b.bad', {}, problem.text), ' ', problem.remedy)));
 }
 
+// With as many disks as copies, each value is on the fullest one.
+function room(disks, copies) {
+  const free = [...disks.values()];
+  return Math.floor(free.length === copies ? Math.min(...free) : free.reduce((all, one) => all + one, 0) / copies);
+}
+
 function figures(workers, cluster) {
   const sum = name => workers.reduce((all, worker) => all + (worker[name] ?? 0), 0);
   const up = workers.filter(worker => worker.state === 'up' || worker.state === 'draining').length;
@@ -28,7 +34,7 @@ function figures(workers, cluster) {
   return h('div.figures', {}, [
     [number(sum('cluster_keys')), 'keys'],
     [size(sum('cluster_bytes')), 'of values'],
-    [size(free), 'free on disks'],
+    copies === 1 ? [size(free), 'free on disks'] : [size(room(disks, copies)), 'of room for values'],
     [`${up} of ${workers.length}`, 'workers up'],
     [copies, copies === 1 ? 'copy of each value' : 'copies of each value'],
   ].map(([value, name]) => h('div', {}, h('b', {}, String(value)), h('span.quiet', {}, name))));

@@ -31,6 +31,12 @@ function actions(worker, draw) {
 }
 
 async function remove(worker, path, draw) {
+  const groups = (await ask('GET', '/groups')).filter(group =>
+    group.kind === 'replicated' && group.members.some(member => member.worker === worker.index));
+  if (groups.some(group => group.slots > 0)) {
+    notice(`Worker ${worker.index} has copies of values. Drain it first, so that other workers get them.`);
+    return;
+  }
   const holds = worker.slots > 0 || worker.keys > 0 || worker.cluster_keys > 0;
   const target = holds ? `${path}?discard=true` : path;
   const isDone = await confirm({
@@ -53,7 +59,7 @@ function row(worker, draw) {
     h(isUp ? 'td.good' : 'td.bad', {}, worker.state),
     h('td.number', {}, String(worker.slots)),
     h('td.number', {}, number(worker.cluster_keys)),
-    h('td.number', {}, size(worker.cluster_bytes)),
+    h('td.number', {}, size(worker.space?.values ?? worker.cluster_bytes)),
     h('td.number', {}, worker.disk_total ? `${size(worker.disk_free)} of ${size(worker.disk_total)}` : ''),
     h('td', {}, time(worker.since)),
     h('td.name', {}, worker.url, actions(worker, draw)));
@@ -101,7 +107,9 @@ function copies(cluster, rebalance, workers, draw) {
     h('h2', {}, 'Copies'),
     h('p', {}, now === 1
       ? 'Each value has one copy. A lost disk loses its keys.'
-      : 'Each value has three copies on three workers. Any one of them may fail.'),
+      : rebalance.short || cluster.problems.length > 0
+        ? 'Each value should have three copies on three workers.'
+        : 'Each value has three copies on three workers. Any one of them may fail.'),
     rebalance.short ? h('p.bad', {}, rebalance.short) : null,
     lacking > 0
       ? h('p.quiet', {}, `For three copies, start ${lacking === 1 ? 'another worker' : `${lacking} more workers`} first.`)
