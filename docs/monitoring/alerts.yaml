@@ -1,15 +1,21 @@
-# Rules for Prometheus. "instance" is the scraped node. The master reports figures of all workers.
+# Rules for Prometheus. "instance" is the scraped node. Each master reports figures of all workers.
 groups:
   - name: kittenfs
     rules:
+      - alert: KittenFSNoMasterActs
+        expr: max without (instance) (kittenfs_master_acts) == 0 or absent(kittenfs_master_acts)
+        for: 1m
+        annotations:
+          summary: No master acts, so no copy is replaced, and other alerts may be missing.
+          description: Start the machines that are down. GET /problems on a master that runs names the cause.
       - alert: KittenFSKeysCannotBeReached
-        expr: kittenfs_ready == 0
+        expr: max without (instance) (kittenfs_ready) == 0
         for: 1m
         annotations:
           summary: Some keys cannot be read or written.
-          description: GET /ready on the master {{ $labels.instance }} returns their number and the reason.
+          description: GET /ready on any master returns their number and the reason.
       - alert: KittenFSWorkerDown
-        expr: kittenfs_workers_up == 0
+        expr: max without (instance) (kittenfs_workers_up) == 0
         for: 2m
         annotations:
           summary: Worker {{ $labels.worker }} is down.
@@ -21,7 +27,7 @@ groups:
           summary: The disk of {{ $labels.instance }} has less than a tenth left.
           description: Add a worker or delete keys before less than --min-free is left, when it refuses writes.
       - alert: KittenFSWritesSoonRefused
-        expr: kittenfs_workers_disk_nearly_full == 1
+        expr: max without (instance) (kittenfs_workers_disk_nearly_full) == 1
         annotations:
           summary: Worker {{ $labels.worker }} will soon refuse writes.
           description: Its disk has less than twice --min-free. Free space, or add a worker.
@@ -32,7 +38,7 @@ groups:
           summary: The copies of group {{ $labels.group }} differ.
           description: KittenFS replaces the copy that differs. The log of {{ $labels.instance }} names it.
       - alert: KittenFSValuesDamaged
-        expr: kittenfs_workers_corrupt > 0
+        expr: max without (instance) (kittenfs_workers_corrupt) > 0
         annotations:
           summary: Worker {{ $labels.worker }} has {{ $value }} damaged values without another copy.
           description: Its log names the keys and the remedy. Check the disk, too.

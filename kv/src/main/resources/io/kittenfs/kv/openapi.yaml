@@ -418,6 +418,16 @@ paths:
           content:
             application/json: {schema: {$ref: "#/components/schemas/Rebalance"}}
         default: {$ref: "#/components/responses/Problem"}
+  /takeover:
+    post:
+      tags: [cluster]
+      x-node: master
+      summary: Make a standby master act, where none takes over by itself
+      parameters:
+        - {name: accept_loss, in: query, required: true, schema: {type: boolean}}
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
   /groups:
     get:
       tags: [cluster]
