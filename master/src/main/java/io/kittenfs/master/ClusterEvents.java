@@ -142,7 +142,10 @@ final class ClusterEvents {
     if (now.workers().containsKey(index)) {
       return;
     }
-    if (Discarded.of(worker).isNothing()) {
+    if (Discarded.of(worker).isNothing()
+        || (before.facts().snapshot().isReplaced(index)
+            && worker.slots() == 0
+            && worker.keys() == 0)) {
       info("worker-removed", "Worker {} was removed", index);
     } else {
       warn(

@@ -101,12 +101,17 @@ final class MasterNode implements Closeable {
    * request.
    */
   List<AccessToken> tokens() {
-    if (!lastElection.knowsTokens()) {
+    requireRegistry();
+    return view().tokens();
+  }
+
+  /** Refuses with UNAVAILABLE while this master is joining its cluster. */
+  void requireRegistry() {
+    if (!lastElection.hasRegistry()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "This machine is still joining its cluster. Try again, or use another one.");
     }
-    return view().tokens();
   }
 
   /** Whether this master has the latest events and moves, so that its feeds may go on. */

@@ -30,7 +30,6 @@ import io.kittenfs.master.membership.WorkerProbe;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.master.standby.Role;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.model.WireName;
@@ -319,8 +318,8 @@ public final class MasterServer implements Closeable {
       return Optional.of(role.reason());
     }
     try {
-      List<AccessToken> unused = node.tokens();
-      Object unusedAnswer = proxy.fetch("/ready");
+      node.requireRegistry();
+      Object unused = proxy.fetch("/ready");
       return Optional.empty();
     } catch (KittenException e) {
       return Optional.of(e.getMessage());

@@ -69,6 +69,7 @@ final class NodeLocalKeyRoutes {
   }
 
   private List<WorkerStatus> workers() {
+    node.requireRegistry();
     return node.use(store -> store.facts().statuses());
   }
 }

@@ -1,5 +1,6 @@
 package io.kittenfs.s3;
 
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
@@ -81,7 +82,9 @@ final class S3Error extends RuntimeException {
       exchange.abort(this);
       return;
     }
-    if (status == 500) {
+    if (getCause() instanceof KittenException cause && cause.code() == ErrorCode.OUTCOME_UNKNOWN) {
+      LOG.warn("Request {}: {}", exchange.requestId(), getMessage());
+    } else if (status == 500) {
       LOG.warn("Request {} failed", exchange.requestId(), this);
     }
     exchange.reset();

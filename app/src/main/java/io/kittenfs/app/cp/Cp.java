@@ -46,7 +46,10 @@ public final class Cp extends ClientCommand {
       throw wrong("An argument is empty. Write . for the current folder.");
     }
     if (sources.stream().anyMatch(from -> isRemote(from) == isRemote(to))) {
-      throw wrong("Either FROM or TO must be in the cluster, such as kv:photos.");
+      throw wrong(
+          isRemote(to)
+              ? "FROM and TO are both in the cluster. cp copies between it and local files."
+              : "Either FROM or TO must be in the cluster, such as kv:photos.");
     }
     FailureLog failures = new FailureLog(messages());
     Transfers transfers = new Transfers(messages(), failures);

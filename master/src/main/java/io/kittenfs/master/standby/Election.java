@@ -120,8 +120,8 @@ public final class Election implements AutoCloseable {
         && scheduler.nanoTime() - lastReachedActing < SETTLING.toNanos();
   }
 
-  /** Whether this master knows the tokens of its cluster. */
-  public boolean knowsTokens() {
+  /** Whether this master has the registry of its cluster, and has looked for a later one. */
+  public boolean hasRegistry() {
     Role.Kind kind = role.kind();
     return kind == Role.Kind.ACTING
         || (kind != Role.Kind.STARTING && registry.snapshot().masters().isPresent());

@@ -69,7 +69,8 @@ public final class RatisNode implements ConsensusNode {
     this.settings = settings;
 
     this.scheduler = scheduler;
-    grpcLog.setLevel(Level.WARNING);
+    // It warns of each connection to a member that was removed.
+    grpcLog.setLevel(Level.SEVERE);
     Directories.create(settings.directory());
     requireFree(settings.host(), settings.port());
     endedLeaders =

@@ -245,6 +245,9 @@ public final class Registration implements Closeable {
       scheduler
           .threads("registration-refused")
           .execute(() -> hooks.mustStop().accept(next.detail()));
+    } else if (before.state() == State.STARTING && next.state() == State.UNREACHABLE) {
+      // A busy machine may be too slow for its first connection.
+      LOGGER.debug("The first heartbeat failed: {}", next.detail());
     } else if (!queue.isStopped()) {
       failures
           .computeIfAbsent(master, first -> new RepeatedFailure(clock))
@@ -261,7 +264,9 @@ public final class Registration implements Closeable {
   }
 
   private void warn(NodeUrl master, long times, String detail) {
-    if (times == 1) {
+    if (times == 1 && status.state() == State.WAITING) {
+      LOGGER.info("Not registered with {}: {}", master, detail);
+    } else if (times == 1) {
       LOGGER.warn("Not registered with {}: {}", master, detail);
     } else {
       LOGGER.warn("Not registered with {} after {} attempts: {}", master, times, detail);
