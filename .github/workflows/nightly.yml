@@ -94,7 +94,29 @@ jobs:
           mvn -B verify -pl e2e -am -DskipTests=false -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false \
             -Dit.test=UpgradeUnderLoadIT -Dgroups= -DexcludedGroups= -Dkittenfs.earlier="$PWD/../earlier"
 
-  # All files in docker/tests; .ci/run leaves out scale and package.
+  # kittenfs serve on three hosts, new and upgraded.
+  machines:
+    name: Three machines
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: |
+          git worktree add ../earlier 61637424
+          mvn -q -B -f ../earlier/pom.xml -DskipTests -pl app -am package
+          ./kittenfs --version
+          sudo --preserve-env=JAVA_HOME env "PATH=$PATH" scripts/test-machines.sh
+          sudo --preserve-env=JAVA_HOME env "PATH=$PATH" scripts/test-machines.sh ../earlier/app/target/kittenfs.jar
+
+  # All files in docker/tests; .ci/run leaves out machines, scale and package.
   containers:
     name: Containers
     runs-on: ubuntu-24.04
@@ -162,6 +184,8 @@ jobs:
       - name: Find each planted fault
         run: |
           for patch in e2e/src/test/planted/*.patch; do
+            # These need the precise timing of the simulation.
+            [[ $patch != */masters-* ]] || continue
             status=0
             sudo --preserve-env=KITTEN_HOME,JAVA_HOME env "PATH=$PATH" scripts/torture.sh --patch "$patch" --minutes 15 || status=$?
             [ "$status" -eq 3 ] || { echo "error: $patch was not found" >&2; exit 1; }

@@ -324,7 +324,7 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("app.home", "cli", "files", "model")
+        .from("app.home", "worker.registration", "cli", "files", "model")
         .from(
             "app.client",
             "app.home",
@@ -352,6 +352,7 @@ class PackageArrowsTest {
             "app.client",
             "app.home",
             "master",
+            "master.standby",
             "master.membership",
             "worker",
             "worker.groups.storage",
@@ -360,6 +361,7 @@ class PackageArrowsTest {
             "cli",
             "cluster",
             "files",
+            "wire",
             "model",
             "error")
         .from(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.ObjectArrays;
 import io.kittenfs.e2e.cluster.SlotCounts;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
@@ -13,6 +14,7 @@ import io.kittenfs.http.access.GuardedRoutes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServeIT {
   private final int port = LeasedPorts.next();
   private final RawClient client = new RawClient(port);
-  private final List<Process> running = new ArrayList<>();
+  private final List<Process> running = new CopyOnWriteArrayList<>();
   @TempDir private Path directory;
 
   @AfterEach
@@ -277,5 +281,80 @@ class ServeIT {
     assertThat(run(Map.of("KITTEN_CLUSTER_SECRET", "x".repeat(32)), open)).contains("is ready");
     assertThat(log(home.toString())).content().contains("is ignored: it differs from " + stored);
     assertThat(stored).hasContent(GuardedRoutes.SECRET);
+  }
+
+  @Test
+  @Tag("full")
+  @Tag("ratis")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
+  void threeMachinesFoundAClusterAndOutliveTheFirst() throws Exception {
+    String all = "127.0.0.2:%d,127.0.0.3:%<d,127.0.0.4:%<d".formatted(port);
+    List<CompletableFuture<String>> starts =
+        Stream.of("127.0.0.4", "127.0.0.3", "127.0.0.2")
+            .map(
+                host ->
+                    CompletableFuture.supplyAsync(
+                        () -> join(host, all), task -> new Thread(task).start()))
+            .toList();
+    assertThat(starts)
+        .map(CompletableFuture::join)
+        .allMatch(said -> said.contains("keeps 3 copies"))
+        .filteredOn(said -> said.contains("KITTEN_TOKEN=kfs_"))
+        .hasSize(1);
+    Map<String, String> user =
+        Map.of(
+            "KITTEN_URL",
+            all,
+            "KITTEN_TOKEN",
+            GuardedRoutes.SECRET,
+            "KITTEN_TLS_CA",
+            directory.resolve("127.0.0.3/tls/ca.pem").toString());
+    await().until(() -> run(user, "status", "--json").contains("\"takeover\":true"));
+    run(user, "cp", Files.writeString(directory.resolve("cat.txt"), "meow").toString(), "kv:");
+
+    running.stream()
+        .filter(process -> process.info().commandLine().orElse("").contains("--host=127.0.0.2"))
+        .findFirst()
+        .orElseThrow()
+        .destroyForcibly()
+        .waitFor();
+
+    await()
+        .until(
+            () -> run(user, "status", "--json"),
+            status ->
+                status.contains("127.0.0.2:" + port + "\":\"down")
+                    && status.contains("\"acting\""));
+    assertThat(run(user, "ls", "kv:")).contains("cat.txt");
+  }
+
+  private String join(String host, String others, String... more) {
+    String[] arguments = {
+      "serve", directory.resolve(host).toString(), "--host=" + host, "--join=" + others
+    };
+    try {
+      return run(
+          Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET),
+          ObjectArrays.concat(arguments, more, String.class));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
+  void aBusyPortOfTheMasterDoesNotStopAJoin() throws Exception {
+    run(
+        Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET),
+        "serve",
+        directory.resolve("one").toString(),
+        "--host=127.0.0.2",
+        "--port=" + port);
+    assertThat(join("127.0.0.3", "127.0.0.2:" + port, "--port=" + port))
+        .contains("joins", "one copy");
+    assertThat(log(directory.resolve("127.0.0.3").toString()))
+        .content()
+        .contains("runs no standby master");
   }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.Samples;
+import io.kittenfs.master.membership.Liveness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,5 +123,14 @@ class ClusterProblemsTest {
         .singleElement()
         .asString()
         .endsWith("POST / on the master opens it.");
+  }
+
+  @Test
+  void workersThatRunButHaveAnotherAddressOfTheMaster() {
+    master.restart(data);
+    clock.move(Liveness.DOWN_AFTER);
+    await().until(() -> sentences("not-ready").toString().contains("--join"));
+    assertThat(sentences("worker-down"))
+        .anyMatch(text -> text.contains("runs, but sends no heartbeats"));
   }
 }

@@ -61,12 +61,14 @@ final class Faults {
   /** Causes the first fault: mostly one that needs a calm cluster, which is rare later. */
   void first() {
     Host worker = any(cluster.workers());
-    switch (random.nextInt(hasStandbys ? 8 : 5)) {
-      case 5, 6 -> loseMachine();
-      case 7 -> restoreMachine();
+    switch (random.nextInt(hasStandbys ? 10 : 5)) {
       case 0, 1 -> loseDisk(worker);
       case 2 -> damageValue(worker);
       case 3 -> isolate(worker);
+      case 5, 6 -> loseMachine();
+      case 7 -> restoreMachine();
+      case 8 -> restartWhileCutOff();
+      case 9 -> twoMachinesReturn();
       default -> next();
     }
   }
@@ -79,7 +81,7 @@ final class Faults {
       case 0, 1 -> crash(node, false);
       case 2 -> cutPowerDuringWrite(node);
       case 3 -> cluster.nodes().forEach(host -> crash(host, true));
-      case 4 -> freeze(node);
+      case 4 -> freeze(node, length());
       case 5, 6 -> isolate(node);
       case 7, 8 -> cutLink(node, worker);
       case 9 -> join();
@@ -111,10 +113,10 @@ final class Faults {
     Host master = likelyActing();
     happened.accept("interrupted decisions");
     cluster.test().threads("operator").execute(() -> administrator.reserve(master));
-    cluster.client().pause(simulator.between(0, 7));
+    cluster.client().pause(simulator.between(0, 5));
     switch (random.nextInt(4)) {
-      case 0 -> freeze(master);
-      case 1 -> crash(master, true);
+      case 0, 1 -> freeze(master, lasting(simulator.between(5000, 8000)));
+      case 2 -> crash(master, true);
       default -> isolate(master);
     }
   }
@@ -137,6 +139,14 @@ final class Faults {
       happened.accept("restored machines");
       mayLoseDisk = false;
       new LostMachine(cluster, administrator, any(cluster.masters())).returnFromBackup();
+    }
+  }
+
+  /** Only without a spare worker, which would change the members. */
+  private void restartWhileCutOff() {
+    if (copies == 3 && cluster.workers().size() == 3) {
+      happened.accept("restarts on a machine that is cut off");
+      new LostMachine(cluster, administrator, likelyActing()).restartWhileCutOff();
     }
   }
 
@@ -164,7 +174,10 @@ final class Faults {
 
   /** Some faults last long enough that members are replaced. */
   private Duration length() {
-    Duration length = simulator.between(100, random.nextInt(8) == 0 ? 30_000 : 6_000);
+    return lasting(simulator.between(100, random.nextInt(8) == 0 ? 30_000 : 6_000));
+  }
+
+  private Duration lasting(Duration length) {
     end = Math.max(end, simulator.now() + length.toNanos());
     return length;
   }
@@ -205,8 +218,7 @@ final class Faults {
     }
   }
 
-  private void freeze(Host host) {
-    Duration length = length();
+  private void freeze(Host host, Duration length) {
     cluster.note(host + " is frozen for " + length.toMillis() + " ms");
     happened.accept("freezes");
     host.process().freeze(length);

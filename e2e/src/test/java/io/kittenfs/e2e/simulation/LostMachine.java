@@ -72,6 +72,58 @@ final class LostMachine {
     startEmpty();
   }
 
+  /**
+   * Its own master counts each restart in the worker's view, which must not undo a later decision.
+   */
+  void restartWhileCutOff() {
+    Host worker = machine.get(1);
+    cluster.isolateMachine(worker, Duration.ofHours(1));
+    cluster.client().pause(Duration.ofSeconds(4));
+    assertSurvivorsDecideWithin(Duration.ofSeconds(10));
+    int before = preferredLeader();
+    int wanted =
+        survivors.stream()
+            .map(
+                master ->
+                    cluster
+                        .client()
+                        .ask(cluster.machineOf(master).get(1), "GET", "/getindex")
+                        .json()
+                        .asInt())
+            .filter(index -> index != before)
+            .findFirst()
+            .orElseThrow();
+    boolean isDecided =
+        cluster
+                .client()
+                .ask(
+                    survivors.get(0),
+                    "POST",
+                    "/groups/" + Scenario.FIRST_GROUP + "/lead?worker=" + wanted)
+                .status()
+            == 200;
+    for (int start = 0; start < 25; start++) {
+      cluster.crash(worker, false);
+      worker.start();
+      cluster.client().pause(Duration.ofMillis(400));
+    }
+    cluster.crash(machine.get(0), false);
+    cluster.network().heal();
+    cluster.client().pause(Duration.ofSeconds(6));
+    assertThat(!isDecided || preferredLeader() == wanted).as("the decision holds").isTrue();
+    machine.get(0).start();
+  }
+
+  private int preferredLeader() {
+    return cluster
+        .client()
+        .ask(survivors.get(0), "GET", "/groups")
+        .json()
+        .path(0)
+        .path("preferred")
+        .asInt();
+  }
+
   private void cutPower(List<Host> hosts) {
     hosts.forEach(host -> cluster.crash(host, true));
   }

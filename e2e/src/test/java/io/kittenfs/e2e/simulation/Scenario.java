@@ -59,8 +59,7 @@ final class Scenario {
     play(directory, copies, 3, true, steps);
   }
 
-  private static void play(
-      Path directory, int copies, int workers, boolean hasStandbys, Steps steps)
+  static void play(Path directory, int copies, int workers, boolean hasStandbys, Steps steps)
       throws IOException {
     Closeable logs = Journal.captureLogs();
     try (logs) {

@@ -131,10 +131,11 @@ final class SimulatedCluster {
         new LocalWorkers<>());
   }
 
-  private Closeable startWorker(Host host, Machine machine) throws IOException {
+  private Closeable startWorker(Host host, Machine machine, Map<String, String> variables)
+      throws IOException {
     return WorkerOnMachine.start(
         io.kittenfs.worker.Main.settings(
-            Map.of(),
+            variables,
             "--cluster-secret-file=" + secret,
             "--port=" + host.url().port(),
             "--raft-port=" + host.raftPort(),
@@ -173,6 +174,12 @@ final class SimulatedCluster {
   /** Starts a worker with an empty disk. */
   @CanIgnoreReturnValue
   Host addWorker() {
+    return addWorker(Map.of());
+  }
+
+  /** The same with these variables. */
+  @CanIgnoreReturnValue
+  Host addWorker(Map<String, String> variables) {
     int number = workers.size();
     Host worker =
         new Host(
@@ -180,7 +187,7 @@ final class SimulatedCluster {
             url(number, 3001 + number),
             network,
             emptyDisk(),
-            this::startWorker);
+            (host, machine) -> startWorker(host, machine, variables));
     workers.add(worker);
     worker.start();
     return worker;

@@ -124,25 +124,9 @@ class TakeoverTest {
     Scenario.playOnMachines(
         directory,
         3,
-        test -> {
-          SimulatedCluster cluster = test.cluster();
-          Host stale = standby(test);
-          Host worker = cluster.machineOf(stale).get(1);
-          cluster.isolateMachine(stale, Duration.ofHours(1));
-          test.order("POST", "/groups/" + Scenario.FIRST_GROUP + "/lead?worker=1");
-          for (int start = 0; start < 12; start++) {
-            cluster.crash(worker, false);
-            worker.start();
-            test.await(
-                "the worker to vote",
-                () -> test.client().ask(worker, "GET", "/stats").json().path("groups").size() > 0);
-            test.pause(Duration.ofSeconds(1));
-          }
-          cluster.crash(stale, false);
-          cluster.network().heal();
-          test.await("the worker to be up", () -> !test.problems().contains("worker-down"));
-          assertThat(test.groups().get(0).path("preferred").asInt()).isEqualTo(1);
-        });
+        test ->
+            new LostMachine(test.cluster(), new Administrator(test.cluster()), acting(test))
+                .restartWhileCutOff());
   }
 
   @Test
