@@ -18,7 +18,7 @@ import java.util.UUID;
 /**
  * A short status of the master: the answer to {@code GET /}.
  *
- * @param node {@code master}
+ * @param node the text "master"
  * @param state {@code open} or {@code closed}; the following fields are null while it is closed
  * @param cluster the id of the cluster; null while it has none
  * @param nextIndex the index that the next new worker gets

@@ -9,6 +9,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.JoinSettings;
+import io.kittenfs.model.NodeUrl;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,7 @@ class MasterOptionsTest {
             "--new-cluster",
             "--replace-after=45s",
             "--max-groups=2",
+            "--join=master-2:4000",
             "--replicas=3");
 
     assertThat(settings)
@@ -83,7 +86,9 @@ class MasterOptionsTest {
                 OptionalInt.of(3),
                 2,
                 MasterServer.Settings.KEEP_DELETED,
-                JoinSettings.NONE));
+                new JoinSettings(
+                    Optional.of(new NodeUrl("master-1", 4000)),
+                    List.of(new NodeUrl("master-2", 4000)))));
   }
 
   @Test

@@ -28,6 +28,7 @@ import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RevokeCommand;
+import io.kittenfs.store.command.SaveRegistryCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.command.TouchCommand;
@@ -85,6 +86,9 @@ public final class RandomCommands {
     add(ClearCommand.class, () -> new ClearCommand(anyInt()));
     add(AssignCommand.class, () -> new AssignCommand(anyInt(), anyLong()));
     add(RevokeCommand.class, () -> new RevokeCommand(many(this::range)));
+    add(
+        SaveRegistryCommand.class,
+        () -> new SaveRegistryCommand(anyLong(), anyLong(), choices.bytes(32)));
     add(DissolveCommand.class, () -> new DissolveCommand(anyInt()));
 
     add(MoveOutCommand.Begin.class, () -> new MoveOutCommand.Begin(anyInt(), anyInt(), anyLong()));

@@ -13,9 +13,9 @@ import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.TaskQueue;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
@@ -49,7 +49,7 @@ public final class MasterPeers implements AutoCloseable {
   private final Job job;
 
   /** By the URL at which they are asked. Guarded by this. */
-  private final SortedMap<String, Contact> contacts = new TreeMap<>();
+  private final NavigableMap<String, Contact> contacts = new TreeMap<>();
 
   /** A master that answers at this URL, which may be another name for that in its report. */
   public record Peer(String url, MasterReport report) {}
@@ -200,8 +200,8 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /** Why masters do not answer, by their URLs. */
-  public synchronized SortedMap<String, String> failures() {
-    SortedMap<String, String> failures = new TreeMap<>();
+  public synchronized NavigableMap<String, String> failures() {
+    NavigableMap<String, String> failures = new TreeMap<>();
     contacts.forEach(
         (url, contact) -> {
           if (!isLive(contact) && contact.failure != null) {
