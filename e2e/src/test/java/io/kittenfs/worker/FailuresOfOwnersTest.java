@@ -180,7 +180,8 @@ class FailuresOfOwnersTest {
     RawClient client = new RawClient(nodes.get("remote").port());
     assertThat(send(client, "s3-complete").text()).contains("CompleteMultipartUploadResult");
     assertThat(client.send("GET", "/box/joined", S3).text()).isEqualTo("part");
-    assertThat(client.send("GET", "/box?uploads", S3).text()).doesNotContain("<UploadId>");
+    assertThat(client.send("GET", "/box?uploads", S3).text())
+        .doesNotContain(upload.replaceFirst(".*=", ""));
   }
 
   @Test

@@ -24,6 +24,7 @@ class AnswersAreAsDescribedTest {
   /** Requests that remove what other requests need, in the order in which they work. */
   private static final List<String> LAST =
       List.of(
+          "master POST /takeover",
           "master POST /workers/{index}/drain 1",
           "master DELETE /workers/{index}/drain 1",
           "master PUT /replicas?n=1",
