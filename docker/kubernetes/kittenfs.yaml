@@ -80,13 +80,14 @@ spec:
             - {name: https, containerPort: 3000}
             - {name: worker, containerPort: 3001}
             - {name: raft, containerPort: 3002}
+          # The certificate names localhost, but not the address of the pod.
           livenessProbe:
-            httpGet: {scheme: HTTPS, port: 3000, path: /health}
+            httpGet: {scheme: HTTPS, port: 3000, path: /health, httpHeaders: [{name: Host, value: localhost}]}
             timeoutSeconds: 5
             failureThreshold: 12
           # That of the worker: a master's /ready is about the cluster, and would fail on all pods at once.
           readinessProbe:
-            httpGet: {scheme: HTTPS, port: 3001, path: /ready}
+            httpGet: {scheme: HTTPS, port: 3001, path: /ready, httpHeaders: [{name: Host, value: localhost}]}
             periodSeconds: 5
             timeoutSeconds: 5
           resources:

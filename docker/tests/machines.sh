@@ -9,7 +9,9 @@ compose_file=three-machines.yml
 export KITTEN_TAG=$KITTEN_TAG-machines PORT_A=$base PORT_B=$((base + 1)) PORT_C=$((base + 2))
 remove_cluster() { compose down --volumes --timeout 0 --rmi all; }
 
-is_complete() { [[ $(curl -fs -m 10 "$(url_of "$PORT_B")/") == *'"replicas":3'*'"problems":[]'*'"takeover":true'* ]]; }
+is_complete() {
+  [[ $(curl -fs -m 10 "$(url_of "$PORT_B")/") == *'"replicas":3'*'"up":3'*'"suspect":0'*'"problems":[]'*'"takeover":true'* ]]
+}
 
 founds() {
   quietly compose build a

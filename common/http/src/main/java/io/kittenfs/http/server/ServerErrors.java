@@ -44,7 +44,7 @@ final class ServerErrors extends ErrorHandler {
     if (status == HttpStatus.INTERNAL_SERVER_ERROR_500) {
       LOG.error("a request failed in the HTTP server (request {})", requestId, cause);
     }
-    byte[] body = body(status, response.getHeaders(), requestId);
+    byte[] body = body(status, message, response.getHeaders(), requestId);
     response.setStatus(status);
     if (!request.getConnectionMetaData().isPersistent()) {
       // The method of a request that could not be parsed is unknown. The sender of a HEAD expects
@@ -57,9 +57,10 @@ final class ServerErrors extends ErrorHandler {
     response.write(false, ByteBuffer.wrap(body), callback);
   }
 
-  private static byte[] body(int status, HttpFields.Mutable headers, String requestId) {
+  private static byte[] body(
+      int status, String message, HttpFields.Mutable headers, String requestId) {
     Problem problem =
-        status == 500 ? Failures.unexpected() : Problem.ofStatus(status, detail(status));
+        status == 500 ? Failures.unexpected() : Problem.ofStatus(status, detail(status, message));
     byte[] body = Json.bytes(problem.document(requestId), UNREADABLE);
     headers.put(HttpHeader.CONTENT_TYPE, Problem.contentType());
     headers.put(HttpHeader.CONTENT_LENGTH, body.length);
@@ -68,7 +69,11 @@ final class ServerErrors extends ErrorHandler {
     return body;
   }
 
-  private static String detail(int status) {
+  private static String detail(int status, String message) {
+    if (status == 400 && message != null && message.contains("SNI")) {
+      return "This node's certificate does not name the host of this request. Use a name that it has;"
+          + " a health check can send Host: localhost.";
+    }
     return switch (status) {
       case 400 ->
           "The request is malformed. In a path, percent-encode everything but letters, digits and -"
