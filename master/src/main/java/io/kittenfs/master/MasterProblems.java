@@ -44,8 +44,9 @@ final class MasterProblems {
                 found.add(
                     new Found(
                         "standby-down",
-                        "The standby master at " + url + " does not answer. " + reason,
-                        "Start it again, or open its port in the firewall."));
+                        "A standby master does not answer at " + url + ". " + reason,
+                        "If it runs, open its port in the firewall. If it has moved or is gone, it is"
+                            + " forgotten within half an hour, unless a worker is left on its host."));
               }
             });
     peers.live().stream()

@@ -38,7 +38,7 @@ public final class MasterPeers implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(2);
   private static final Duration SILENT_AFTER = Duration.ofSeconds(3);
 
-  /** Ten minutes or more. */
+  /** Ten to thirty minutes, depending on how fast requests fail. */
   private static final int FAILURES_UNTIL_FORGOTTEN = 600;
 
   private final Seeds seeds;
