@@ -170,6 +170,9 @@ new_cluster() {
   for n in $(shuf -i 1-3); do start "$n"; done
   trust
   await_complete
+  # curl closes an HTTP/2 connection as soon as it has the answer, which must not look like a failure.
+  for n in $(seq 60); do ask 1 "/kv/probe/$n" -X PUT -d x >/dev/null; done
+  ! grep 'may or may not' "$scratch/1.log" || fail "a stored write was logged as doubtful"
   start_load
   for n in 1 2 3; do lose "$n"; done
   for n in 1 2 3; do cut_power "$n"; done
@@ -202,6 +205,5 @@ upgrade() { # EARLIER_JAR
 create_hosts
 if [ $# -eq 0 ]; then new_cluster; else upgrade "$1"; fi
 check_load
-cat "$scratch"/[123].log >"$ROOT/app/target/test-machines.log"
 for machine in 1 2 3; do end "$machine" KILL; done
 rm -r "$scratch"

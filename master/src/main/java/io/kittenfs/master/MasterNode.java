@@ -105,8 +105,14 @@ final class MasterNode implements Closeable {
     return view().tokens();
   }
 
-  /** Refuses with UNAVAILABLE while this master is joining its cluster. */
+  /** Refuses with UNAVAILABLE while this master is joining its cluster, or cannot follow it. */
   void requireRegistry() {
+    if ((!store.isOpen() || lastKnown.hasFailed()) && !lastElection.isActing()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "This master's store is closed or has failed, so it may not know the latest tokens."
+              + " Use another machine. Restart this one, or send it POST / with the secret.");
+    }
     if (!lastElection.hasRegistry()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,

@@ -147,4 +147,34 @@ class TakeoverTest {
           assertThat(test.cluster().nodes()).map(read).containsOnly(401);
         });
   }
+
+  @Test
+  void aMasterWhoseStoreIsClosedAcceptsNoDeletedToken() throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        3,
+        test -> {
+          Host closed = acting(test);
+          Host other = standby(test);
+          JsonNode token = new Administrator(test.cluster()).createToken(closed).json();
+          assertThat(test.client().ask(closed, "POST", "/close").status()).isEqualTo(200);
+          test.pause(Duration.ofSeconds(6));
+          assertThat(
+                  test.client()
+                      .ask(other, "DELETE", "/tokens/" + token.path("id").asText())
+                      .status())
+              .isEqualTo(204);
+          assertThat(
+                  test.client()
+                      .ask(
+                          closed,
+                          "GET",
+                          "/kv/missing",
+                          "Authorization: Bearer " + token.path("token").asText())
+                      .status())
+              .isEqualTo(503);
+          assertThat(test.client().ask(closed, "POST", "/").status()).isEqualTo(200);
+          test.awaitRest();
+        });
+  }
 }

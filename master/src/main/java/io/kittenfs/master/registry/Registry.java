@@ -130,7 +130,12 @@ public final class Registry {
 
   /** Whether the disk takes changes now. */
   public boolean isWritable() {
-    return log.role().leads() && !space.isFull();
+    return !hasFailed() && !space.isFull();
+  }
+
+  /** Whether it takes no change until it is opened again. */
+  public boolean hasFailed() {
+    return !log.role().leads();
   }
 
   /** Whether it is small enough for a group to keep it. */

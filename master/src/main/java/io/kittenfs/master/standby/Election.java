@@ -284,7 +284,11 @@ public final class Election implements AutoCloseable {
   private Role withGroup(RegistrySnapshot now) {
     if (!registry.isWritable()) {
       group.lost();
-      return waiting("The disk of the master at " + self() + " is full, or has failed.");
+      String reason = "The disk of the master at " + self() + " is full, or has failed.";
+      // It could not accept the starts of workers, so it leaves that to another one.
+      return peers.live().stream().anyMatch(peer -> peer.report().role() == Role.Kind.WAITING)
+          ? new Role(Role.Kind.DETACHED, null, reason)
+          : waiting(reason);
     }
     if (role.kind() != Role.Kind.ACTING
         && (role.reachesActing() || role.kind() == Role.Kind.STARTING)) {
