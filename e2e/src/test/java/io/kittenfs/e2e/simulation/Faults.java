@@ -69,7 +69,16 @@ final class Faults {
       case 7 -> restoreMachine();
       case 8 -> restartWhileCutOff();
       case 9 -> twoMachinesReturn();
-      default -> next();
+      default -> freezeBeforeSavingOrNext();
+    }
+  }
+
+  private void freezeBeforeSavingOrNext() {
+    if (hasStandbys && copies == 3) {
+      happened.accept("interrupted decisions");
+      new LostMachine(cluster, administrator, likelyActing()).freezeBeforeSaving();
+    } else {
+      next();
     }
   }
 

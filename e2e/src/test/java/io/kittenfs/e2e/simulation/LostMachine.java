@@ -2,6 +2,7 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.model.NodeUrl;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +113,43 @@ final class LostMachine {
     cluster.client().pause(Duration.ofSeconds(6));
     assertThat(!isDecided || preferredLeader() == wanted).as("the decision holds").isTrue();
     machine.get(0).start();
+  }
+
+  /**
+   * The acting master has its lease for a decision, and saves it only after another has taken over.
+   */
+  void freezeBeforeSaving() {
+    Host master = machine.get(0);
+    int leader =
+        cluster.client().ask(master, "GET", "/groups").json().path(0).path("leader").asInt();
+    int port =
+        NodeUrl.parse(
+                cluster
+                    .client()
+                    .ask(master, "GET", "/workers/" + leader)
+                    .json()
+                    .path("url")
+                    .asText())
+            .port();
+    CompletableFuture<?> decision =
+        CompletableFuture.runAsync(
+            () -> administrator.reserve(master), cluster.test().threads("operator"));
+    for (boolean isAsked : List.of(true, false)) {
+      while (!decision.isDone() && isAskedForLease(port) != isAsked) {
+        cluster.client().pause(Duration.ofNanos(1_000));
+      }
+    }
+    cluster.note(master + " is frozen in a decision");
+    master.process().freeze(Duration.ofSeconds(8));
+    cluster.client().pause(Duration.ofSeconds(6));
+    administrator.reserve(survivors.get(0));
+    cluster.test().join(decision);
+    cluster.client().pause(Duration.ofSeconds(3));
+  }
+
+  private boolean isAskedForLease(int port) {
+    return cluster.network().openRequests().stream()
+        .anyMatch(request -> request.getPort() == port && request.getPath().endsWith("/lease"));
   }
 
   private int preferredLeader() {

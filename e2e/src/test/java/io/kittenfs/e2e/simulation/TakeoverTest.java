@@ -177,4 +177,18 @@ class TakeoverTest {
           test.awaitRest();
         });
   }
+
+  @Test
+  void aDeposedMasterSavesNothing() throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        3,
+        test -> {
+          Administrator administrator = new Administrator(test.cluster());
+          Host deposed = acting(test);
+          new LostMachine(test.cluster(), administrator, deposed).freezeBeforeSaving();
+          assertThat(acting(test)).isNotEqualTo(deposed);
+          administrator.check(deposed);
+        });
+  }
 }
