@@ -176,7 +176,15 @@ final class TimedConsensus implements Consensus {
           library.peerOf(member),
           other -> {
             if (!other.hasLeader()) {
-              other.node.send(group.uuid(), node.settings.self(), asker -> count.accept(member));
+              other.node.send(
+                  group.uuid(),
+                  node.settings.self(),
+                  asker -> {
+                    // The copy may have been closed and opened again meanwhile.
+                    if (asker.equals(this)) {
+                      count.accept(member);
+                    }
+                  });
             }
           });
     }
