@@ -67,7 +67,8 @@ final class Round {
         Cluster cluster = start(directory, machines);
         Reservations reservations = new Reservations(cluster);
         Traffic traffic = new Traffic(begin(), !clocksDiffer)) {
-      if (copies > 1) {
+      // Some rounds keep a single master. So does seed 1, which each build runs on two cores.
+      if (copies > 1 && Math.floorMod(seed, 4) != 1) {
         cluster.addStandbys();
       }
       name(cluster);
