@@ -42,7 +42,6 @@ import io.kittenfs.wire.Traffic;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -253,7 +252,7 @@ public final class MasterServer implements Closeable {
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
                   new TokenRoutes(
                           node,
-                          new NewTokens(new SecureRandom()),
+                          new NewTokens(machine.random()),
                           clock,
                           new ViewPropagation(client, scheduler),
                           hasSecret)

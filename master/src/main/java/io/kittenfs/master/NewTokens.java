@@ -9,13 +9,13 @@ import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.DurationText;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 
 /** Creates access tokens from requests. Safe for use by many threads. */
 final class NewTokens {
@@ -31,9 +31,12 @@ final class NewTokens {
           + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write"
           + " and admin. Without prefixes the token is for all keys; without ttl it never expires.";
 
-  private final SecureRandom random;
+  private final RandomGenerator random;
 
-  NewTokens(SecureRandom random) {
+  /**
+   * @param random must be unpredictable
+   */
+  NewTokens(RandomGenerator random) {
     this.random = random;
   }
 

@@ -1,8 +1,10 @@
 package io.kittenfs.client;
 
 import java.io.IOException;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.eclipse.jetty.client.Request;
 
@@ -11,7 +13,9 @@ import org.eclipse.jetty.client.Request;
  * response. Safe for many threads.
  */
 public final class CancellableCalls {
-  private final Set<Request> requests = ConcurrentHashMap.newKeySet();
+  /** In order, so that a simulation repeats. */
+  private final Set<Request> requests = Collections.synchronizedSet(new LinkedHashSet<>());
+
   private volatile boolean over;
 
   /** Registers a request that was begun; {@link #ended} must follow. */
@@ -33,6 +37,6 @@ public final class CancellableCalls {
   /** Cancels running requests, and all that begin after this. */
   public void cancelAll() {
     over = true;
-    requests.forEach(CancellableCalls::cancel);
+    List.copyOf(requests).forEach(CancellableCalls::cancel);
   }
 }
