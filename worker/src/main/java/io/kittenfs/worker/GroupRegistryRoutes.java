@@ -8,6 +8,7 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.RegistryLease;
 import io.kittenfs.wire.SavedRegistry;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
@@ -59,9 +60,8 @@ final class GroupRegistryRoutes {
   }
 
   /**
-   * Answers with the version of the registry, or with 409 while another master has the lease. That
-   * only keeps masters that cannot reach each other from taking turns; safety rests on {@link
-   * #replace}.
+   * Grants the lease unless another master has it. That only keeps masters that cannot reach each
+   * other from taking turns; safety rests on {@link #replace}.
    */
   private void lease(Exchange exchange) throws IOException {
     String master = NodeUrl.parse(exchange.query().get("master").orElse(null)).toString();
@@ -69,18 +69,18 @@ final class GroupRegistryRoutes {
         .with(
             store -> {
               long version = store.registry().knownVersion();
-              grant(master);
-              Json.write(exchange, 200, version);
+              Json.write(exchange, 200, new RegistryLease(grant(master), version));
             });
   }
 
-  private synchronized void grant(String master) {
+  /** Returns the holder. */
+  private synchronized String grant(String master) {
     long now = nanoTime.getAsLong();
-    if (holder != null && !holder.equals(master) && now - renewedAt < LEASE.toNanos()) {
-      throw new KittenException(ErrorCode.CONFLICT, "The master at " + holder + " acts.");
+    if (holder == null || holder.equals(master) || now - renewedAt >= LEASE.toNanos()) {
+      holder = master;
+      renewedAt = now;
     }
-    holder = master;
-    renewedAt = now;
+    return holder;
   }
 
   /** A recovered group has another uuid, and may have lost the latest registry. */

@@ -296,7 +296,11 @@ public final class Election implements AutoCloseable {
       enter(waiting("One is taking over."));
     }
     try {
-      RegistryGroup.Grant grant = group.lease(now, now.registryGroup().orElseThrow());
+      RegistryGroup.Grant grant = group.tryLease(now, now.registryGroup().orElseThrow());
+      if (!grant.holder().equals(self())) {
+        group.lost();
+        return withoutLease(grant.holder());
+      }
       if (grant.version() > registry.exclusively(RegistrySnapshot::decided)) {
         copy(RegistryCodec.decode(group.read(now, grant).content()));
       }
@@ -307,13 +311,18 @@ public final class Election implements AutoCloseable {
       }
       return acts ? Role.ACTING : waiting("One is taking over.");
     } catch (KittenException e) {
-      if (e.code() == ErrorCode.CONFLICT) {
-        group.lost();
-        return new Role(
-            Role.Kind.DETACHED, null, e.getMessage() + " This one cannot reach it; use that one.");
-      }
       return isActing() ? Role.ACTING : waiting(e.getMessage());
     }
+  }
+
+  /** The role while another master has the lease, but is not known to act. */
+  private Role withoutLease(String holder) {
+    return peers.live().stream().anyMatch(peer -> peer.report().url().equals(holder))
+        ? waiting("The one at " + holder + " is taking over.")
+        : new Role(
+            Role.Kind.DETACHED,
+            null,
+            "The master at " + holder + " acts. This one cannot reach it; use that one.");
   }
 
   /**

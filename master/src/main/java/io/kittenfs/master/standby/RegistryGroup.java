@@ -1,7 +1,6 @@
 package io.kittenfs.master.standby;
 
 import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.client.RequestTarget;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -11,6 +10,7 @@ import io.kittenfs.master.registry.SharedRegistry;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.RegistryLease;
 import io.kittenfs.wire.SavedRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -32,8 +32,8 @@ public final class RegistryGroup implements SharedRegistry {
   private final Scheduler scheduler;
   private volatile long leaseEnd;
 
-  /** The leader that has granted the lease, and the version of the registry that it knows. */
-  record Grant(NodeAddress leader, long version) {}
+  /** The answer of the group's leader: who has the lease, and the version of the registry. */
+  record Grant(NodeAddress leader, String holder, long version) {}
 
   /** Begins without the lease. */
   public RegistryGroup(Seeds seeds, NodeHttp http) {
@@ -59,12 +59,21 @@ public final class RegistryGroup implements SharedRegistry {
     leaseEnd = scheduler.nanoTime();
   }
 
+  /** Like {@link #tryLease}, but throws CONFLICT while another master has it. */
+  Grant lease(RegistrySnapshot now, Group group) {
+    Grant grant = tryLease(now, group);
+    if (!grant.holder().equals(seeds.self())) {
+      throw new KittenException(ErrorCode.CONFLICT, "The master at " + grant.holder() + " acts.");
+    }
+    return grant;
+  }
+
   /**
    * Asks all members for the lease at once, so that none that is down delays it.
    *
-   * @throws KittenException CONFLICT while another master has it; UNAVAILABLE without a leader
+   * @throws KittenException UNAVAILABLE without a leader
    */
-  Grant lease(RegistrySnapshot now, Group group) {
+  Grant tryLease(RegistrySnapshot now, Group group) {
     RequestTarget target =
         RequestTarget.ofGroup(group.id(), "registry/lease")
             .with("uuid", group.uuid())
@@ -73,7 +82,7 @@ public final class RegistryGroup implements SharedRegistry {
     CompletableFuture<?>[] answers =
         group.members().stream()
             .flatMap(member -> now.worker(member).stream())
-            .map(member -> lease(member.address(), target, granted))
+            .map(member -> ask(member.address(), target).thenApply(granted::complete))
             .toArray(CompletableFuture<?>[]::new);
     Future<?> unused =
         CompletableFuture.allOf(answers)
@@ -87,18 +96,9 @@ public final class RegistryGroup implements SharedRegistry {
     return CommandLog.await(scheduler, granted);
   }
 
-  private CompletableFuture<Long> lease(
-      NodeAddress member, RequestTarget target, CompletableFuture<Grant> granted) {
-    return http.ask(http.command(member, target), DEADLINE, Long.class)
-        .whenComplete(
-            (version, failure) -> {
-              if (failure == null) {
-                granted.complete(new Grant(member, version));
-              } else if (failure instanceof NodeRefusedException refusal
-                  && refusal.code() == ErrorCode.CONFLICT) {
-                granted.completeExceptionally(refusal);
-              }
-            });
+  private CompletableFuture<Grant> ask(NodeAddress member, RequestTarget target) {
+    return http.ask(http.command(member, target), DEADLINE, RegistryLease.class)
+        .thenApply(lease -> new Grant(member, lease.holder(), lease.version()));
   }
 
   /** The latest registry. */
