@@ -142,12 +142,11 @@ final class WorkerRoutes {
           + (cluster.waitsForMaster() ? Starts.WAITING_COPIES : "GET /stats shows why.");
     }
     // Otherwise the master reports this, and an election does not make all workers unready.
-    boolean hasMaster =
-        facts.registration().orElseThrow().status().state() == RegistrationStatus.State.REGISTERED;
+    boolean hasMaster = facts.registration().orElseThrow().hasActingMaster();
     List<Integer> leaderless = hasMaster ? List.of() : cluster.leaderlessReplicas();
     return leaderless.isEmpty()
         ? null
-        : "No master answers, and the groups "
+        : "No master acts, and the groups "
             + leaderless
             + " have no leader. "
             + Starts.WAITING_COPIES;

@@ -64,6 +64,8 @@ class NoActingMasterTest {
                   .toList();
           lost.forEach(node -> cluster.crash(node, true));
           assertNoneActs(test, survivor, "/groups/65536/recover?worker=2");
+          assertThat(test.client().ask(cluster.workers().get(2), "GET", "/ready").text())
+              .contains("No master acts");
           for (Host node : lost) {
             node.replaceDisk(cluster.emptyDisk());
             node.start();

@@ -23,6 +23,7 @@ public final class MasterChoice {
   private final WorkerIdentity identity;
   private final NodeClient client;
   private final AtomicReference<NodeUrl> current;
+  private volatile boolean isInterim;
 
   /**
    * @param configured those of {@code --master}, at least one; the worker's view names the others
@@ -39,6 +40,11 @@ public final class MasterChoice {
     return current.get();
   }
 
+  /** Whether the last reply said that no master acts. */
+  boolean isInterim() {
+    return isInterim;
+  }
+
   /** Whether there is another master to try. */
   boolean hasSeveral() {
     return all().size() > 1;
@@ -53,6 +59,7 @@ public final class MasterChoice {
 
   /** Looks for a better master than the one that sent this reply. */
   void answered(HeartbeatReply reply) {
+    isInterim = reply.interim();
     (reply.interim() ? all().stream() : acting().stream()).forEach(this::probe);
   }
 

@@ -112,6 +112,11 @@ public final class Registration implements Closeable {
     return masters.current();
   }
 
+  /** Whether the last heartbeat reached an acting master, which knows this worker. */
+  public boolean hasActingMaster() {
+    return status.state() == State.REGISTERED && !masters.isInterim();
+  }
+
   /** The state of the registration. */
   public RegistrationStatus status() {
     return status;
