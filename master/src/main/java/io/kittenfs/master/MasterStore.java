@@ -384,9 +384,11 @@ final class MasterStore implements Closeable {
         rebalancer.step();
       }
     } catch (KittenException e) {
-      if (election.isActing()
-          && e.code() != ErrorCode.UNAVAILABLE
-          && e.code() != ErrorCode.OUTCOME_UNKNOWN) {
+      boolean isLeaseLost =
+          !election.isActing()
+              || (registry.snapshot().registryGroup().isPresent()
+                  && (e.code() == ErrorCode.UNAVAILABLE || e.code() == ErrorCode.OUTCOME_UNKNOWN));
+      if (!isLeaseLost) {
         throw e;
       }
       LOGGER.info("A step is left to the next acting master: {}", e.getMessage());
