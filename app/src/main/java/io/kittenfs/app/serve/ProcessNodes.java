@@ -18,8 +18,11 @@ public final class ProcessNodes implements Closeable {
   private final InstantSource clock;
   private final LocalWorkers<LocalKeys> local;
 
-  /** Closed first: the workers report their stop, and then the master finishes its requests. */
-  private final Closer front = Closer.create();
+  /** Closed first: the workers report their stop. */
+  private final Closer registrations = Closer.create();
+
+  /** Then the master finishes its requests. */
+  private final Closer master = Closer.create();
 
   /** Closed last, because those requests use their stores. */
   private final Closer workers = Closer.create();
@@ -32,9 +35,9 @@ public final class ProcessNodes implements Closeable {
     this.local = local;
   }
 
-  /** Starts the master, before any worker. */
+  /** Starts the master. */
   public MasterServer startMaster(MasterServer.Settings settings) throws IOException {
-    return front.register(MasterServer.start(settings, clock, new SystemMachine(), local));
+    return master.register(MasterServer.start(settings, clock, new SystemMachine(), local));
   }
 
   /**
@@ -46,14 +49,15 @@ public final class ProcessNodes implements Closeable {
   public WorkerServer startWorker(WorkerSettings settings, Consumer<String> mustStop)
       throws IOException {
     WorkerServer worker = workers.register(WorkerServer.start(settings, clock, mustStop, local));
-    front.register(worker::deregister);
+    registrations.register(worker::deregister);
     return worker;
   }
 
   @Override
   public void close() throws IOException {
-    try (workers) {
-      front.close();
+    try (workers;
+        master) {
+      registrations.close();
     }
   }
 }
