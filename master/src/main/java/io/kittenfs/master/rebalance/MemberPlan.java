@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -89,6 +90,9 @@ public final class MemberPlan {
      * How many copies each worker has or will get. Counted once, because all workers are compared.
      */
     private final Supplier<Multiset<PeerId>> copies;
+
+    /** The zones of the workers that were compared so far. */
+    private final Map<Integer, String> zones = new HashMap<>();
 
     Decision(ClusterFacts facts) {
       this.facts = facts;
@@ -192,15 +196,13 @@ public final class MemberPlan {
 
     /** In how many zones a group has copies after a change; either member may be null. */
     private int zonesAfter(Group group, PeerId joiner, PeerId leaver) {
-      return facts
-          .snapshot()
-          .zones(
-              Stream.concat(
-                      group.peers().stream().filter(peer -> !peer.equals(leaver)),
-                      Stream.ofNullable(joiner))
-                  .map(PeerId::worker)
-                  .toList())
-          .size();
+      return (int)
+          Stream.concat(
+                  group.peers().stream().filter(peer -> !peer.equals(leaver)),
+                  Stream.ofNullable(joiner))
+              .map(peer -> zones.computeIfAbsent(peer.worker(), facts.snapshot()::zone))
+              .distinct()
+              .count();
     }
 
     private Optional<Group.Change> change(Group group, Reason why, PeerId leaver) {

@@ -92,8 +92,7 @@ public record CreateGroups(
               .filter(worker -> !chosen.contains(worker))
               .min(
                   Comparator.comparing((Integer worker) -> used.contains(now.zone(worker)))
-                      .thenComparing(memberships::get)
-                      .thenComparing(ring::indexOf))
+                      .thenComparing(memberships::get))
               .orElseThrow());
     }
     return chosen.stream().sorted();
