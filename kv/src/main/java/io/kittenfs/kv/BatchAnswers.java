@@ -12,7 +12,6 @@ import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.WriteResult;
-import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.WireJson;
@@ -33,18 +32,13 @@ final class BatchAnswers {
    *
    * @throws KittenException as the same request by itself would fail
    */
-  static byte[] run(KeyOperations keys, BatchLine line, Optional<IdempotencyKey> idempotencyKey) {
+  static byte[] run(KeyOperations keys, BatchLine line, ChangeOptions change) {
     RequestHeaders headers = name -> Stream.ofNullable(line.headers().get(name)).toList();
     return WireJson.write(
         switch (line.method()) {
           case "GET" -> get(keys, line.key());
-          case "PUT" ->
-              put(keys, line, new ChangeOptions(Conditions.ofPut(headers), idempotencyKey));
-          default ->
-              delete(
-                  keys,
-                  line.key(),
-                  new ChangeOptions(Conditions.ofChange(headers), idempotencyKey));
+          case "PUT" -> put(keys, line, change.when(Conditions.ofPut(headers)));
+          default -> delete(keys, line.key(), change.when(Conditions.ofChange(headers)));
         });
   }
 

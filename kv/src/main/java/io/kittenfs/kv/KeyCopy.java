@@ -63,7 +63,8 @@ final class KeyCopy {
     ChangeOptions change =
         new ChangeOptions(
             Conditions.ofPut(exchange),
-            WriteHeaders.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))));
+            WriteHeaders.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))),
+            !exchange.mayDestroy());
     Optional<Duration> ttl = TimeToLive.of(exchange);
     GivenTimes times = TimeParameters.of(exchange);
     ReadOptions onSource =

@@ -8,9 +8,11 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Precondition;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import java.io.IOException;
@@ -176,7 +178,11 @@ final class KvBatch {
       } catch (KittenException e) {
         return CompletableFuture.failedFuture(e);
       }
-      Optional<IdempotencyKey> ofLine = idempotencyKey.map(key -> key.forLine(number));
+      ChangeOptions ofLine =
+          new ChangeOptions(
+              new Precondition.None(),
+              idempotencyKey.map(key -> key.forLine(number)),
+              !exchange.mayDestroy());
       CompletableFuture<byte[]> answer =
           last.getOrDefault(line.key(), CompletableFuture.completedFuture(null))
               .handleAsync((before, failed) -> BatchAnswers.run(cluster, line, ofLine), threads);

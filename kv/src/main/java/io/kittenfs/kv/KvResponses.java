@@ -18,7 +18,7 @@ public final class KvResponses {
   /** Answers a write with the visible properties of the value. */
   public static void written(Exchange exchange, Key key, WriteResult result) throws IOException {
     exchange.header("ETag", result.etag());
-    result.md5().ifPresent(md5 -> exchange.header(RepresentationFields.MD5, md5));
+    result.md5().ifPresent(md5 -> exchange.header(RepresentationFields.nameOfMd5(md5), md5));
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("key", key.text());
     document.put("hash", key.hash().toString());

@@ -100,9 +100,24 @@ public final class KvRoutes {
         .getList("/kv", this::list)
         .patchKey("/kv", this::touch, "ttl")
         .lockKey("/kv", locks::lock, locks::unlock)
-        .deleteList("/kv", prefixes::delete, "prefix", "exact", "dry_run", KvProtocol.FOREVER)
+        .deleteList(
+            "/kv",
+            prefixes::delete,
+            "prefix",
+            "exact",
+            "dry_run",
+            KvProtocol.FOREVER,
+            KvProtocol.HELD,
+            PrefixOperations.SINCE)
         .postKey("/kv:undo", this::undo)
-        .postList("/kv:undo", prefixes::undo, "prefix", "exact", "dry_run", "since")
+        .postList(
+            "/kv:undo",
+            prefixes::undo,
+            "prefix",
+            "exact",
+            "dry_run",
+            PrefixOperations.SINCE,
+            PrefixOperations.REPLACED)
         .getKey("/explain", explanation::explain);
     routes
         .openTo(Access.KNOWN)

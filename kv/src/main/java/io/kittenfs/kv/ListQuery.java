@@ -57,8 +57,14 @@ public final class ListQuery {
 
   /** Which keys to list, and up to which delimiter. */
   public ListScope scope() {
-    return new ListScope(
-        prefix, query.get("delimiter").orElse(""), query.flag(DELETED), query.flag("salvage"));
+    return new ListScope(prefix, query.get("delimiter").orElse(""), kind(), query.flag("salvage"));
+  }
+
+  private ListScope.Kind kind() {
+    if (query.get(DELETED).filter("all"::equals).isPresent()) {
+      return ListScope.Kind.KEPT;
+    }
+    return query.flag(DELETED) ? ListScope.Kind.DELETED : ListScope.Kind.PRESENT;
   }
 
   /** Only keys after this one. */

@@ -44,6 +44,8 @@ import java.util.function.Predicate;
  * threads.
  */
 final class PrefixOperations {
+  static final String SINCE = "since";
+  static final String REPLACED = "replaced";
   private static final int PARALLELISM = 16;
 
   /** Keys between two progress lines for the client. */
@@ -79,34 +81,56 @@ final class PrefixOperations {
     boolean forever = exchange.query().flag(KvProtocol.FOREVER);
     ListScope scope =
         scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
-    ChangeOptions options = new ChangeOptions(new Precondition.None(), WriteHeaders.key(exchange));
+    ChangeOptions options = WriteHeaders.of(exchange, new Precondition.None());
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    Instant since = since(exchange).orElse(Instant.MIN);
+    Predicate<ListingEntry> isNew = entry -> !entry.modifiedAt().isBefore(since);
+    if (exchange.query().flag(KvProtocol.HELD)) {
+      answer(exchange, new Change("deleted", cluster::forgetHeld), List.of(scope.ofKept()), isNew);
+      return;
+    }
     Change change = new Change("deleted", key -> cluster.delete(key, options, forever));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
-    answer(exchange, change, scopes, entry -> true);
+    answer(exchange, change, scopes, isNew);
   }
 
-  /** Answers a request that brings deleted keys back. Those that exist again stay as they are. */
+  /** A time such as 2026-03-01T12:00:00Z, or a time span before now. */
+  private Optional<Instant> since(Exchange exchange) {
+    return exchange
+        .query()
+        .get(SINCE)
+        .filter(text -> text.contains("-"))
+        .map(text -> TimeParameters.parse(SINCE, text))
+        .or(() -> TimeToLive.parse(exchange, SINCE).map(clock.instant()::minus));
+  }
+
+  /**
+   * Answers a request that brings deleted keys back. Those that exist again stay as they are,
+   * unless it asks for replaced values, too.
+   */
   void undo(Exchange exchange) throws IOException {
     ListScope scope =
         scope(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
-    Instant since =
-        TimeToLive.parse(exchange, "since")
-            .map(time -> clock.instant().minus(time))
-            .orElse(Instant.MIN);
-    ChangeOptions onlyNew =
-        new ChangeOptions(new Precondition.Absent(), WriteHeaders.key(exchange));
+    boolean replaces = exchange.query().flag(REPLACED);
+    Optional<Instant> since = since(exchange);
+    ChangeOptions options =
+        WriteHeaders.of(exchange, replaces ? new Precondition.None() : new Precondition.Absent());
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    Predicate<ListingEntry> wasChanged =
+        entry -> since.filter(entry.deletedAt()::isBefore).isEmpty();
+    // What an undo displaces is younger, so a repeated request does not bring that back.
+    Predicate<ListingEntry> wasThere =
+        entry -> since.map(entry.modifiedAt()::isBefore).orElse(true);
     answer(
         exchange,
-        new Change("restored", key -> restore(cluster, key, onlyNew)),
-        List.of(scope.ofDeleted()),
-        entry -> !entry.deletedAt().isBefore(since));
+        new Change("restored", key -> restore(cluster, key, options)),
+        List.of(replaces ? scope.ofKept() : scope.ofDeleted()),
+        replaces ? wasChanged.and(wasThere) : wasChanged);
   }
 
-  private static boolean restore(ClusterKeys keys, Key key, ChangeOptions onlyNew) {
+  private static boolean restore(ClusterKeys keys, Key key, ChangeOptions options) {
     try {
-      return keys.undo(key, onlyNew).isPresent();
+      return keys.undo(key, options).isPresent();
     } catch (PreconditionFailedException e) {
       // The key exists again.
       return false;

@@ -11,6 +11,7 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.RequestId;
@@ -56,6 +57,7 @@ final class RequestProxy {
       with(
           RepresentationFields.NAMES,
           "Repr-Digest",
+          ValueHeaders.STORED,
           KvProtocol.COPY,
           KvProtocol.STALENESS,
           "Content-Length",
@@ -162,6 +164,9 @@ final class RequestProxy {
       }
     } else {
       parameters.putAll(ReadConsistency.of(exchange).parameters());
+    }
+    if (!exchange.mayDestroy()) {
+      parameters.put(KvProtocol.HOLD, "true");
     }
     if (exchange.query().isPretty()) {
       parameters.put("pretty", "true");

@@ -44,7 +44,7 @@ public final class TimeParameters {
     return sent;
   }
 
-  private static Instant parse(String name, String text) {
+  static Instant parse(String name, String text) {
     try {
       Instant time = Instant.parse(text);
       if (!time.isBefore(Instant.EPOCH) && !time.isAfter(MAX)) {

@@ -5,6 +5,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Precondition;
 import io.kittenfs.wire.KvProtocol;
 import java.util.Optional;
 
@@ -24,11 +25,17 @@ public final class WriteHeaders {
 
   /** That key, and the condition of a request that may create a key. */
   public static ChangeOptions ofPut(Exchange exchange) {
-    return new ChangeOptions(Conditions.ofPut(exchange), key(exchange));
+    return of(exchange, Conditions.ofPut(exchange));
   }
 
   /** The same for a request that changes an existing key. */
   public static ChangeOptions ofChange(Exchange exchange) {
-    return new ChangeOptions(Conditions.ofChange(exchange), key(exchange));
+    return of(exchange, Conditions.ofChange(exchange));
+  }
+
+  /** The same with this condition. */
+  static ChangeOptions of(Exchange exchange, Precondition condition) {
+    return new ChangeOptions(
+        condition, key(exchange), !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD));
   }
 }

@@ -113,7 +113,8 @@ final class ObjectFields {
 
   /** The condition and the idempotency key of a request that stores an object. */
   static ChangeOptions ofPut(Exchange exchange) {
-    return new ChangeOptions(Conditions.ofPut(conditions(exchange)), idempotencyKey(exchange));
+    return new ChangeOptions(
+        Conditions.ofPut(conditions(exchange)), idempotencyKey(exchange), false);
   }
 
   /** The same for a copy. */
@@ -125,7 +126,8 @@ final class ObjectFields {
     fields.add("Kitten-Body=raw");
     return new ChangeOptions(
         Conditions.ofPut(conditions(exchange)),
-        idempotencyKey(exchange).map(key -> key.forCopy(List.of(source.text(), fields))));
+        idempotencyKey(exchange).map(key -> key.forCopy(List.of(source.text(), fields))),
+        false);
   }
 
   /** The fields of a request that are stored with the value. */

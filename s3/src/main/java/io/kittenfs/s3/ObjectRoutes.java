@@ -148,7 +148,8 @@ final class ObjectRoutes {
       Optional<String> modified) {
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     ChangeOptions change =
-        new ChangeOptions(Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange));
+        new ChangeOptions(
+            Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange), false);
     if (size.isPresent() || modified.isPresent()) {
       Optional<ValueInfo> found =
           cluster.head(

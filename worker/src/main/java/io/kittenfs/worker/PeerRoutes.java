@@ -78,12 +78,15 @@ final class PeerRoutes {
             "ttl",
             KvProtocol.MODIFIED_AT,
             KvProtocol.EXPIRES_AT,
+            KvProtocol.HOLD,
             KvProtocol.JOINED)
-        .patchKey("/local/kv", answering(this::change), "ttl", KvProtocol.UNDO)
+        .patchKey("/local/kv", answering(this::change), "ttl", KvProtocol.UNDO, KvProtocol.TAGS)
         .deleteKey(
             "/local/kv",
-            answering((exchange, key) -> values(key).delete(exchange, key)),
-            KvProtocol.FOREVER)
+            answering(this::delete),
+            KvProtocol.FOREVER,
+            KvProtocol.HOLD,
+            KvProtocol.HELD)
         .getKey("/local/explain", answering(this::explain))
         .get("/local/slots", exchange -> answer(exchange, this::slots));
   }
@@ -181,9 +184,19 @@ final class PeerRoutes {
     }
   }
 
+  private void delete(Exchange exchange, Key key) throws IOException {
+    if (exchange.query().flag(KvProtocol.HELD)) {
+      values(key).forgetHeld(exchange, key);
+    } else {
+      values(key).delete(exchange, key);
+    }
+  }
+
   private void change(Exchange exchange, Key key) throws IOException {
     if (exchange.query().flag(KvProtocol.UNDO)) {
       values(key).undo(exchange, key);
+    } else if (exchange.query().flag(KvProtocol.TAGS)) {
+      values(key).tag(exchange, key);
     } else {
       values(key).touch(exchange, key);
     }

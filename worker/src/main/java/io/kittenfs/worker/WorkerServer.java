@@ -141,7 +141,7 @@ public final class WorkerServer implements Closeable {
             clock,
             new SpaceGuard(() -> machine.usableBytes().applyAsLong(data), settings.minFree()),
             identity::keepDeleted,
-            identity::areAllUpgraded,
+            identity::commonFormat,
             new LogMetrics(),
             scheduler,
             machine.base().random());

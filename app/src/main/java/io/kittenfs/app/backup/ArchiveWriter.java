@@ -5,7 +5,6 @@ import com.google.common.io.CountingOutputStream;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
-import io.kittenfs.model.RepresentationFields;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,7 +54,7 @@ final class ArchiveWriter implements Closeable {
     if (value.header("Expires") != null) {
       entry.addPaxHeader(Archive.EXPIRES, value.header("Expires"));
     }
-    for (String name : RepresentationFields.NAMES) {
+    for (String name : Archive.FIELDS) {
       if (value.header(name) != null) {
         entry.addPaxHeader(Archive.FIELD + name, value.header(name));
       }

@@ -1,11 +1,13 @@
 package io.kittenfs.app.backup;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
@@ -58,9 +60,9 @@ record SavedValue(
   static SavedValue read(Archive.Line line, TarArchiveEntry entry, InputStream content)
       throws IOException {
     Map<String, String> fields = new HashMap<>();
-    for (String name : RepresentationFields.NAMES) {
+    for (String name : Archive.FIELDS) {
       Optional.ofNullable(entry.getExtraPaxHeader(Archive.FIELD + name))
-          .ifPresent(value -> fields.put(name, RepresentationFields.inAscii(value)));
+          .ifPresent(value -> fields.put(name, asSent(name, value)));
     }
     GivenTimes times =
         line.times().isEmpty()
@@ -94,10 +96,20 @@ record SavedValue(
     return asNew != Outcome.THERE || isOnlyMissing || isStored(keys) ? asNew : put(keys, Map.of());
   }
 
+  private static String asSent(String name, String value) {
+    boolean isUtf8 =
+        name.equals(RepresentationFields.DISPOSITION)
+            && value.indexOf(0xfffd) < 0
+            && CharMatcher.javaIsoControl().matchesNoneOf(value);
+    return isUtf8 ? value : RepresentationFields.inAscii(value);
+  }
+
   private Outcome put(RemoteKeys keys, Map<String, String> condition) throws IOException {
     Map<String, String> headers = new HashMap<>(fields);
     // Nodes return this default for values without the field.
-    headers.remove("Cache-Control", "no-cache");
+    if (headers.remove(ValueHeaders.STORED) == null) {
+      headers.remove("Cache-Control", "no-cache");
+    }
     headers.put("Kitten-Body", "raw");
     headers.putAll(condition);
     if (body.contentLength() > 64 << 10) {

@@ -10,6 +10,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.Request;
@@ -159,8 +161,17 @@ public final class RemoteKeys {
       throws IOException {
     HttpUrl.Builder url = url("/kv").addQueryParameter("key", key);
     parameters.forEach(url::addQueryParameter);
-    Request.Builder request = new Request.Builder().url(url.build()).put(body);
-    headers.forEach(request::header);
+    Headers.Builder fields = new Headers.Builder();
+    headers.forEach(
+        (name, value) -> {
+          if (name.equals(RepresentationFields.DISPOSITION)) {
+            fields.addUnsafeNonAscii(name, value);
+          } else {
+            fields.set(name, value);
+          }
+        });
+    Request.Builder request =
+        new Request.Builder().url(url.build()).headers(fields.build()).put(body);
     if (node.hasSeveral()) {
       request.header("Idempotency-Key", UUID.randomUUID().toString());
     }

@@ -136,6 +136,14 @@ public final class SpaceGuard {
     }
   }
 
+  /**
+   * As {@link #check}, for a write that leaves as much to free as it takes: half the free space
+   * will do.
+   */
+  public void checkUrgent() {
+    check(-minFree / 2);
+  }
+
   private KittenException full(String remedy) {
     return new KittenException(
         ErrorCode.DISK_FULL,

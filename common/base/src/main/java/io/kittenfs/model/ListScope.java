@@ -8,15 +8,29 @@ import java.util.Optional;
  *
  * @param prefix only keys that start so; empty for all
  * @param delimiter such as a slash; empty to list each key by itself
- * @param deleted whether to list the deleted keys whose values are kept, instead of those that
- *     exist
+ * @param kind of the values that are listed
  * @param salvage whether keys beside a damaged record are listed by name alone; otherwise the list
  *     fails
  */
-public record ListScope(String prefix, String delimiter, boolean deleted, boolean salvage) {
+public record ListScope(String prefix, String delimiter, Kind kind, boolean salvage) {
+  /** Which value of a key is listed. */
+  public enum Kind {
+    /** The present one. */
+    PRESENT,
+    /** The one that is kept for undo, unless the key exists. */
+    DELETED,
+    /** The one that is kept for undo, also if it was replaced. */
+    KEPT
+  }
+
+  /** Whether it lists values that are kept for undo. */
+  public boolean deleted() {
+    return kind != Kind.PRESENT;
+  }
+
   /** Keys that exist. */
   public ListScope(String prefix, String delimiter) {
-    this(prefix, delimiter, false, false);
+    this(prefix, delimiter, Kind.PRESENT, false);
   }
 
   /** All keys with this prefix, each by itself. */
@@ -26,7 +40,12 @@ public record ListScope(String prefix, String delimiter, boolean deleted, boolea
 
   /** The same for the deleted keys whose values are kept. */
   public ListScope ofDeleted() {
-    return new ListScope(prefix, delimiter, true, salvage);
+    return new ListScope(prefix, delimiter, Kind.DELETED, salvage);
+  }
+
+  /** The same for deleted and replaced values. */
+  public ListScope ofKept() {
+    return new ListScope(prefix, delimiter, Kind.KEPT, salvage);
   }
 
   /** The beginning that stands for a key in the list; empty when it is listed by itself. */

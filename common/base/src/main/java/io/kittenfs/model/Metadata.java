@@ -44,6 +44,11 @@ public record Metadata(
     return new Metadata(key, version, created, modified, fields, size, digest, other);
   }
 
+  /** The same with other fields. */
+  public Metadata withFields(RepresentationFields other) {
+    return new Metadata(key, version, created, modified, other, size, digest, expires);
+  }
+
   /** The type of the value. */
   public String contentType() {
     return fields.contentType().orElseThrow();

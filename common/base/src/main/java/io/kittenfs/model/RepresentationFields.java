@@ -38,6 +38,18 @@ public record RepresentationFields(Map<String, String> values) {
   public static final String MD5 = "Kitten-MD5";
 
   /**
+   * Of a value that was uploaded in parts: the MD5 of their MD5s in hex, a hyphen, and their
+   * number.
+   */
+  public static final String PARTS_MD5 = "Kitten-Parts-MD5";
+
+  /** The tags of an S3 object, written like a query. */
+  public static final String TAGS = "Kitten-Tags";
+
+  /** The only field that may have bytes of UTF-8, each as one character. */
+  public static final String DISPOSITION = "Content-Disposition";
+
+  /**
    * All fields that are kept. Records on the disk refer to them by their position here, so add new
    * ones at the end.
    */
@@ -46,10 +58,12 @@ public record RepresentationFields(Map<String, String> values) {
           CONTENT_TYPE,
           "Content-Encoding",
           "Content-Language",
-          "Content-Disposition",
+          DISPOSITION,
           CACHE_CONTROL,
           METADATA,
-          MD5);
+          MD5,
+          PARTS_MD5,
+          TAGS);
 
   private static final int MAX_FIELD_BYTES = 1024;
 
@@ -114,15 +128,29 @@ public record RepresentationFields(Map<String, String> values) {
     return new RepresentationFields(Map.of(CONTENT_TYPE, contentType));
   }
 
+  private static boolean isUtf8(String bytes) {
+    return VISIBLE.or(CharMatcher.inRange((char) 0x80, (char) 0xff)).matchesAllOf(bytes)
+        && Utf8.isWellFormed(bytes.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
   private static void check(String name, String value) {
-    if (!VISIBLE.matchesAllOf(value)) {
+    if (name.equals(PARTS_MD5) && !value.matches("[0-9a-f]{32}-[0-9]{1,5}")) {
+      throw invalid(
+          "The " + name + " must be 32 hex digits, a hyphen and a number; nothing was stored.");
+    }
+    if (!VISIBLE.matchesAllOf(value) && !(name.equals(DISPOSITION) && isUtf8(value))) {
       throw invalid(
           "The "
               + name
               + " has a byte that is not a visible ASCII character, space or tab. In a file name,"
               + " write it as filename*=UTF-8''%C3%A9; nothing was stored.");
     }
-    int most = name.equals(METADATA) ? MAX_METADATA_BYTES : MAX_FIELD_BYTES;
+    int most =
+        switch (name) {
+          case METADATA -> MAX_METADATA_BYTES;
+          case TAGS -> MAX_TOTAL_BYTES;
+          default -> MAX_FIELD_BYTES;
+        };
     if (value.length() > most) {
       throw invalid(
           "The "
@@ -147,7 +175,18 @@ public record RepresentationFields(Map<String, String> values) {
     return with(MD5, digest.toString());
   }
 
-  private RepresentationFields with(String name, String value) {
+  /** These fields with other tags, or without any if the text is empty. */
+  public RepresentationFields withTags(String tags) {
+    return tags.isEmpty() ? without(TAGS) : with(TAGS, tags);
+  }
+
+  /** The tags, if there are any. */
+  public Optional<String> tags() {
+    return Optional.ofNullable(values.get(TAGS));
+  }
+
+  /** These fields with one more. Throws as {@link #checked} does. */
+  public RepresentationFields with(String name, String value) {
     if (value.equals(values.get(name))) {
       return this;
     }
@@ -166,9 +205,21 @@ public record RepresentationFields(Map<String, String> values) {
     return Optional.ofNullable(values.get(MD5));
   }
 
+  /** That MD5, or else that of its parts. */
+  public Optional<String> anyMd5() {
+    return Optional.ofNullable(values.getOrDefault(MD5, values.get(PARTS_MD5)));
+  }
+
+  /** The field that has a result of {@link #anyMd5}. */
+  public static String nameOfMd5(String md5) {
+    return md5.indexOf('-') < 0 ? MD5 : PARTS_MD5;
+  }
+
   /** Whether an entity tag is that MD5 in quotes, as S3 clients send it. */
   public boolean isMd5Tag(String tag) {
-    return md5().filter(hex -> tag.length() == hex.length() + 2 && tag.contains(hex)).isPresent();
+    return anyMd5()
+        .filter(hex -> tag.length() == hex.length() + 2 && tag.contains(hex))
+        .isPresent();
   }
 
   /** These fields without one of them. */

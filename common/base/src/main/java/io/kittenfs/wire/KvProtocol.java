@@ -38,6 +38,15 @@ public final class KvProtocol {
   /** Parameter of a PATCH between nodes that brings back a deleted or replaced value. */
   public static final String UNDO = "undo";
 
+  /** Parameter of a write between nodes: whether the value that it deletes or replaces is held. */
+  public static final String HOLD = "hold";
+
+  /** Parameter of a deletion that removes only held values. */
+  public static final String HELD = "held";
+
+  /** Parameter of a PATCH between nodes that replaces the tags with those in its header field. */
+  public static final String TAGS = "tags";
+
   /** Header field of a request for a list: how many bytes the keys of its page may take. */
   public static final String PAGE_BYTES = "Kitten-Page-Bytes";
 

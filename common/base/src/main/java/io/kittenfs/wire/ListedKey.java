@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -44,6 +45,7 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
             metadata.contentType(),
             "sha-256:" + metadata.digest(),
             metadata.md5().orElse(null),
+            metadata.fields().values().get(RepresentationFields.PARTS_MD5),
             metadata.modified(),
             metadata.expires().orElse(null),
             isDeleted ? metadata.written() : null);

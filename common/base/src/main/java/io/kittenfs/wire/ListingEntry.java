@@ -13,6 +13,7 @@ import java.time.Instant;
  * @param contentType the type of its value
  * @param digest the digest of its value: {@code sha-256:} and 64 hex digits
  * @param md5 the MD5 of its value in hex; null if its PUT did not ask for it
+ * @param partsMd5 that of its parts; null unless it was uploaded in parts
  * @param modifiedAt when its value was stored
  * @param expiresAt when the key expires; null for never
  * @param deletedAt when the key was deleted; null if it exists
@@ -24,6 +25,7 @@ public record ListingEntry(
     String contentType,
     String digest,
     @JsonInclude(JsonInclude.Include.NON_NULL) String md5,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String partsMd5,
     Instant modifiedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt) {}

@@ -11,9 +11,6 @@ public record SavedRegistry(long version, byte[] content) {
   /** The largest content, which fits into one entry of a log. */
   public static final int MAX_BYTES = 500_000;
 
-  /** The format that all workers must read before a group keeps the registry. */
-  public static final int WORKER_FORMAT = 3;
-
   /** Checks what arrives from other nodes. */
   public SavedRegistry {
     if (version < 0 || content.length > MAX_BYTES) {

@@ -52,7 +52,19 @@ final class KvRequests {
 
   static KvRequest delete(Key key, ChangeOptions options, boolean forever) {
     return request(
-        "DELETE", key, forever ? Map.of(KvProtocol.FOREVER, "true") : Map.of(), headers(options));
+        "DELETE",
+        key,
+        forever ? Map.of(KvProtocol.FOREVER, "true") : parameters(options),
+        headers(options));
+  }
+
+  static KvRequest forgetHeld(Key key) {
+    return request("DELETE", key, Map.of(KvProtocol.HELD, "true"), Map.of());
+  }
+
+  static KvRequest tag(Key key, String tags) {
+    return request(
+        "PATCH", key, Map.of(KvProtocol.TAGS, "true"), Map.of(RepresentationFields.TAGS, tags));
   }
 
   static KvRequest touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
@@ -69,8 +81,12 @@ final class KvRequests {
     return KvRequest.of(method, key, parameters, List.copyOf(headers.entrySet()));
   }
 
+  private static Map<String, String> parameters(ChangeOptions options) {
+    return options.holds() ? Map.of(KvProtocol.HOLD, "true") : Map.of();
+  }
+
   private static Map<String, String> parameters(PutOptions options) {
-    Map<String, String> parameters = new HashMap<>();
+    Map<String, String> parameters = new HashMap<>(parameters(options.change()));
     options.ttl().ifPresent(ttl -> parameters.put(KvProtocol.TTL, text(ttl)));
     options
         .times()

@@ -9,7 +9,6 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
-import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -103,8 +102,7 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) {
     if (!HttpStatus.isSuccess(status)) {
       throw failure();
     }
-    return new ValueTags(
-        fields.get(HttpHeader.ETAG), Optional.ofNullable(fields.get(RepresentationFields.MD5)));
+    return new ValueTags(fields.get(HttpHeader.ETAG), ValueHeaders.md5(fields));
   }
 
   /** The result of a put. */

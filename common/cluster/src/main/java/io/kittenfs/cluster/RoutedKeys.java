@@ -102,6 +102,18 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
+  public boolean forgetHeld(Key key) {
+    return write(
+        store -> store.forgetHeld(key), KvRequests.forgetHeld(key), OwnerResponse::hasChanged);
+  }
+
+  @Override
+  public boolean tag(Key key, String tags) {
+    return write(
+        store -> store.tag(key, tags), KvRequests.tag(key, tags), OwnerResponse::hasChanged);
+  }
+
+  @Override
   public KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
     return client.list(scope, after, atMost);
   }

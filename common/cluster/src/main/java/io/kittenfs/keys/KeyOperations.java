@@ -65,6 +65,16 @@ public interface KeyOperations {
   /** Brings back the value that a key had before it was last deleted or replaced, if it is kept. */
   Optional<WriteResult> undo(Key key, ChangeOptions options);
 
+  /** Removes the held value of a key, and returns whether there was one. */
+  boolean forgetHeld(Key key);
+
+  /**
+   * Replaces the tags of a value, whose ETag stays. Returns whether there is a value.
+   *
+   * @param tags as {@link io.kittenfs.model.RepresentationFields#TAGS}; empty for none
+   */
+  boolean tag(Key key, String tags);
+
   /**
    * As {@link #get}, without blocking.
    *

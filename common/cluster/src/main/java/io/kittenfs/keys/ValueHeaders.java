@@ -21,6 +21,9 @@ public final class ValueHeaders {
   /** The field with the SHA-256 of a value (RFC 9530). */
   public static final String DIGEST = "Repr-Digest";
 
+  /** Marks a Cache-Control that looks like the default, but was stored. */
+  public static final String STORED = "Kitten-Stored";
+
   private static final String DEFAULT_CACHE_CONTROL = "no-cache";
 
   /**
@@ -41,10 +44,13 @@ public final class ValueHeaders {
   /** Writes the fields of a 304. */
   public static void write(Validators value, BiConsumer<String, String> header) {
     header.accept("ETag", value.etag());
-    value.md5().ifPresent(md5 -> header.accept(RepresentationFields.MD5, md5));
+    value.md5().ifPresent(md5 -> header.accept(RepresentationFields.nameOfMd5(md5), md5));
     header.accept("Last-Modified", Conditions.httpDate(value.modified()));
     header.accept(
         RepresentationFields.CACHE_CONTROL, value.cacheControl().orElse(DEFAULT_CACHE_CONTROL));
+    if (value.cacheControl().filter(DEFAULT_CACHE_CONTROL::equals).isPresent()) {
+      header.accept(STORED, RepresentationFields.CACHE_CONTROL);
+    }
     value.expires().ifPresent(end -> header.accept("Expires", Conditions.httpDate(end)));
   }
 
@@ -77,11 +83,11 @@ public final class ValueHeaders {
   public static Validators validators(HttpFields response) {
     return new Validators(
         required(response, HttpHeader.ETAG),
-        optional(response, RepresentationFields.MD5),
+        md5(response),
         date(required(response, HttpHeader.LAST_MODIFIED)),
         optional(response, HttpHeader.EXPIRES).map(ValueHeaders::date),
         optional(response, RepresentationFields.CACHE_CONTROL)
-            .filter(text -> !text.equals(DEFAULT_CACHE_CONTROL)));
+            .filter(text -> !text.equals(DEFAULT_CACHE_CONTROL) || response.contains(STORED)));
   }
 
   /** Reads the fields of a 200 or 206. */
@@ -91,7 +97,9 @@ public final class ValueHeaders {
     for (String name : RepresentationFields.NAMES) {
       optional(response, name).ifPresent(text -> fields.put(name, text));
     }
-    fields.remove(RepresentationFields.CACHE_CONTROL, DEFAULT_CACHE_CONTROL);
+    if (!response.contains(STORED)) {
+      fields.remove(RepresentationFields.CACHE_CONTROL, DEFAULT_CACHE_CONTROL);
+    }
     return new ValueInfo(
         required(response, HttpHeader.ETAG),
         date(required(response, HttpHeader.LAST_MODIFIED)),
@@ -101,6 +109,12 @@ public final class ValueHeaders {
             .map(range -> Long.parseLong(range.group(2)))
             .orElse(length(response)),
         optional(response, DIGEST).map(Metadata::parseReprDigest));
+  }
+
+  /** As {@link RepresentationFields#anyMd5}. */
+  public static Optional<String> md5(HttpFields response) {
+    return optional(response, RepresentationFields.MD5)
+        .or(() -> optional(response, RepresentationFields.PARTS_MD5));
   }
 
   /** The part that a 206 has; empty for a 200. */

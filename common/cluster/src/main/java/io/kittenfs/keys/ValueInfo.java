@@ -45,7 +45,7 @@ public record ValueInfo(
   public Validators validators() {
     return new Validators(
         etag,
-        fields.md5(),
+        fields.anyMd5(),
         modified,
         expires,
         Optional.ofNullable(fields.values().get(RepresentationFields.CACHE_CONTROL)));

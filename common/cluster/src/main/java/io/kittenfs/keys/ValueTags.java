@@ -6,6 +6,6 @@ import java.util.Optional;
  * What identifies a stored value.
  *
  * @param etag with its quotes
- * @param md5 in hex, if it is stored with the value
+ * @param md5 as {@link io.kittenfs.model.RepresentationFields#anyMd5}
  */
 public record ValueTags(String etag, Optional<String> md5) {}

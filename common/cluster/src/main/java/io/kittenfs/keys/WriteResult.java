@@ -22,7 +22,7 @@ public record WriteResult(
     return new WriteResult(
         isNew,
         stored.etag(),
-        stored.md5(),
+        stored.fields().anyMd5(),
         stored.size(),
         stored.created(),
         stored.modified(),

@@ -225,7 +225,8 @@ public abstract class ClusterKeysContract {
   void aRepeatedWriteHasItsFirstResult() {
     PutOptions once =
         TEXT.with(
-            new ChangeOptions(new Precondition.Absent(), Optional.of(new IdempotencyKey("id"))));
+            new ChangeOptions(
+                new Precondition.Absent(), Optional.of(new IdempotencyKey("id")), false));
     WriteResult first = put(key, once, "first");
     put(key, TEXT, "second");
     assertThat(put(key, once, "first")).isEqualTo(first);

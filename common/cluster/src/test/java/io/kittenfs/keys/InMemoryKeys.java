@@ -35,7 +35,7 @@ import org.eclipse.jetty.io.Content;
 
 /**
  * The keys of a cluster in maps, for tests of protocols. It keeps {@link ClusterKeysContract}, but
- * guesses no types.
+ * guesses no types and holds no values.
  */
 public final class InMemoryKeys implements ClusterKeys {
   private final InstantSource clock;
@@ -203,6 +203,23 @@ public final class InMemoryKeys implements ClusterKeys {
                     }));
   }
 
+  @Override
+  public boolean forgetHeld(Key key) {
+    return false;
+  }
+
+  @Override
+  public synchronized boolean tag(Key key, String tags) {
+    return find(key)
+        .map(
+            entry ->
+                store(
+                    entry.metadata().withFields(entry.metadata().fields().withTags(tags)),
+                    entry.bytes(),
+                    false))
+        .isPresent();
+  }
+
   private synchronized Optional<WriteResult> change(
       Key key, ChangeOptions options, Object content, Supplier<Optional<WriteResult>> change) {
     Optional<Key> id = options.idempotencyKey().map(it -> it.id(key.hash()));
@@ -247,7 +264,9 @@ public final class InMemoryKeys implements ClusterKeys {
     (scope.deleted() ? kept : live)
         .forEach(
             (key, entry) -> {
-              if (key.text().startsWith(scope.prefix()) && find(key).isEmpty() == scope.deleted()) {
+              if (key.text().startsWith(scope.prefix())
+                  && (scope.kind() == ListScope.Kind.KEPT
+                      || find(key).isEmpty() == scope.deleted())) {
                 ListedKey line =
                     scope
                         .beginning(key)

@@ -102,7 +102,7 @@ public final class NodeClient implements Closeable {
       url.with("delimiter", scope.delimiter());
     }
     if (scope.deleted()) {
-      url.with("deleted", "true");
+      url.with("deleted", scope.kind() == ListScope.Kind.KEPT ? "all" : "true");
     }
     if (scope.salvage()) {
       url.with("salvage", "true");

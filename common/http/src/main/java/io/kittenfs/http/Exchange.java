@@ -63,6 +63,18 @@ public interface Exchange extends RequestHeaders {
    */
   String requestId();
 
+  /**
+   * Whether the sender may destroy values. If not, those that it deletes or replaces must be held.
+   */
+  default boolean mayDestroy() {
+    return true;
+  }
+
+  /** Whether the sender, who may read a folder's keys, may also learn their names. */
+  default boolean mayList() {
+    return true;
+  }
+
   /** The length of the body in bytes, or -1 when unknown. */
   long contentLength();
 

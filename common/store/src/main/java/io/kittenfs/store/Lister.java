@@ -68,7 +68,7 @@ final class Lister {
     List<Name> keys = page.stream().filter(name -> !name.isPrefix()).toList();
     List<Key> prefixes = page.stream().filter(Name::isPrefix).map(Name::key).toList();
     try {
-      return new Listing(entries(keys), List.of(), prefixes, next, states.owned());
+      return new Listing(entries(scope, keys), List.of(), prefixes, next, states.owned());
     } catch (KittenException e) {
       if (!scope.salvage() || e.code() != ErrorCode.INTERNAL) {
         throw e;
@@ -80,19 +80,19 @@ final class Lister {
   }
 
   /** Reads the records in the order of the database, which is faster than in the order of names. */
-  private List<Metadata> entries(List<Name> names) {
+  private List<Metadata> entries(ListScope scope, List<Name> names) {
     Metadata[] found = new Metadata[names.size()];
     IntStream.range(0, found.length)
         .boxed()
         .sorted(Comparator.comparing(names::get, PLACE))
-        .forEach(index -> found[index] = visible(names.get(index)));
+        .forEach(index -> found[index] = visible(scope, names.get(index)));
     return Arrays.stream(found).filter(Objects::nonNull).toList();
   }
 
   /** The metadata of a listed name; null if its key has expired, or was stored again. */
-  private Metadata visible(Name name) {
+  private Metadata visible(ListScope scope, Name name) {
     boolean isHidden =
-        Layer.of(name.generation()) == Layer.KEPT
+        scope.kind() == ListScope.Kind.DELETED
             && record(name, states.get(name.slot()).generation()).isPresent();
     return isHidden
         ? null
@@ -118,13 +118,14 @@ final class Lister {
       Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
       NameEntry entry = NameEntry.decode(cursor.value());
       int shown = states.get(entry.slot()).generation();
-      int generation = scope.deleted() ? Layer.KEPT.in(shown) : shown;
+      Layer kept = entry.isIn(Layer.HELD.in(shown)) ? Layer.HELD : Layer.KEPT;
+      int generation = scope.deleted() ? kept.in(shown) : shown;
       if (states.shows(entry.slot(), shown) && entry.isIn(generation)) {
         Name name = new Name(key, entry.slot(), generation, false);
         Optional<Key> beginning = scope.beginning(key);
         if (beginning.isEmpty()) {
           add(names, name);
-        } else if (visible(name) == null) {
+        } else if (visible(scope, name) == null) {
           // The lookup moved this cursor.
           cursor.seek(behindOne(scope, key));
         } else {

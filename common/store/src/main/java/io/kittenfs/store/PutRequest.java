@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param once distinguishes this request from others for the same key; if it is repeated, it
  *     returns the same result again. Empty if that does not matter
  * @param times those that the client gives
+ * @param holds whether a value that it replaces is held; see {@link Store#deleteAndHold}
  */
 public record PutRequest(
     StagedValue value,
@@ -27,14 +28,15 @@ public record PutRequest(
     Precondition condition,
     Optional<Duration> ttl,
     Optional<IdempotencyKey> once,
-    GivenTimes times) {
+    GivenTimes times,
+    boolean holds) {
   /** A value whose request is not recognised when it is repeated. */
   public PutRequest(
       StagedValue value,
       RepresentationFields fields,
       Precondition condition,
       Optional<Duration> ttl) {
-    this(value, fields, condition, ttl, Optional.empty(), GivenTimes.NONE);
+    this(value, fields, condition, ttl, Optional.empty(), GivenTimes.NONE, false);
   }
 
   /** The digest of everything in this request. */

@@ -229,6 +229,28 @@ public final class Store implements Closeable {
   }
 
   /**
+   * As {@link #delete}, but holds the value: neither a later change nor a full disk displaces it.
+   *
+   * @throws KittenException CONFLICT while the key holds another value
+   */
+  public Optional<Metadata> deleteAndHold(
+      Key key, Precondition condition, Optional<IdempotencyKey> once) {
+    return parts.writer.deleteAndHold(key, condition, once);
+  }
+
+  /** Removes the held value of a key, and returns whether there was one. */
+  public boolean forgetHeld(Key key) {
+    return parts.writer.forgetHeld(key);
+  }
+
+  /**
+   * Replaces the tags of a value, whose ETag stays. Returns its metadata; empty without a value.
+   */
+  public Optional<Metadata> tag(Key key, String tags) {
+    return parts.writer.tag(key, tags);
+  }
+
+  /**
    * Brings back the value that a key had before it was last deleted or replaced. The present value
    * is kept instead, so a second undo reverts the first.
    *

@@ -14,30 +14,37 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DeleteCommand;
+import io.kittenfs.store.command.ForgetCommand;
+import io.kittenfs.store.command.HoldingCommand;
 import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;
+import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TouchCommand;
 import io.kittenfs.store.command.UndoCommand;
 import io.kittenfs.store.maintenance.Reclaimer;
+import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.runtime.Submitter;
+import io.kittenfs.wire.WorkerFormat;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -54,7 +61,7 @@ final class StoreWriter {
   private final SpaceGuard space;
   private final Reclaimer reclaimer;
   private final Supplier<Optional<Duration>> keepDeleted;
-  private final BooleanSupplier areAllUpgraded;
+  private final IntSupplier commonFormat;
 
   StoreWriter(
       StoreOptions options,
@@ -68,7 +75,7 @@ final class StoreWriter {
     this.reclaimer = reclaimer;
     this.slots = options.slots();
     this.keepDeleted = options.keepDeleted();
-    this.areAllUpgraded = options.areAllUpgraded();
+    this.commonFormat = options.commonFormat();
     this.view = view;
     this.reader = reader;
     this.values = values;
@@ -147,19 +154,19 @@ final class StoreWriter {
   private StoreCommand<Stored> command(Key key, PutRequest request, long now) {
     KeyHash hash = key.hash();
     int slot = hash.slot(slots);
-    StoreCommand<Stored> put =
-        keeping(
-            dated(
-                request.times(),
-                new PutCommand(
-                    slot,
-                    key,
-                    hash,
-                    request.value(),
-                    request.fields(),
-                    request.condition(),
-                    request.ttl(),
-                    now)));
+    StoreCommand<Stored> plain =
+        dated(
+            request.times(),
+            new PutCommand(
+                slot,
+                key,
+                hash,
+                request.value(),
+                readableByAll(request.fields()),
+                request.condition(),
+                request.ttl(),
+                now));
+    StoreCommand<Stored> put = request.holds() ? holding(plain) : keeping(plain);
     // Without a time, other copies may not know the command yet.
     return request.once().isPresent() && keepDeleted.get().isPresent()
         ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
@@ -175,16 +182,37 @@ final class StoreWriter {
       throw new KittenException(
           ErrorCode.GONE, "This value has expired already. Nothing was stored.");
     }
-    if (!areAllUpgraded.getAsBoolean()) {
-      throw new KittenException(
-          ErrorCode.CONFLICT,
-          "Times can be set only when all workers run this version. Nothing was stored; upgrade and"
-              + " start the other workers, or remove them.");
-    }
+    requireFormat(WorkerFormat.GIVEN_TIMES, "Times can be set");
     return new DatedPutCommand(
         times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
         expires.orElse(0L),
         put);
+  }
+
+  private void requireFormat(int format, String what) {
+    if (commonFormat.getAsInt() < format) {
+      throw WorkerFormat.tooOld(what);
+    }
+  }
+
+  /** Without the MD5 of its parts, a value gets the ETag that earlier releases give it. */
+  private RepresentationFields readableByAll(RepresentationFields fields) {
+    if (fields.tags().isPresent()) {
+      requireFormat(WorkerFormat.TAGS_AND_RULES, "Tags can be set");
+    }
+    return commonFormat.getAsInt() < WorkerFormat.TAGS_AND_RULES
+        ? fields.without(RepresentationFields.PARTS_MD5)
+        : fields;
+  }
+
+  private <R> StoreCommand<R> holding(StoreCommand<R> command) {
+    requireFormat(WorkerFormat.TAGS_AND_RULES, "The right safe_write works");
+    return new HoldingCommand<>(command);
+  }
+
+  private Optional<StoredRecord> held(KeyHash hash) {
+    int slot = hash.slot(slots);
+    return view.held(slot, view.slot(slot).generation(), hash);
   }
 
   private <R> StoreCommand<R> keeping(StoreCommand<R> command) {
@@ -221,7 +249,7 @@ final class StoreWriter {
     if (forever) {
       return submit(change, new DeleteCommand(slot, hash, condition, now));
     }
-    if (keeps() && hasRoomToKeep(hash)) {
+    if (keeps() && (held(hash).isPresent() || hasRoomToKeep(hash))) {
       return submit(change, new KeepingCommand<>(new DeleteCommand(slot, hash, condition, now)));
     }
     // For a key without a value, this command would delete and report the value that is kept.
@@ -235,12 +263,57 @@ final class StoreWriter {
     }
   }
 
+  /** As {@link Store#deleteAndHold}. */
+  Optional<Metadata> deleteAndHold(Key key, Precondition condition, Optional<IdempotencyKey> once) {
+    KeyHash hash = key.hash();
+    if (reader.record(hash).filter(record -> record.blob().isEmpty()).isPresent()) {
+      // Holding a small value writes it once more.
+      values.checkSpace();
+    }
+    long now = submitter.nowMillis();
+    return submit(
+        new Change(hash, now, once, List.of("delete", condition, false)),
+        holding(new DeleteCommand(hash.slot(slots), hash, condition, now)));
+  }
+
+  /** As {@link Store#forgetHeld}. */
+  boolean forgetHeld(Key key) {
+    KeyHash hash = key.hash();
+    submitter.awaitReadable();
+    view.writable(hash.slot(slots));
+    if (held(hash).isEmpty()) {
+      return false;
+    }
+    submitter.submit(
+        new ForgetCommand(hash.slot(slots), Layer.HELD, List.of(hash), Long.MAX_VALUE));
+    submitter.wakeJanitor();
+    return true;
+  }
+
+  /** As {@link Store#tag}. */
+  Optional<Metadata> tag(Key key, String tags) {
+    requireFormat(WorkerFormat.TAGS_AND_RULES, "Tags can be set");
+    values.checkSpace();
+    KeyHash hash = key.hash();
+    return submitter.submit(
+        new TagCommand(
+            hash.slot(slots),
+            hash,
+            tags.getBytes(StandardCharsets.US_ASCII),
+            submitter.nowMillis()));
+  }
+
   /** As {@link Store#undo}. */
   Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
-    // Making room could remove the very value that is wanted.
-    space.check(0);
-    values.checkOtherCopies();
     KeyHash hash = key.hash();
+    if (held(hash).isPresent()) {
+      // Whoever replaced it may have filled the disk, too.
+      space.checkUrgent();
+    } else {
+      // Making room could remove the very value that is wanted.
+      space.check(0);
+      values.checkOtherCopies();
+    }
     long now = submitter.nowMillis();
     return submit(
         new Change(hash, now, once, List.of("undo", condition)),
@@ -266,7 +339,9 @@ final class StoreWriter {
 
   private StoreCommand<Optional<Metadata>> remembered(
       Change change, StoreCommand<Optional<Metadata>> command) {
-    if (change.once().isEmpty() || keepDeleted.get().isEmpty() || !areAllUpgraded.getAsBoolean()) {
+    if (change.once().isEmpty()
+        || keepDeleted.get().isEmpty()
+        || commonFormat.getAsInt() < WorkerFormat.GIVEN_TIMES) {
       return command;
     }
     return new IdempotentChange(

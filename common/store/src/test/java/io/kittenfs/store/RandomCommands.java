@@ -19,6 +19,7 @@ import io.kittenfs.store.command.DissolveCommand;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.FormatCommand;
+import io.kittenfs.store.command.HoldingCommand;
 import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
@@ -31,6 +32,7 @@ import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.command.SaveRegistryCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
+import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TouchCommand;
 import io.kittenfs.store.command.UndoCommand;
 import io.kittenfs.store.record.BlobId;
@@ -65,6 +67,8 @@ public final class RandomCommands {
         TouchCommand.class,
         () -> new TouchCommand(anyInt(), hash(), condition(), ttl(), anyLong()));
     add(KeepingCommand.class, () -> new KeepingCommand<>(put()));
+    add(HoldingCommand.class, () -> new HoldingCommand<>(put()));
+    add(TagCommand.class, () -> new TagCommand(anyInt(), hash(), choices.bytes(32), anyLong()));
     add(
         IdempotentPut.class,
         () -> new IdempotentPut(anyInt(), key(), choices.bytes(32), anyLong(), put()));

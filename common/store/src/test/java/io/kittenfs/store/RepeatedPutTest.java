@@ -75,7 +75,8 @@ class RepeatedPutTest {
               condition,
               Optional.empty(),
               Optional.of(new IdempotencyKey(once)),
-              GivenTimes.NONE));
+              GivenTimes.NONE,
+              false));
     }
   }
 

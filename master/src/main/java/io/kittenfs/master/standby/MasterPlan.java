@@ -5,7 +5,7 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.Masters;
-import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.wire.WorkerFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +49,7 @@ final class MasterPlan {
     if (facts.members().values().stream()
         .filter(
             worker -> !facts.isDown(worker.index()) || !facts.groupsWith(worker.index()).isEmpty())
-        .anyMatch(worker -> worker.format() < SavedRegistry.WORKER_FORMAT)) {
+        .anyMatch(worker -> worker.format() < WorkerFormat.SHARED_REGISTRY)) {
       return Optional.empty();
     }
     return facts.replicatedGroups().stream()

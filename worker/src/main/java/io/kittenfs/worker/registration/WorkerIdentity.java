@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -169,10 +170,9 @@ public final class WorkerIdentity {
     return Optional.ofNullable(identity.keepDeletedMs()).map(Duration::ofMillis);
   }
 
-  /** Whether all workers are known to read format 2, which has the newest commands for keys. */
-  public boolean areAllUpgraded() {
-    Integer common = identity.commonFormat();
-    return common != null && common >= 2;
+  /** The newest format that all workers are known to read. */
+  public int commonFormat() {
+    return Objects.requireNonNullElse(identity.commonFormat(), 1);
   }
 
   /** Whether it has voted before, but not since this start, which no master has accepted yet. */

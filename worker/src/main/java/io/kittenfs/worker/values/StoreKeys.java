@@ -173,7 +173,13 @@ final class StoreKeys implements KeyOperations {
       StagedValue value, RepresentationFields fields, PutOptions options) {
     ChangeOptions change = options.change();
     return new PutRequest(
-        value, fields, change.condition(), options.ttl(), change.idempotencyKey(), options.times());
+        value,
+        fields,
+        change.condition(),
+        options.ttl(),
+        change.idempotencyKey(),
+        options.times(),
+        change.holds());
   }
 
   private static WriteResult result(Stored stored) {
@@ -183,7 +189,10 @@ final class StoreKeys implements KeyOperations {
   @Override
   public boolean delete(Key key, ChangeOptions options, boolean forever) {
     return change(
-            store -> store.delete(key, options.condition(), forever, options.idempotencyKey()))
+            store ->
+                options.holds()
+                    ? store.deleteAndHold(key, options.condition(), options.idempotencyKey())
+                    : store.delete(key, options.condition(), forever, options.idempotencyKey()))
         .isPresent();
   }
 
@@ -195,6 +204,16 @@ final class StoreKeys implements KeyOperations {
   @Override
   public Optional<WriteResult> undo(Key key, ChangeOptions options) {
     return change(store -> store.undo(key, options.condition(), options.idempotencyKey()));
+  }
+
+  @Override
+  public boolean forgetHeld(Key key) {
+    return call(store -> frozen.write(store.slots(), () -> store.forgetHeld(key)));
+  }
+
+  @Override
+  public boolean tag(Key key, String tags) {
+    return change(store -> store.tag(key, tags)).isPresent();
   }
 
   private Optional<WriteResult> change(Function<Store, Optional<Metadata>> change) {

@@ -17,6 +17,7 @@ import io.kittenfs.kv.Values;
 import io.kittenfs.kv.WriteHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.StaleView;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.wire.KvProtocol;
@@ -204,5 +205,21 @@ public final class ValueRoutes implements Values {
   public void undo(Exchange exchange, Key key) throws IOException {
     Optional<WriteResult> restored = keys.undo(key, WriteHeaders.ofPut(exchange));
     KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
+  }
+
+  /** Replaces the tags of a value: 204, or 404 when there is none. */
+  public void tag(Exchange exchange, Key key) {
+    if (!keys.tag(key, exchange.header(RepresentationFields.TAGS).orElse(""))) {
+      throw KvResponses.missing();
+    }
+    exchange.status(204);
+  }
+
+  /** Removes the held value of a key: 204, or 404 when there is none. */
+  public void forgetHeld(Exchange exchange, Key key) {
+    if (!keys.forgetHeld(key)) {
+      throw KvResponses.nothingKept();
+    }
+    exchange.status(204);
   }
 }

@@ -4,7 +4,6 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.record.ExpiryTime;
-import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
@@ -30,10 +29,14 @@ public record DeleteCommand(int slot, KeyHash hash, Precondition condition, long
     Optional<StoredRecord> deleted = before.filter(record -> !time.isOver(record));
     Optional<Metadata> present = deleted.map(StoredRecord::metadata);
     condition.require(present);
+    if (transaction.holds() && present.isPresent()) {
+      HoldingCommand.requireRoom(
+          transaction.view().held(slot, state.generation(), hash), present.get());
+    }
     Optional<StoredRecord> forgotten =
         transaction.keeps()
             ? Optional.empty()
-            : transaction.remove(Layer.KEPT, slot, state.generation(), hash);
+            : transaction.removeKept(slot, state.generation(), hash);
     if (before.isPresent()) {
       long version = transaction.nextVersion(time.millis());
       transaction.remove(slot, state.generation(), hash, before.get());

@@ -28,6 +28,10 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
               .filter(it -> it.metadata().written().toEpochMilli() <= upToMillis);
       if (old.isPresent()) {
         transaction.remove(layer, slot, state.generation(), hash);
+        if (layer == Layer.HELD) {
+          // Also removed on request, which the destination of a move would not do by itself.
+          transaction.logChange(slot, state, hash);
+        }
       }
     }
     return null;

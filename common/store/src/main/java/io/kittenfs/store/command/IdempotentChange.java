@@ -15,7 +15,7 @@ public record IdempotentChange(
     implements StoreCommand<Optional<Metadata>> {
   /** Checks what is read from a log. */
   public IdempotentChange {
-    StoreCommand<?> inner = change instanceof KeepingCommand<?> keeping ? keeping.change() : change;
+    StoreCommand<?> inner = HoldingCommand.unwrap(change);
     Preconditions.checkArgument(
         inner instanceof DeleteCommand
             || inner instanceof UndoCommand

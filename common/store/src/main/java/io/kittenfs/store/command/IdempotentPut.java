@@ -26,7 +26,7 @@ public record IdempotentPut(
 
   /** Checks what is read from a log. */
   public IdempotentPut {
-    StoreCommand<?> put = change instanceof KeepingCommand<?> keeping ? keeping.change() : change;
+    StoreCommand<?> put = HoldingCommand.unwrap(change);
     Preconditions.checkArgument(
         put instanceof PutCommand || put instanceof DatedPutCommand, "only a put is remembered");
   }

@@ -1,6 +1,7 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.Layer;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 public record KeepingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
   @Override
   public R apply(StoreTransaction transaction) {
-    return change.apply(transaction.keeping());
+    return change.apply(transaction.keepingIn(Layer.KEPT));
   }
 
   @Override

@@ -108,7 +108,7 @@ public final class MoveInCommand {
     private void take(StoreTransaction transaction, int generation, IncomingRecord incoming) {
       KeyHash hash = incoming.hash();
       if (incoming.layer() == Layer.VALUES) {
-        transaction.remove(Layer.KEPT, slot, generation, hash);
+        transaction.removeKept(slot, generation, hash);
       }
       if (incoming.record().isPresent()) {
         transaction.put(incoming.layer(), slot, generation, hash, incoming.record().get());

@@ -54,6 +54,13 @@ public record PutCommand(
     Optional<StoredRecord> replaced = before.filter(record -> !time.isOver(record));
     Optional<Metadata> present = replaced.map(StoredRecord::metadata);
     condition.require(present);
+    if (transaction.holds() && present.isPresent()) {
+      if (ttl.isPresent() || expires.isPresent()) {
+        throw HoldingCommand.wouldExpire();
+      }
+      HoldingCommand.requireRoom(
+          transaction.view().held(slot, state.generation(), hash), present.get());
+    }
 
     StoredRecord record =
         record(

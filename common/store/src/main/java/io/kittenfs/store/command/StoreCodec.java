@@ -94,7 +94,9 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_TOUCH, 42, SweepCommand.Changes.class),
           format(WITHOUT_TOUCH, 43, SweepCommand.Blobs.class),
           format(WITHOUT_TOUCH, 50, CheckpointCommand.class),
-          format(NEWEST_VERSION, 51, SaveRegistryCommand.class));
+          format(NEWEST_VERSION, 51, SaveRegistryCommand.class),
+          format(NEWEST_VERSION, 52, HoldingCommand.class),
+          format(NEWEST_VERSION, 53, TagCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

@@ -13,6 +13,8 @@ public sealed interface StoreCommand<R> extends Command<R>
         TouchCommand,
         ExpireCommand,
         KeepingCommand,
+        HoldingCommand,
+        TagCommand,
         IdempotentPut,
         IdempotentChange,
         UndoCommand,

@@ -2,6 +2,7 @@ package io.kittenfs.store.command;
 
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
@@ -28,26 +29,33 @@ import java.util.Optional;
 final class StoreTransaction {
   private final Transaction txn;
   private final StoreView view;
-  private final boolean keeps;
+
+  /** Where the command keeps the value that it deletes or replaces; null for nowhere. */
+  private final Layer keptIn;
 
   StoreTransaction(Transaction txn) {
-    this(txn, false);
+    this(txn, null);
   }
 
-  private StoreTransaction(Transaction txn, boolean keeps) {
+  private StoreTransaction(Transaction txn, Layer keptIn) {
     this.txn = txn;
     this.view = new StoreView(txn::get);
-    this.keeps = keeps;
+    this.keptIn = keptIn;
   }
 
   /** This transaction for a command that keeps the value that it deletes or replaces. */
-  StoreTransaction keeping() {
-    return new StoreTransaction(txn, true);
+  StoreTransaction keepingIn(Layer layer) {
+    return new StoreTransaction(txn, layer);
   }
 
   /** Whether the command keeps the value that it deletes or replaces. */
   boolean keeps() {
-    return keeps;
+    return keptIn != null;
+  }
+
+  /** Whether it holds that value; see {@link HoldingCommand}. */
+  boolean holds() {
+    return keptIn == Layer.HELD;
   }
 
   StoreView view() {
@@ -165,13 +173,34 @@ final class StoreTransaction {
 
   /**
    * Keeps a record that was removed from a generation or replaced in it, instead of the one that is
-   * kept for its key now.
+   * kept for its key now. A held one stays; holding it again restarts its time.
    *
    * @param version that of the change, which shows when it happened
    */
   void keep(int slot, int generation, KeyHash hash, StoredRecord record, long version) {
-    put(Layer.KEPT, slot, generation, hash, record.withVersion(version));
+    Optional<StoredRecord> held = view.held(slot, generation, hash);
+    if (held.isPresent()) {
+      if (holds()) {
+        writeKeepingValue(
+            slot, Layer.HELD.in(generation), hash, held.get(), held.get().withVersion(version));
+      }
+      return;
+    }
+    if (holds()) {
+      remove(Layer.KEPT, slot, generation, hash);
+    }
+    put(holds() ? Layer.HELD : Layer.KEPT, slot, generation, hash, record.withVersion(version));
     record.blob().ifPresent(this::forgetDeadBlob);
+  }
+
+  /** Removes the kept or held record of a key. Returns it, if there is one. */
+  @CanIgnoreReturnValue
+  Optional<StoredRecord> removeKept(int slot, int generation, KeyHash hash) {
+    return remove(
+        view.held(slot, generation, hash).isPresent() ? Layer.HELD : Layer.KEPT,
+        slot,
+        generation,
+        hash);
   }
 
   /** Writes a record to a layer of a generation. */
@@ -236,7 +265,7 @@ final class StoreTransaction {
   private static Optional<byte[]> nameRow(Key key, int generation) {
     return switch (Layer.of(generation)) {
       case VALUES -> Optional.of(RowKeys.name(key.utf8()));
-      case KEPT -> Optional.of(RowKeys.keptName(key.utf8()));
+      case KEPT, HELD -> Optional.of(RowKeys.keptName(key.utf8()));
       case ANSWERS -> Optional.empty();
     };
   }

@@ -34,13 +34,14 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
         transaction
             .view()
             .record(Layer.KEPT, slot, generation, hash)
+            .or(() -> transaction.view().held(slot, generation, hash))
             .filter(record -> !time.isOver(record));
     if (kept.isEmpty()) {
       return Optional.empty();
     }
     long version = transaction.nextVersion(nowMillis);
     StoredRecord restored = kept.get().withVersion(version);
-    transaction.remove(Layer.KEPT, slot, generation, hash);
+    transaction.removeKept(slot, generation, hash);
     transaction.write(slot, generation, hash, before, restored);
     restored.blob().ifPresent(transaction::forgetDeadBlob);
     present.ifPresent(record -> transaction.keep(slot, generation, hash, record, version));

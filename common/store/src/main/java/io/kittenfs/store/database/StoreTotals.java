@@ -14,16 +14,19 @@ import java.util.NavigableMap;
  *
  * @param values the records that are visible, or on their way to or from another store
  * @param kept the deleted and replaced values that are kept for undo
+ * @param held further such values, which do not give way
  * @param dropped the records that are being swept away
  * @param all these, and the results of writes
  */
-public record StoreTotals(Counters values, Counters kept, Counters dropped, Counters all) {
+public record StoreTotals(
+    Counters values, Counters kept, Counters held, Counters dropped, Counters all) {
   /** A record takes at least this much in a table, beside its value. */
   public static final int MIN_RECORD_OVERHEAD = 128;
 
   public static StoreTotals of(NavigableMap<byte[], byte[]> residentRows) {
     Counters values = Counters.ZERO;
     Counters kept = Counters.ZERO;
+    Counters held = Counters.ZERO;
     Counters dropped = Counters.ZERO;
     Counters all = Counters.ZERO;
     byte[] family = RowKeys.generations();
@@ -40,9 +43,11 @@ public record StoreTotals(Counters values, Counters kept, Counters dropped, Coun
         values = values.plus(state.counters());
       } else if (layer == Layer.KEPT) {
         kept = kept.plus(state.counters());
+      } else if (layer == Layer.HELD) {
+        held = held.plus(state.counters());
       }
     }
-    return new StoreTotals(values, kept, dropped, all);
+    return new StoreTotals(values, kept, held, dropped, all);
   }
 
   /** The least size that the records can have in the database. */
@@ -56,8 +61,9 @@ public record StoreTotals(Counters values, Counters kept, Counters dropped, Coun
    * @param deadBytes at most this much of the database is about to be freed
    */
   public SpaceUse spaceUse(long databaseBytes, long deadBytes) {
-    long rest = Math.max(0, databaseBytes + all.blobBytes() - values.bytes() - kept.bytes());
+    long forUndo = kept.bytes() + held.bytes();
+    long rest = Math.max(0, databaseBytes + all.blobBytes() - values.bytes() - forUndo);
     long reclaiming = Math.min(rest, deadBytes + dropped.bytes());
-    return new SpaceUse(values.bytes(), kept.bytes(), 0, reclaiming, rest - reclaiming);
+    return new SpaceUse(values.bytes(), forUndo, 0, reclaiming, rest - reclaiming);
   }
 }

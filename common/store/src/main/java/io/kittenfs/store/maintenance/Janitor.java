@@ -220,6 +220,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     long now = clock.source().millis();
     if (Math.abs(now - forgotAt) >= FORGET_MILLIS) {
       sweep.forget(Layer.KEPT, now - keep.toMillis());
+      sweep.forget(Layer.HELD, now - keep.toMillis());
       sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
       forgotAt = now;
     }

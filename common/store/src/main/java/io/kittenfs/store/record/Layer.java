@@ -10,7 +10,13 @@ public enum Layer {
   /** Deleted and replaced values that are kept for a while, at most one for each key. */
   KEPT(1 << 31, 3),
   /** The results of writes that their clients may repeat. */
-  ANSWERS(1 << 30, 4);
+  ANSWERS(1 << 30, 4),
+
+  /**
+   * As {@link #KEPT}, but neither a later change nor a full disk displaces them. A key is in at
+   * most one of the two.
+   */
+  HELD(1 << 29, 5);
 
   private final int bit;
   private final byte code;

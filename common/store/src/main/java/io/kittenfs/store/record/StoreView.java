@@ -118,7 +118,21 @@ public final class StoreView {
 
   /** The number of records in all other layers of the slot. */
   public long keysAside(int slot) {
-    return counters(slot, Layer.KEPT).keys() + counters(slot, Layer.ANSWERS).keys();
+    return countersAside(slot).keys();
+  }
+
+  /** The counters of those layers together. */
+  public Counters countersAside(int slot) {
+    return counters(slot, Layer.KEPT)
+        .plus(counters(slot, Layer.HELD))
+        .plus(counters(slot, Layer.ANSWERS));
+  }
+
+  /** The held record of a key. Reads no row from the disk in a slot that holds none. */
+  public Optional<StoredRecord> held(int slot, int generation, KeyHash hash) {
+    return generation(slot, Layer.HELD.in(generation)).counters().keys() == 0
+        ? Optional.empty()
+        : record(Layer.HELD, slot, generation, hash);
   }
 
   /** The record of a key in a generation, even if it has expired. */

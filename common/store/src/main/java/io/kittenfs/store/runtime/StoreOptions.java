@@ -3,7 +3,7 @@ package io.kittenfs.store.runtime;
 import io.kittenfs.model.SlotTable;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param pause the time after which the store looks for background work again
  * @param keepDeleted how long deleted and replaced values are kept, asked for each; zero if they
  *     are not; empty while it is unknown: then new ones are not kept, and the others stay
- * @param areAllUpgraded whether all copies of the store know the newest commands
+ * @param commonFormat the newest format of directories that all workers are known to read
  */
 public record StoreOptions(
     int slots,
@@ -27,7 +27,7 @@ public record StoreOptions(
     long verifyRate,
     Duration pause,
     Supplier<Optional<Duration>> keepDeleted,
-    BooleanSupplier areAllUpgraded) {
+    IntSupplier commonFormat) {
   /** See the measurements in docs/design/storage.md. */
   public static final int DEFAULT_INLINE_MAX = 64 << 10;
 
@@ -40,29 +40,28 @@ public record StoreOptions(
         0,
         Duration.ofSeconds(1),
         () -> Optional.of(Duration.ZERO),
-        () -> true);
+        () -> Integer.MAX_VALUE);
   }
 
   /** These options with verification of the disk. */
   public StoreOptions verifying(long bytesPerSecond) {
     return new StoreOptions(
-        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, areAllUpgraded);
+        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, commonFormat);
   }
 
   /** These options with another pause. */
   public StoreOptions withPause(Duration other) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, other, keepDeleted, areAllUpgraded);
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, other, keepDeleted, commonFormat);
   }
 
   /** These options with deleted and replaced values that are kept. */
   public StoreOptions keepingDeleted(Supplier<Optional<Duration>> time) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time, areAllUpgraded);
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time, commonFormat);
   }
 
   /** These options for a store whose other copies may run an earlier release. */
-  public StoreOptions upgradedWhen(BooleanSupplier condition) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, keepDeleted, condition);
+  public StoreOptions withCommonFormat(IntSupplier format) {
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, keepDeleted, format);
   }
 
   /** The options of a worker's store of node-local keys. */

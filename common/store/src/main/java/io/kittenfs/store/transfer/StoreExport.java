@@ -64,7 +64,7 @@ public final class StoreExport implements Closeable {
     this.view = new StoreView(cursor::get);
     this.state = view.slot(slot);
     this.counters = view.counters(slot);
-    this.others = view.counters(slot, Layer.KEPT).plus(view.counters(slot, Layer.ANSWERS));
+    this.others = view.countersAside(slot);
   }
 
   /** The command index of this view, which has every change up to it. Ask for changes after it. */

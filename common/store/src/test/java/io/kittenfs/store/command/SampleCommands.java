@@ -155,6 +155,8 @@ final class SampleCommands {
             new UndoCommand(513, hash, new Precondition.Absent(), now)));
     all.put("DatedPutCommand", new DatedPutCommand(epoch, move, put));
     all.put("SaveRegistryCommand", new SaveRegistryCommand(epoch, move, PURR));
+    all.put("HoldingCommand", new HoldingCommand<>(put));
+    all.put("TagCommand", new TagCommand(513, hash, PURR, now));
     return all;
   }
 

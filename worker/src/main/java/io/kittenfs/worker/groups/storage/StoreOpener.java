@@ -12,12 +12,13 @@ import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.WorkerFormat;
 import io.kittenfs.worker.registration.WorkerClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -29,7 +30,7 @@ import java.util.random.RandomGenerator;
  * @param verifyRate as {@link StoreOptions#verifyRate}
  * @param keepDeleted how long stores of cluster keys keep deleted and replaced values; empty while
  *     it is unknown
- * @param areAllUpgraded whether all workers know the commands of this release
+ * @param commonFormat the newest format of directories that all workers are known to read
  * @param commits counts the commits of the stores' logs
  */
 public record StoreOpener(
@@ -40,7 +41,7 @@ public record StoreOpener(
     WorkerClock clock,
     SpaceGuard space,
     Supplier<Optional<Duration>> keepDeleted,
-    BooleanSupplier areAllUpgraded,
+    IntSupplier commonFormat,
     LogMetrics commits,
     Scheduler scheduler,
     RandomGenerator random) {
@@ -56,7 +57,12 @@ public record StoreOpener(
 
   /** Opens the store of this worker's solo group. */
   public Store solo(int group) throws IOException {
-    return open(place(group), ofCluster(), "cluster");
+    // Its commands stay here; only its records move to other workers.
+    return open(
+        place(group),
+        ofCluster()
+            .withCommonFormat(() -> Math.max(WorkerFormat.GIVEN_TIMES, commonFormat.getAsInt())),
+        "cluster");
   }
 
   /**
@@ -65,7 +71,7 @@ public record StoreOpener(
    */
   Store copy(int group, LogFactory logs, BlobPeers peers) throws IOException {
     return open(
-        place(group), ofCluster().upgradedWhen(areAllUpgraded), logs, clock::objection, peers);
+        place(group), ofCluster().withCommonFormat(commonFormat), logs, clock::objection, peers);
   }
 
   private StoreOptions ofCluster() {

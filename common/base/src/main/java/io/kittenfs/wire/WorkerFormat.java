@@ -1,0 +1,27 @@
+package io.kittenfs.wire;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+
+/** The formats of workers' directories, by what needs all workers to read them. */
+public final class WorkerFormat {
+  /** Times that clients give, and repeated deletions. */
+  public static final int GIVEN_TIMES = 2;
+
+  /** A registry that a group keeps. */
+  public static final int SHARED_REGISTRY = 3;
+
+  /** Tags, ETags of parts, held values, chosen keys and rules for prefixes. */
+  public static final int TAGS_AND_RULES = 3;
+
+  private WorkerFormat() {}
+
+  /** The refusal of something that needs a later format. */
+  public static KittenException tooOld(String what) {
+    return new KittenException(
+        ErrorCode.CONFLICT,
+        what
+            + " only when all workers run this version. Nothing was stored; upgrade and start the other"
+            + " workers, or remove them.");
+  }
+}

@@ -1,0 +1,58 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * As {@link KeepingCommand}, but in {@link Layer#HELD}, and refused with CONFLICT if any value
+ * would be lost.
+ */
+public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
+  @Override
+  public R apply(StoreTransaction transaction) {
+    return change.apply(transaction.keepingIn(Layer.HELD));
+  }
+
+  @Override
+  public Stream<BlobValue> blobs() {
+    return change.blobs();
+  }
+
+  /** The command itself, whether it keeps, holds or drops a value. */
+  static StoreCommand<?> unwrap(StoreCommand<?> command) {
+    if (command instanceof HoldingCommand<?> holding) {
+      return holding.change;
+    }
+    return command instanceof KeepingCommand<?> keeping ? keeping.change() : command;
+  }
+
+  /** A key holds one value, and nobody knows which of two different ones will be needed. */
+  static void requireRoom(Optional<StoredRecord> held, Metadata present) {
+    if (held.isPresent() && !isSame(held.get().metadata(), present)) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "This key was deleted or replaced at "
+              + held.get().metadata().written()
+              + ", and that value is still held. The right safe_write can change it again when"
+              + " --keep-deleted has passed; use a new key. Nothing was changed.");
+    }
+  }
+
+  private static boolean isSame(Metadata one, Metadata other) {
+    return one.digest().equals(other.digest())
+        && one.fields().equals(other.fields())
+        && one.expires().equals(other.expires());
+  }
+
+  static Refusal wouldExpire() {
+    return new Refusal(
+        ErrorCode.CONFLICT,
+        "The right safe_write sets no time to live on a key that exists. Nothing was changed.");
+  }
+}

@@ -1,0 +1,182 @@
+package io.kittenfs.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.fixture.FilesBelow;
+import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.wire.WorkerFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nothing displaces a held value before its time. */
+class HeldValuesTest {
+  private static final Instant START = Instant.ofEpochMilli(1_700_000_000_000L);
+  private static final Duration KEPT = Duration.ofHours(24);
+  private static final long MIN_FREE = 1_000_000;
+  private static final int LARGE = 200_000;
+  private static final Key KEY = Key.of("key");
+  private static final Precondition ALWAYS = new Precondition.None();
+
+  @TempDir Path directory;
+  private final AtomicReference<Instant> now = new AtomicReference<>(START);
+  private final AtomicLong free = new AtomicLong(Long.MAX_VALUE);
+  private final AtomicInteger format = new AtomicInteger(WorkerFormat.TAGS_AND_RULES);
+  private Store store;
+
+  @BeforeEach
+  void open() {
+    store =
+        TestStores.open(
+            directory,
+            EngineChoice.AUTO,
+            new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
+                .keepingDeleted(() -> Optional.of(KEPT))
+                .withCommonFormat(format::get),
+            now::get,
+            new SpaceGuard(free::get, MIN_FREE));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    store.close();
+  }
+
+  private void put(Key key, int size, Optional<Duration> ttl, boolean holds) {
+    try (ValueWriter writer = store.newValue()) {
+      writer.write(new byte[size], 0, size);
+      store.put(
+          key,
+          new PutRequest(
+              writer.finish(),
+              RepresentationFields.ofType("text/x"),
+              ALWAYS,
+              ttl,
+              Optional.empty(),
+              GivenTimes.NONE,
+              holds));
+    }
+  }
+
+  private void put(int size) {
+    put(KEY, size, Optional.empty(), true);
+  }
+
+  private void delete() {
+    assertThat(store.deleteAndHold(KEY, ALWAYS, Optional.empty())).isPresent();
+  }
+
+  private int sizeAfterUndo() {
+    assertThat(store.undo(KEY, ALWAYS)).isPresent();
+    return TestStores.get(store, KEY.text()).orElseThrow().length;
+  }
+
+  private int blobs() {
+    return FilesBelow.list(directory.resolve("blobs")).size();
+  }
+
+  private static void assertRefused(ErrorCode code, Runnable change) {
+    assertThatThrownBy(change::run)
+        .isInstanceOfSatisfying(KittenException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+
+  @Test
+  void aSecondChangeIsRefusedBecauseEitherValueMayBeNeeded() throws IOException {
+    put(LARGE);
+    put(2);
+    store.close();
+    open();
+    assertRefused(ErrorCode.CONFLICT, () -> put(3));
+    assertRefused(ErrorCode.CONFLICT, this::delete);
+    assertThat(sizeAfterUndo()).isEqualTo(LARGE);
+    assertThat(sizeAfterUndo()).isEqualTo(2);
+  }
+
+  @Test
+  void theSameValueCanGoAgainAndItsTimeRestarts() {
+    put(LARGE);
+    delete();
+    put(LARGE);
+    now.set(START.plusSeconds(60));
+    delete();
+    await().until(() -> blobs() == 1);
+    assertThat(store.list(ListScope.of("").ofDeleted(), Optional.empty(), 9, 999).entries())
+        .extracting(Metadata::written)
+        .containsExactly(now.get());
+    assertThat(sizeAfterUndo()).isEqualTo(LARGE);
+  }
+
+  @Test
+  void onlyANewKeyGetsATimeToLive() {
+    put(KEY, 1, Optional.of(KEPT), true);
+    assertRefused(ErrorCode.CONFLICT, () -> put(KEY, 1, Optional.of(KEPT), true));
+  }
+
+  @Test
+  void otherWritersDoNotDisplaceItEvenOnAFullDisk() {
+    put(1);
+    put(2);
+    put(KEY, 3, Optional.empty(), false);
+    free.set(MIN_FREE - 1);
+    assertThat(store.delete(KEY, ALWAYS, false)).isPresent();
+    assertThat(sizeAfterUndo()).isEqualTo(1);
+  }
+
+  @Test
+  void itStaysWhileKeptValuesGiveWay() {
+    put(LARGE);
+    delete();
+    put(Key.of("other"), LARGE, Optional.empty(), false);
+    put(Key.of("other"), 1, Optional.empty(), false);
+    free.set(MIN_FREE - 1);
+    await().until(() -> blobs() < 2);
+    assertRefused(
+        ErrorCode.DISK_FULL, () -> store.deleteAndHold(Key.of("other"), ALWAYS, Optional.empty()));
+    assertThat(sizeAfterUndo()).isEqualTo(LARGE);
+  }
+
+  @Test
+  void itGoesAfterItsTimeOrOnRequest() {
+    put(LARGE);
+    put(2);
+    now.set(START.plus(KEPT).plusSeconds(1));
+    await().until(() -> blobs() == 0);
+    put(3);
+    assertThat(store.forgetHeld(KEY)).isTrue();
+    assertThat(store.forgetHeld(KEY)).isFalse();
+    delete();
+    assertThat(store.delete(KEY, ALWAYS, true)).isPresent();
+    assertThat(store.undo(KEY, ALWAYS)).isEmpty();
+  }
+
+  @Test
+  void nothingIsWrittenThatAnEarlierReleaseCannotRead() {
+    put(1);
+    format.set(WorkerFormat.GIVEN_TIMES);
+    assertRefused(ErrorCode.CONFLICT, () -> put(2));
+    assertRefused(ErrorCode.CONFLICT, this::delete);
+    assertRefused(ErrorCode.CONFLICT, () -> store.tag(KEY, "a=b"));
+  }
+}
