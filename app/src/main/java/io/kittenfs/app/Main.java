@@ -7,6 +7,7 @@ import io.kittenfs.app.backup.Backup;
 import io.kittenfs.app.backup.Restore;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.Ls;
+import io.kittenfs.app.client.Public;
 import io.kittenfs.app.client.Rm;
 import io.kittenfs.app.client.Share;
 import io.kittenfs.app.client.Status;
@@ -85,6 +86,7 @@ public final class Main {
         .addSubcommand(new Rm(environment))
         .addSubcommand(new Undo(environment))
         .addSubcommand(new Share(environment))
+        .addSubcommand(new Public(environment))
         .addSubcommand(new Backup(environment))
         .addSubcommand(new Restore(environment))
         .addSubcommand(new Certificate(environment))

@@ -12,6 +12,7 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.NodeIdentity;
@@ -20,6 +21,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +77,16 @@ class FailuresOfOwnersTest {
         () -> NodeIdentity.ofMaster(Optional.empty()),
         routes -> {
           new KvRoutes(client, local, limits, clock, client.scheduler()).addTo(routes);
-          S3Routes.addTo(routes, new RoutedKeys(client), limits, clock);
+          S3Routes.addTo(
+              routes,
+              new RoutedKeys(client),
+              change -> {
+                throw new AssertionError("No request here changes rules");
+              },
+              limits,
+              S3Settings.DEFAULT,
+              clock,
+              new SecureRandom());
           routes.command(
               "/adopt",
               new Adoption(use -> use.use(nodeLocal), new RoutedKeys(client), clock)::adopt);

@@ -2,6 +2,7 @@ package io.kittenfs.kv;
 
 import com.google.common.escape.Escaper;
 import com.google.common.html.HtmlEscapers;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
@@ -94,6 +95,11 @@ final class KeyPages {
     AtomicReference<Key> found = new AtomicReference<>();
     forwarding.run(() -> found.set(firstThatIsThere(prefix, prefix + INDEX)));
     if (found.get() == null) {
+      if (!exchange.mayList()) {
+        throw new KittenException(
+            ErrorCode.UNAUTHENTICATED,
+            "The files of this folder are public, but their list needs a token.");
+      }
       lists.run(() -> write(exchange, prefix));
     }
     return Optional.ofNullable(found.get());

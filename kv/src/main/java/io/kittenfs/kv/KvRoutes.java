@@ -96,8 +96,8 @@ public final class KvRoutes {
             KvProtocol.EXPIRES_AT,
             KeyLocks.ID)
         .deleteKey("/kv", this::delete, KvProtocol.FOREVER);
+    routes.openTo(Access.PER_LIST).getList("/kv", this::list);
     perKey
-        .getList("/kv", this::list)
         .patchKey("/kv", this::touch, "ttl")
         .lockKey("/kv", locks::lock, locks::unlock)
         .deleteList(

@@ -19,9 +19,12 @@ public final class DescribedRoutes {
       Pattern.compile(
           "  (?<path>/\\S*):|    (?<method>get|put|post|patch|delete):|      x-node: (?<node>\\w+)");
 
-  /** Routes between nodes, files of the console, and methods that OpenAPI 3.1 does not support. */
+  /**
+   * Routes between nodes, files of the console, health paths of MinIO, and methods that OpenAPI 3.1
+   * does not support.
+   */
   private static final Pattern OTHERS =
-      Pattern.compile("\\S+ /(local/|heartbeat|entries|export|ui).*|(LOCK|UNLOCK) .*");
+      Pattern.compile("\\S+ /(local/|minio/|heartbeat|entries|export|ui).*|(LOCK|UNLOCK) .*");
 
   private DescribedRoutes() {}
 

@@ -69,7 +69,7 @@ final class AdminRoutes {
     routes.changingGet("/close", this::close);
     routes
         .openTo(Access.EVERYBODY)
-        .get("/health", exchange -> Json.write(exchange, 200, new Health("master", "ok")));
+        .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
     routes
         .openTo(Access.READERS)
         .get("/", this::status)
@@ -78,7 +78,7 @@ final class AdminRoutes {
     forwarded
         .delete("/clear", this::clear)
         .get(FIGURES, exchange -> node.answer(exchange, this::figures));
-    forwarded.openTo(Access.EVERYBODY).get("/ready", this::ready);
+    forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded
         .openTo(Access.READERS)
         .get("/problems", exchange -> node.answer(exchange, MasterStore::problems))

@@ -9,8 +9,11 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.tasks.Openable;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.WorkerFormat;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
@@ -103,6 +106,31 @@ final class MasterNode implements Closeable {
   List<AccessToken> tokens() {
     requireRegistry();
     return view().tokens();
+  }
+
+  /**
+   * The rules for prefixes. Refuses like {@link #tokens} if they open something that may be private
+   * by now.
+   */
+  PrefixRules rules() {
+    PrefixRules rules = view().prefixRules();
+    if (!rules.open().equals(PublicPrefixes.NONE)) {
+      requireRegistry();
+    }
+    return rules;
+  }
+
+  /** Refuses something while a worker is known to run a release without this format. */
+  void requireFormat(int format, String what) {
+    if (use(MasterStore::facts).members().values().stream()
+        .anyMatch(worker -> worker.format() > 0 && worker.format() < format)) {
+      throw WorkerFormat.tooOld(what);
+    }
+  }
+
+  /** Whether this master acts. */
+  boolean isActing() {
+    return store.isOpen() && lastElection.isActing();
   }
 
   /** Refuses with UNAVAILABLE while this master is joining its cluster, or cannot follow it. */

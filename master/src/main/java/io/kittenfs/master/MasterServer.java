@@ -20,6 +20,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.kv.LocalKeys;
+import io.kittenfs.kv.PublicRoutes;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
@@ -228,14 +229,32 @@ public final class MasterServer implements Closeable {
     LiveFeeds ofEvents = new LiveFeeds(ThreadBudget.FEEDS / 2, node::answersItself, scheduler);
     LiveFeeds ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2, node::answersItself, scheduler);
     String fsync = WireName.of(settings.fsync());
-    boolean hasSecret = settings.http().secret().isPresent();
     node.open();
+    // It uses the last known map while the store is closed.
+    ClusterClient keys =
+        new ClusterClient(
+            client,
+            new MapCache(node::view),
+            List::of,
+            local,
+            new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),
+            new Jitter(machine.random()));
+    ViewPropagation propagation = new ViewPropagation(client, scheduler);
+    ExpirySweep expiry =
+        parts.register(new ExpirySweep(node, new RoutedKeys(keys), clock, scheduler));
+    RuleRoutes rules = new RuleRoutes(node, client.http(), propagation, clock, expiry::wake);
+    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory());
     Port.Service http =
         parts.register(
             port.serve(
                 tls,
                 node::self,
-                new AccessControl(settings.http().secret(), node::tokens, clock),
+                new AccessControl(
+                    settings.http().secret(),
+                    settings.http().s3().root(),
+                    node::tokens,
+                    node::rules,
+                    clock),
                 routes -> {
                   traffic.set(routes.traffic());
                   Routes forwarded = routes.wrappedBy(proxy::toActing);
@@ -251,14 +270,20 @@ public final class MasterServer implements Closeable {
                   new GroupRoutes(node, client).addTo(forwarded);
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
                   new TokenRoutes(
-                          node,
-                          new NewTokens(machine.random()),
-                          clock,
-                          new ViewPropagation(client, scheduler),
-                          hasSecret)
+                          node, new NewTokens(machine.random()), clock, propagation, settings)
                       .addTo(forwarded);
                   new EventRoutes(history, ofEvents).addTo(forwarded);
-                  addKeys(routes, node, client, local, clock, machine);
+                  rules.addTo(forwarded);
+                  new KvRoutes(keys, local, limits, clock, scheduler).addTo(routes);
+                  PublicRoutes.addTo(routes, rules, limits.forwarding());
+                  S3Routes.addTo(
+                      routes,
+                      new RoutedKeys(keys),
+                      rules,
+                      limits,
+                      settings.http().s3(),
+                      clock,
+                      machine.random());
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(forwarded);
                 }));
     if (!settings.newCluster()) {
@@ -278,28 +303,6 @@ public final class MasterServer implements Closeable {
             engine.name(),
             fsync);
     return server;
-  }
-
-  /** Adds the routes of cluster keys. They use the last known map while the store is closed. */
-  private static void addKeys(
-      Routes routes,
-      MasterNode node,
-      NodeClient nodes,
-      LocalWorkers<LocalKeys> local,
-      InstantSource clock,
-      Machine machine) {
-
-    ClusterClient client =
-        new ClusterClient(
-            nodes,
-            new MapCache(node::view),
-            List::of,
-            local,
-            new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),
-            new Jitter(machine.random()));
-    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory());
-    new KvRoutes(client, local, limits, clock, machine.scheduler()).addTo(routes);
-    S3Routes.addTo(routes, new RoutedKeys(client), limits, clock);
   }
 
   /** The URL at which it listens. */

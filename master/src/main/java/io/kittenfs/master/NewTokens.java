@@ -7,6 +7,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.DurationText;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,12 +25,14 @@ final class NewTokens {
   /** Small, because every worker stores the description of each token. */
   private static final int BODY_LIMIT = 4 << 10;
 
-  private static final Set<String> FIELDS = Set.of("name", "rights", "prefixes", "ttl");
+  private static final Set<String> FIELDS =
+      Set.of("name", "rights", "prefixes", "ttl", "access_key", "secret_key");
   private static final Duration MAX_TTL = Duration.ofDays(3650);
   private static final String EXPLANATION =
       "Send a JSON object of at most 4 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
-          + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write"
-          + " and admin. Without prefixes the token is for all keys; without ttl it never expires.";
+          + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write,"
+          + " safe_write and admin. Without prefixes the token is for all keys; without ttl it never"
+          + " expires. With access_key and secret_key you choose its keys for S3.";
 
   private final RandomGenerator random;
 
@@ -49,7 +52,17 @@ final class NewTokens {
   record Made(String token, AccessToken known) {}
 
   /** The body of a request. */
-  private record Wanted(String name, List<Right> rights, List<String> prefixes, String ttl) {}
+  private record Wanted(
+      String name,
+      List<Right> rights,
+      List<String> prefixes,
+      String ttl,
+      String accessKey,
+      String secretKey) {
+    ChosenKeys keys() {
+      return accessKey == null && secretKey == null ? null : new ChosenKeys(accessKey, secretKey);
+    }
+  }
 
   /**
    * Creates the token that the body of a request describes.
@@ -66,12 +79,13 @@ final class NewTokens {
     return new Made(
         token,
         AccessToken.of(
-            AccessToken.hashOf(token),
-            wanted.name(),
-            wanted.rights(),
-            Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
-            now,
-            Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl)))));
+                AccessToken.hashOf(token),
+                wanted.name(),
+                wanted.rights(),
+                Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
+                now,
+                Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl))))
+            .with(wanted.keys()));
   }
 
   private static void check(Wanted wanted) {
@@ -81,6 +95,11 @@ final class NewTokens {
     }
     if (wanted.rights() == null || wanted.rights().isEmpty() || wanted.rights().contains(null)) {
       throw invalid("A token needs at least one right. " + EXPLANATION);
+    }
+    if (wanted.rights().contains(Right.SAFE_WRITE)
+        && (wanted.rights().contains(Right.WRITE) || wanted.rights().contains(Right.ADMIN))) {
+      throw invalid(
+          "With write or admin, a token can destroy. Give safe_write alone, or with read.");
     }
     if (wanted.prefixes() == null) {
       return;

@@ -6,13 +6,11 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.CreateToken;
 import io.kittenfs.master.registry.DeleteToken;
-import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,23 +22,22 @@ final class TokenRoutes {
   private final NewTokens newTokens;
   private final InstantSource clock;
   private final ViewPropagation workers;
-  private final boolean hasSecret;
+  private final MasterServer.Settings settings;
 
   /**
    * @param workers passes changes on
-   * @param hasSecret whether the cluster has a secret; without one, tokens are not checked
    */
   TokenRoutes(
       MasterNode node,
       NewTokens newTokens,
       InstantSource clock,
       ViewPropagation workers,
-      boolean hasSecret) {
+      MasterServer.Settings settings) {
     this.node = node;
     this.newTokens = newTokens;
     this.clock = clock;
     this.workers = workers;
-    this.hasSecret = hasSecret;
+    this.settings = settings;
   }
 
   void addTo(Routes routes) {
@@ -55,7 +52,7 @@ final class TokenRoutes {
    * @param prefixes omitted when the token is for all keys
    * @param expiresAt omitted when it never expires
    * @param token the secret text; only in the answer that creates the token, as the next two
-   * @param accessKey with {@code secretKey} for S3 clients
+   * @param accessKey with {@code secretKey} for S3 clients; a chosen one is also listed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record TokenDocument(
@@ -77,8 +74,8 @@ final class TokenRoutes {
           known.createdAt(),
           known.expiresAt(),
           token,
-          token == null ? null : known.id(),
-          token == null ? null : known.sha256());
+          token == null && known.keys() == null ? null : known.accessKey(),
+          token == null ? null : known.secretKey());
     }
   }
 
@@ -94,31 +91,40 @@ final class TokenRoutes {
   }
 
   private void create(Exchange exchange) throws IOException {
-    if (!hasSecret) {
+    if (settings.http().secret().isEmpty()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "This cluster has no secret, so tokens are not checked. Start all nodes with"
               + " --cluster-secret-file first.");
     }
     NewTokens.Made made = newTokens.read(exchange, clock.instant());
-    change(new CreateToken(made.known()));
+    requireUsable(made.known());
+    workers.change(node, new CreateToken(made.known()));
     Json.write(exchange, 201, TokenDocument.of(made.known(), made.token()));
   }
 
-  private void delete(Exchange exchange) {
-    change(new DeleteToken(exchange.pathParameter("id"), clock.instant()));
-    exchange.status(204);
+  private void requireUsable(AccessToken token) {
+    if (settings
+        .http()
+        .s3()
+        .root()
+        .filter(root -> root.accessKey().equals(token.accessKey()))
+        .isPresent()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, "The root user has this access key. Choose another one.");
+    }
+    if (!token.mayDestroy() && settings.keepDeleted().isZero()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "With --keep-deleted 0 nothing can be brought back, so safe_write would protect nothing.");
+    }
+    if (token.keys() != null || !token.mayDestroy()) {
+      node.requireFormat(WorkerFormat.TAGS_AND_RULES, "Such a token works");
+    }
   }
 
-  /** Waits for the workers, because S3 clients do not repeat a request that was denied. */
-  private void change(RegistryCommand<Void> command) {
-    MasterPeers standbys = node.use(MasterStore::election).peers();
-    ClusterFacts now =
-        node.use(
-            store -> {
-              store.registry().change(command);
-              return store.facts();
-            });
-    workers.await(now, standbys);
+  private void delete(Exchange exchange) {
+    workers.change(node, new DeleteToken(exchange.pathParameter("id"), clock.instant()));
+    exchange.status(204);
   }
 }

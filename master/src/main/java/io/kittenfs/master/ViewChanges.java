@@ -21,7 +21,7 @@ import java.util.function.IntPredicate;
 final class ViewChanges {
   /**
    * The version that last changed each member, by index. The next fields are the same for groups
-   * (by id), slots and tokens.
+   * (by id), slots, and tokens with rules.
    */
   private final Map<Integer, Long> members = new HashMap<>();
 
@@ -89,7 +89,7 @@ final class ViewChanges {
         slots[slot] = version;
       }
     }
-    if (!now.tokens().equals(last.tokens())) {
+    if (!now.tokens().equals(last.tokens()) || !now.prefixRules().equals(last.prefixRules())) {
       tokens = version;
     }
     ClusterView changes =
@@ -127,6 +127,7 @@ final class ViewChanges {
         view.groups().stream().filter(group -> groups.test(group.id())).toList(),
         view.replicas(),
         withTokens ? view.tokens() : List.of(),
-        view.masters());
+        view.masters(),
+        withTokens ? view.rules() : null);
   }
 }

@@ -3,6 +3,7 @@ package io.kittenfs.master;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.Member;
@@ -32,10 +33,25 @@ final class ViewPropagation {
   }
 
   /**
+   * Changes the registry and waits for the nodes, because S3 clients do not repeat a denied
+   * request.
+   */
+  void change(MasterNode node, RegistryCommand<Void> command) {
+    MasterPeers standbys = node.use(MasterStore::election).peers();
+    await(
+        node.use(
+            store -> {
+              store.registry().change(command);
+              return store.facts();
+            }),
+        standbys);
+  }
+
+  /**
    * Returns once all nodes that answer have the view in these facts, or after the timeout. Others
    * get it with their next heartbeat.
    */
-  void await(ClusterFacts facts, MasterPeers standbys) {
+  private void await(ClusterFacts facts, MasterPeers standbys) {
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     RegistrySnapshot now = facts.snapshot();
     standbys.askNow();

@@ -3,6 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
@@ -34,7 +35,8 @@ class StopOfAMasterTest {
                 Duration.ofSeconds(1),
                 Duration.ZERO,
                 Optional.empty(),
-                TlsFiles.NONE),
+                TlsFiles.NONE,
+                S3Settings.DEFAULT),
             directory,
             TestEngine.choice(),
             Fsync.OFF,

@@ -120,6 +120,7 @@ class ViewChangesTest {
         List.copyOf(groups.values()),
         null,
         tokens,
+        null,
         null);
   }
 
@@ -130,7 +131,14 @@ class ViewChangesTest {
 
   private static AccessToken token(int choice) {
     return new AccessToken(
-        "a", "b" + choice, null, List.of(AccessToken.Right.READ), List.of(), Instant.EPOCH, null);
+        "a",
+        "b" + choice,
+        null,
+        List.of(AccessToken.Right.READ),
+        List.of(),
+        Instant.EPOCH,
+        null,
+        null);
   }
 
   private static Group group(int number, int choice) {

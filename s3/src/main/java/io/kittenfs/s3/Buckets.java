@@ -3,6 +3,8 @@ package io.kittenfs.s3;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.http.server.HostNames;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
@@ -10,6 +12,7 @@ import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.wire.ListedKey;
@@ -21,9 +24,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Creates, lists and deletes buckets. One is listed while it has objects, and from its creation to
- * its deletion, for which there is a key {@code .s3/buckets/NAME}. Nothing else needs that key:
- * objects can be stored in any bucket at once. Safe for use by many threads.
+ * Creates, lists and deletes buckets. One exists while it has objects, while the settings name it,
+ * and from its creation to its deletion, for which there is a key {@code .s3/buckets/NAME}. Safe
+ * for use by many threads.
  */
 final class Buckets {
   private static final String PLACE = ".s3/buckets/";
@@ -33,21 +36,65 @@ final class Buckets {
   private static final Instant NO_DATE = Instant.EPOCH;
 
   private final ClusterKeys keys;
+  private final S3Settings settings;
+  private final HostNames names;
+  private final BucketRules rules;
 
-  Buckets(ClusterKeys keys) {
+  Buckets(ClusterKeys keys, S3Settings settings, HostNames names, BucketRules rules) {
     this.keys = keys;
+    this.settings = settings;
+    this.names = names;
+    this.rules = rules;
+  }
+
+  /**
+   * Whether a request can use only a bucket that exists. With a bucket in an unknown host name, a
+   * folder would be taken for one.
+   */
+  boolean mustExist(Exchange exchange) {
+    return settings.strictBuckets() || mayBeInHost(exchange);
+  }
+
+  private boolean mayBeInHost(Exchange exchange) {
+    return exchange.header("Host").filter(names::mayHideBucket).isPresent();
+  }
+
+  /** Refuses a request whose bucket must exist, and does not. */
+  void require(Exchange exchange, Target target) {
+    if (mustExist(exchange) && !exists(target.withObject(""))) {
+      throw new S3Error(
+          404,
+          "NoSuchBucket",
+          "There is no bucket "
+              + target.bucket()
+              + ". Create it first."
+              + (mayBeInHost(exchange)
+                  ? " Is the bucket in the host name? " + Target.USE_PATH_STYLE
+                  : ""));
+    }
+  }
+
+  private boolean exists(Target bucket) {
+    return settings.buckets().contains(bucket.bucket())
+        || keys.head(key(bucket)).isPresent()
+        || !isEmpty(bucket);
   }
 
   private static Key key(Target bucket) {
     return Key.of(PLACE + bucket.bucket());
   }
 
-  /** Creates a bucket, or leaves it as it is. */
+  /** Creates a bucket. Unless buckets are strict, it may exist. */
   void create(Exchange exchange, Signer signer, Target bucket) throws IOException {
     bucket.requireNewBucket();
     refuseObject(exchange, signer);
-    // Programs create the bucket before they upload, also those that may use only a part of it.
-    if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
+    boolean mayCreate = signer.token().map(token -> isFor(token, bucket)).orElse(true);
+    if (settings.strictBuckets()
+        && signer.token().map(token -> Permissions.isVisible(token, bucket.text())).orElse(true)
+        && exists(bucket)) {
+      throw new S3Error(409, "BucketAlreadyOwnedByYou", "The bucket exists already.");
+    }
+    if (mayCreate) {
       try {
         keys.forRequest(exchange.requestId())
             .put(
@@ -57,6 +104,9 @@ final class Buckets {
       } catch (PreconditionFailedException e) {
         // It exists, and keeps its date.
       }
+    } else if (settings.strictBuckets() || (mayBeInHost(exchange) && !exists(bucket))) {
+      // Otherwise it can be used, and programs with a token for a part of it create it, too.
+      throw S3Error.denied("Creating a bucket needs the write right for all of it.");
     }
     exchange.header("Location", "/" + bucket.bucket());
     exchange.status(200);
@@ -64,9 +114,8 @@ final class Buckets {
 
   /** With its bucket in the host name, the upload of an object has the path of a bucket. */
   private static void refuseObject(Exchange exchange, Signer signer) throws IOException {
-    boolean hasBody =
-        exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent();
-    byte[] body = hasBody ? CheckedBody.document(exchange, signer) : new byte[0];
+    byte[] body =
+        CheckedBody.isSent(exchange) ? CheckedBody.document(exchange, signer) : new byte[0];
     if (ObjectRoutes.isCopy(exchange)
         || Parameters.of(exchange).text("x-id").equals("PutObject")
         || (body.length > 0 && !XmlBody.hasRoot(body, "CreateBucketConfiguration"))) {
@@ -81,23 +130,21 @@ final class Buckets {
     return token.has(Right.WRITE) && token.isFor(bucket.text());
   }
 
-  /** HEAD of a bucket: any can be used at once, so programs may go on. */
-  void find(Exchange exchange, Signer signer, Target bucket) {
-    if (!isVisible(signer, bucket.text())) {
-      throw S3Error.denied("The token is for other buckets.");
-    }
-    exchange.status(200);
-  }
-
   private boolean isEmpty(Target bucket) {
     return keys.list(ListScope.of(bucket.text()), Optional.empty(), 1).next().isEmpty();
   }
 
   /** Deletes an empty bucket. One that nobody created has gone with its last object. */
-  void delete(Exchange exchange, Target bucket) {
+  void delete(Exchange exchange, Signer signer, Target bucket) {
     if (!isEmpty(bucket)) {
       throw new S3Error(409, "BucketNotEmpty", "The bucket has objects. Delete them first.");
     }
+    if (settings.buckets().contains(bucket.bucket())) {
+      throw new S3Error(
+          409, "InvalidBucketState", "The bucket exists as long as --buckets names it.");
+    }
+    // First, so that a later bucket of this name is never public.
+    rules.removeAll(signer, bucket);
     keys.forRequest(exchange.requestId()).delete(key(bucket), ChangeOptions.NONE, true);
     exchange.status(204);
   }
@@ -117,7 +164,8 @@ final class Buckets {
     int count = 0;
     for (Map.Entry<String, Instant> bucket : dates().tailMap(after, false).entrySet()) {
       String name = bucket.getKey();
-      if (name.startsWith(parameters.text("prefix")) && isVisible(signer, name + "/")) {
+      if (name.startsWith(parameters.text("prefix"))
+          && signer.token().map(token -> Permissions.isVisible(token, name + "/")).orElse(true)) {
         if (count++ == most) {
           break;
         }
@@ -138,24 +186,15 @@ final class Buckets {
     answer.write(exchange, 200);
   }
 
-  private static boolean isVisible(Signer signer, String start) {
-    return signer
-        .token()
-        .map(
-            token ->
-                token.isFor(start)
-                    || token.prefixes().stream().anyMatch(it -> it.startsWith(start)))
-        .orElse(true);
-  }
-
   /** The creation dates of all buckets, by name. */
   private NavigableMap<String, Instant> dates() throws IOException {
     NavigableMap<String, Instant> dates = new TreeMap<>();
+    settings.buckets().forEach(name -> dates.put(name, NO_DATE));
     KeyListing used = keys.list(new ListScope("", "/"), Optional.empty(), MAX_BUCKETS);
     for (Optional<ListedKey> entry = used.next(); entry.isPresent(); entry = used.next()) {
       String text = entry.get().key().text();
       String name = text.substring(0, text.length() - 1);
-      if (entry.get().isPrefix() && Target.isBucket(name)) {
+      if (entry.get().isPrefix() && BucketName.isValid(name)) {
         dates.put(name, NO_DATE);
       }
     }

@@ -67,6 +67,11 @@ final class CheckedBody extends ReplayableBody {
         400, "MalformedXML", "The body must be XML of at most " + MAX_DOCUMENT_BYTES + " bytes.");
   }
 
+  /** Whether a request has a body. */
+  static boolean isSent(Exchange exchange) {
+    return exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent();
+  }
+
   private byte[] read() throws IOException {
     InputStream value = open();
     byte[] bytes = value.readNBytes((int) length);

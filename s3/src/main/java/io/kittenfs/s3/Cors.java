@@ -18,8 +18,7 @@ final class Cors {
     if (control.isOpen()) {
       BrowserGuard.refuseForeignOrigin(exchange);
     } else if (exchange.header(HttpHeaders.ORIGIN).isPresent()) {
-      exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
-      exchange.header(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, "*");
+      BrowserGuard.shareWithAllSites(exchange);
     }
   }
 

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Describes an object or a bucket: attributes, tags and ACL. There are no tags, and each ACL is
- * {@code private}, since only tokens give access. Safe for use by many threads.
+ * Describes an object or a bucket: attributes and ACL. Each ACL is {@code private}. Safe for use by
+ * many threads.
  */
 final class Descriptions {
-  private static final String ACL = "acl";
+
   private static final String ALL_RIGHTS = "FULL_CONTROL";
 
   private final ClusterKeys keys;
@@ -24,32 +24,15 @@ final class Descriptions {
     this.keys = keys;
   }
 
-  /** Whether a request is for this class. */
-  static boolean areAskedFor(String method, Parameters parameters, Target target) {
-    return parameters.has(ACL)
-        ? method.equals("GET") || method.equals("PUT")
-        : method.equals("GET")
-            && target.isObject()
-            && (parameters.has("attributes") || parameters.has("tagging"));
-  }
-
-  void answer(Exchange exchange, Signer signer, Target target) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
-    if (parameters.has(ACL)) {
-      if (target.isObject()) {
-        ValueInfo unused = existing(exchange, target);
-      }
-      if (exchange.method().equals("PUT")) {
-        requirePrivate(exchange, signer);
-        exchange.status(200);
-      } else {
-        acl().write(exchange, 200);
-      }
-    } else if (parameters.has("attributes")) {
-      attributes(exchange, target);
+  void acl(Exchange exchange, Signer signer, Target target) throws IOException {
+    if (target.isObject()) {
+      ValueInfo unused = existing(exchange, target);
+    }
+    if (exchange.method().equals("PUT")) {
+      requirePrivate(exchange, signer);
+      exchange.status(200);
     } else {
-      // Clients ask before they copy.
-      Xml.of("Tagging").begin("TagSet").end("TagSet").write(exchange, 200);
+      acl().write(exchange, 200);
     }
   }
 
@@ -83,11 +66,11 @@ final class Descriptions {
       throw new S3Error(
           400,
           "AccessControlListNotSupported",
-          "The only ACL is private. Give access with a token or a signed URL.");
+          "The only ACL is private. Give access with a token, a signed URL or a bucket policy.");
     }
   }
 
-  private void attributes(Exchange exchange, Target target) throws IOException {
+  void attributes(Exchange exchange, Target target) throws IOException {
     List<String> wanted =
         Splitter.on(',')
             .trimResults()

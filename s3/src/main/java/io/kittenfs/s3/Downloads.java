@@ -21,8 +21,10 @@ import org.eclipse.jetty.io.Content;
 /** Answers GET and HEAD of objects. Safe for use by many threads. */
 final class Downloads {
   private final ClusterKeys keys;
+  private final Buckets buckets;
 
-  Downloads(ClusterKeys keys) {
+  Downloads(ClusterKeys keys, Buckets buckets) {
+    this.buckets = buckets;
     this.keys = keys;
   }
 
@@ -41,8 +43,10 @@ final class Downloads {
         exchange.header(RequestId.HEADER).isPresent()
             ? keys.forRequest(exchange.requestId())
             : keys;
+    ToClient client = new ToClient(exchange);
     return cluster
-        .tryGet(key, options(exchange), new ToClient(exchange))
+        .tryGet(key, options(exchange), client)
+        .thenApply(isAnswered -> isAnswered && !client.needsThread)
         .exceptionallyCompose(
             failure -> {
               if (Throwables.getRootCause(failure) instanceof NotModifiedException known) {
@@ -53,7 +57,14 @@ final class Downloads {
             });
   }
 
-  private record ToClient(AsyncExchange exchange) implements ValueReceiver {
+  private final class ToClient implements ValueReceiver {
+    private final AsyncExchange exchange;
+    private volatile boolean needsThread;
+
+    ToClient(AsyncExchange exchange) {
+      this.exchange = exchange;
+    }
+
     @Override
     public CompletableFuture<?> found(
         ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
@@ -63,21 +74,24 @@ final class Downloads {
 
     @Override
     public CompletableFuture<?> missing() {
-      return S3Error.noSuchKey().answerNow(exchange);
+      // The bucket may be missing, too.
+      needsThread = buckets.mustExist(exchange);
+      return needsThread ? NonBlockingRoute.NEEDS_THREAD : S3Error.noSuchKey().answerNow(exchange);
     }
   }
 
   /** Answers on a thread that may wait. */
-  void get(Exchange exchange, Key key) throws IOException {
+  void get(Exchange exchange, Target target) throws IOException {
     if (Parameters.of(exchange).number("partNumber", 1, 1, Integer.MAX_VALUE) > 1) {
       throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
     }
     try {
-      send(
-          exchange,
-          keys.forRequest(exchange.requestId())
-              .get(key, options(exchange))
-              .orElseThrow(S3Error::noSuchKey));
+      Optional<Value> value =
+          keys.forRequest(exchange.requestId()).get(target.key(), options(exchange));
+      if (value.isEmpty()) {
+        buckets.require(exchange, target);
+      }
+      send(exchange, value.orElseThrow(S3Error::noSuchKey));
     } catch (NotModifiedException e) {
       ObjectFields.answerNotModified(exchange, e.validators());
     }

@@ -1,6 +1,5 @@
 package io.kittenfs.s3;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.CharMatcher;
@@ -52,6 +51,9 @@ final class FormExchange extends InternalExchange {
   private static HttpFields fields(Form form) {
     HttpFields.Mutable headers = HttpFields.build();
     form.fields().forEach((name, value) -> add(headers, name, value));
+    form.field("tagging")
+        .filter(xml -> !xml.isBlank())
+        .ifPresent(xml -> headers.put(Tags.HEADER, Tags.ofXml(xml.getBytes(UTF_8)).text()));
     return headers.put("Transfer-Encoding", "chunked");
   }
 
@@ -66,8 +68,7 @@ final class FormExchange extends InternalExchange {
     if (CharMatcher.javaIsoControl().matchesAnyOf(value)) {
       throw S3Error.invalid("The field " + name + " has a line end or another control character.");
     }
-    // The server reads each byte of a header field as a character.
-    headers.put(name, new String(value.getBytes(UTF_8), ISO_8859_1));
+    headers.put(name, ObjectFields.asBytes(value));
   }
 
   @Override

@@ -16,37 +16,41 @@ final class FormUploads {
 
   private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
   private final ObjectRoutes objects;
+  private final Buckets buckets;
   private final Signatures signatures;
   private final AccessControl control;
   private final InstantSource clock;
 
   FormUploads(
-      ObjectRoutes objects, Signatures signatures, AccessControl control, InstantSource clock) {
+      ObjectRoutes objects,
+      Buckets buckets,
+      Signatures signatures,
+      AccessControl control,
+      InstantSource clock) {
     this.objects = objects;
+    this.buckets = buckets;
     this.signatures = signatures;
     this.control = control;
     this.clock = clock;
   }
 
-  static boolean isForm(Exchange exchange) {
+  static boolean isForm(Exchange exchange, Target target) {
     return exchange.method().equals("POST")
         && MediaTypes.of(exchange.header("Content-Type").orElse("")).equals(MediaTypes.MULTIPART)
-        && !Target.of(exchange).isObject();
+        && !target.isObject();
   }
 
-  void store(Exchange exchange) throws IOException {
+  void store(Exchange exchange, Target bucket) throws IOException {
     Form form = new Form(exchange.body(), exchange.header("Content-Type").orElseThrow());
     unknownSenders.run(form::readFields);
-    Target target =
-        new Target(
-            Target.of(exchange).bucket(),
-            form.required("key").replace("${filename}", form.fileName()));
+    Target target = bucket.withObject(form.required("key").replace("${filename}", form.fileName()));
     if (target.bucket().isEmpty() || !target.isObject()) {
       throw S3Error.invalid("Post the form to a bucket, with a key that is not empty.");
     }
     Signer signer = signatures.of(exchange, form);
     signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
     Unsupported.refuseDemands(name -> form.field(name).isPresent());
+    buckets.require(exchange, bucket);
     FormExchange put = new FormExchange(exchange, form, allowedLengths(form, target));
     objects.put(put, signer, target.key());
     put.answered().forEach(field -> exchange.header(field.getName(), field.getValue()));

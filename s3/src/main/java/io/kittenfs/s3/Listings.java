@@ -74,7 +74,7 @@ final class Listings {
             .begin(element)
             .add("Key", encoding.apply(last))
             .add("LastModified", object.modifiedAt())
-            .add("ETag", ObjectFields.etag(object.md5(), object.etag()))
+            .add("ETag", ObjectFields.etag(object))
             .add("Size", object.size())
             .add("StorageClass", "STANDARD");
         if (hasOwner) {

@@ -1,5 +1,7 @@
 package io.kittenfs.s3;
 
+import com.google.common.collect.Iterables;
+import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -16,6 +18,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.RepresentationFields;
@@ -24,6 +27,7 @@ import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -38,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Uploads in parts. The key {@code .s3/ID} holds the target of an upload and the fields of its
- * value, {@code .s3/ID/00001-N} its first part, and {@code .s3/ID/done} the ETag of its value once
+ * value, {@code .s3/ID/00001-N} its first part, and {@code .s3/done/ID} the ETag of its value once
  * it is complete. N puts the part into the slot of the target, whose owner joins the parts. All
  * expire after a week. Safe for use by many threads.
  */
@@ -46,7 +50,11 @@ final class MultipartUploads {
   private static final Logger LOG = LoggerFactory.getLogger(MultipartUploads.class);
 
   private static final String PLACE = ".s3/";
+  private static final String COMPLETED = PLACE + "done/";
+
+  /** Follows the id in the mark of an upload that an earlier release completed. */
   private static final String DONE = "/done";
+
   private static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
   private static final PutOptions TEMPORARY = PutOptions.ofType(MediaTypes.BYTES).withTtl(A_WEEK);
 
@@ -69,7 +77,7 @@ final class MultipartUploads {
     }
 
     String etag() {
-      return ObjectFields.etag(entry.md5(), entry.etag());
+      return ObjectFields.etag(entry);
     }
 
     ValuePart listed() {
@@ -186,14 +194,15 @@ final class MultipartUploads {
       completed(exchange, target, done.get()).write(exchange, 200);
       return;
     }
-    PutOptions options =
-        PutOptions.of(fields(id, target)).withMd5(false).with(ObjectFields.ofPut(exchange));
+    RepresentationFields fields = fields(id, target).without(RepresentationFields.MD5);
+    ChangeOptions change = ObjectFields.ofPut(exchange, signer);
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
     SlowAnswer answer = new SlowAnswer(exchange);
     try {
       List<Part> uploaded = parts(id);
       List<Part> parts = chosen(uploaded, wanted);
+      PutOptions options = PutOptions.of(withMd5Of(parts, fields)).with(change);
       long bytes = parts.stream().mapToLong(part -> part.entry().size()).sum();
       Optional<String> size = exchange.header("x-amz-mp-object-size");
       if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
@@ -216,6 +225,17 @@ final class MultipartUploads {
     }
   }
 
+  /** Adds the ETag that clients compute from those of the parts. */
+  private static RepresentationFields withMd5Of(List<Part> parts, RepresentationFields fields) {
+    if (parts.stream().anyMatch(part -> part.entry().md5() == null)) {
+      return fields;
+    }
+    MessageDigest md5 = Digests.of("MD5");
+    parts.forEach(part -> md5.update(HashCode.fromString(part.entry().md5()).asBytes()));
+    return fields.with(
+        RepresentationFields.PARTS_MD5, HashCode.fromBytes(md5.digest()) + "-" + parts.size());
+  }
+
   private static Xml completed(Exchange exchange, Target target, String etag) {
     return Xml.of("CompleteMultipartUploadResult")
         .add("Location", target.url(exchange))
@@ -229,7 +249,8 @@ final class MultipartUploads {
     if (!id.matches("[0-9a-f]{32}")) {
       return Optional.empty();
     }
-    return text(Key.of(PLACE + id + DONE))
+    return text(Key.of(COMPLETED + id))
+        .or(() -> text(Key.of(PLACE + id + DONE)))
         .filter(text -> text.endsWith('"' + target.text()))
         .map(text -> text.substring(0, text.length() - target.text().length()));
   }
@@ -294,7 +315,7 @@ final class MultipartUploads {
   private void finish(String id, String result, List<Part> parts) {
     try {
       keys.put(
-          Key.of(PLACE + id + DONE),
+          Key.of(COMPLETED + id),
           TEMPORARY,
           ReplayableBody.of(result.getBytes(StandardCharsets.UTF_8)));
     } catch (KittenException e) {
@@ -340,13 +361,21 @@ final class MultipartUploads {
   /** Lists the parts of an upload. */
   void list(Exchange exchange, Target target, String id) throws IOException {
     var unused = fields(id, target);
+    Parameters parameters = Parameters.of(exchange);
+    int after = parameters.number("part-number-marker", 0, 0, Integer.MAX_VALUE);
+    int limit = parameters.number("max-parts", MAX_PARTS, 0, Integer.MAX_VALUE);
+    List<Part> rest = parts(id).stream().filter(part -> part.number() > after).toList();
+    List<Part> page = rest.subList(0, Math.min(limit, rest.size()));
     Xml answer =
-        Xml.of("ListPartsResult")
+        UploadPages.addOwners(Xml.of("ListPartsResult"))
             .add("Bucket", target.bucket())
             .add("Key", target.object())
             .add("UploadId", id)
-            .add("IsTruncated", false);
-    for (Part part : parts(id)) {
+            .add("PartNumberMarker", after)
+            .add("NextPartNumberMarker", page.isEmpty() ? after : Iterables.getLast(page).number())
+            .add("MaxParts", limit)
+            .add("IsTruncated", rest.size() > limit);
+    for (Part part : page) {
       answer
           .begin("Part")
           .add("PartNumber", part.number())
@@ -360,10 +389,7 @@ final class MultipartUploads {
 
   /** Lists the uploads of a bucket that have not ended. */
   void listAll(Exchange exchange, Target bucket) throws IOException {
-    Xml answer =
-        Xml.of("ListMultipartUploadsResult")
-            .add("Bucket", bucket.bucket())
-            .add("IsTruncated", false);
+    List<UploadPages.Upload> all = new ArrayList<>();
     String start = bucket.text() + Parameters.of(exchange).text("prefix");
     KeyListing listing = keys.list(new ListScope(PLACE, "/"), Optional.empty(), MAX_PARTS);
     for (Optional<ListedKey> entry = listing.next(); entry.isPresent(); entry = listing.next()) {
@@ -371,15 +397,14 @@ final class MultipartUploads {
         continue;
       }
       String text = text(entry.get().key()).orElse("");
-      if (text.startsWith(start)) {
-        answer
-            .begin("Upload")
-            .add("Key", text.substring(bucket.text().length()))
-            .add("UploadId", entry.get().key().text().substring(PLACE.length()))
-            .add("Initiated", entry.get().entry().modifiedAt())
-            .end("Upload");
+      if (text.startsWith(start) && !text.equals(bucket.text())) {
+        all.add(
+            new UploadPages.Upload(
+                Key.of(text.substring(bucket.text().length())),
+                entry.get().key().text().substring(PLACE.length()),
+                entry.get().entry().modifiedAt()));
       }
     }
-    answer.write(exchange, 200);
+    UploadPages.page(bucket, Parameters.of(exchange), all).write(exchange, 200);
   }
 }

@@ -22,6 +22,8 @@ import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.ListingEntry;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,11 +52,25 @@ final class ObjectFields {
 
   /** Fields that a URL can change for its answer. */
   private static final List<String> REPLACEABLE =
-      List.of("Content-Type", ENCODING, "Content-Language", "Content-Disposition", "Cache-Control");
+      List.of(
+          "Content-Type",
+          ENCODING,
+          "Content-Language",
+          "Content-Disposition",
+          "Cache-Control",
+          "Expires");
 
   /** Fields of a value that S3 has in another form. */
   private static final Set<String> TRANSLATED =
-      Set.of("ETag", ValueHeaders.DIGEST, RepresentationFields.MD5, RepresentationFields.METADATA);
+      Set.of(
+          "ETag",
+          ValueHeaders.DIGEST,
+          ValueHeaders.STORED,
+          RepresentationFields.CACHE_CONTROL,
+          RepresentationFields.MD5,
+          RepresentationFields.PARTS_MD5,
+          RepresentationFields.METADATA,
+          RepresentationFields.TAGS);
 
   private ObjectFields() {}
 
@@ -71,6 +87,10 @@ final class ObjectFields {
     return etag == null ? "" : etag.substring(0, etag.length() - 1) + "-1\"";
   }
 
+  static String etag(ListingEntry value) {
+    return etag(value.md5() == null ? value.partsMd5() : value.md5(), value.etag());
+  }
+
   static String etag(Validators value) {
     return etag(value.md5().orElse(null), value.etag());
   }
@@ -83,7 +103,7 @@ final class ObjectFields {
     return etag(value.md5().orElse(null), value.etag());
   }
 
-  /** Whether the ETag of a value ends in {@code -1}, which clients take for its number of parts. */
+  /** Whether the ETag of a value has a hyphen, so that clients ask for its parts. */
   static boolean isOnePart(ValueInfo value) {
     return value.fields().md5().isEmpty();
   }
@@ -94,7 +114,7 @@ final class ObjectFields {
         .trimResults()
         .splitToStream(etags)
         .map(etag -> etag.matches("[^\"*]+") ? "\"" + etag + "\"" : etag)
-        .map(etag -> etag.replaceFirst("-1\"$", "\""))
+        .map(etag -> etag.replaceFirst("(\"[0-9a-f]{1,16})-1\"$", "$1\""))
         .collect(Collectors.joining(", "));
   }
 
@@ -112,13 +132,13 @@ final class ObjectFields {
   }
 
   /** The condition and the idempotency key of a request that stores an object. */
-  static ChangeOptions ofPut(Exchange exchange) {
+  static ChangeOptions ofPut(Exchange exchange, Signer signer) {
     return new ChangeOptions(
-        Conditions.ofPut(conditions(exchange)), idempotencyKey(exchange), false);
+        Conditions.ofPut(conditions(exchange)), idempotencyKey(exchange), signer.holds());
   }
 
   /** The same for a copy. */
-  static ChangeOptions ofCopy(Exchange exchange, Target source) {
+  static ChangeOptions ofCopy(Exchange exchange, Signer signer, Target source) {
     Map<String, String> stored = storedFields(exchange);
     // These two are part of the fingerprint in all releases.
     stored.put(RepresentationFields.MD5, "wanted");
@@ -127,7 +147,7 @@ final class ObjectFields {
     return new ChangeOptions(
         Conditions.ofPut(conditions(exchange)),
         idempotencyKey(exchange).map(key -> key.forCopy(List.of(source.text(), fields))),
-        false);
+        signer.holds());
   }
 
   /** The fields of a request that are stored with the value. */
@@ -149,7 +169,8 @@ final class ObjectFields {
     fields.computeIfPresent(
         ENCODING, (name, encodings) -> Strings.emptyToNull(withoutChunks(encodings)));
     put(fields, RepresentationFields.METADATA, metadata(exchange));
-
+    put(fields, RepresentationFields.TAGS, Tags.of(exchange).text());
+    fields.remove(RepresentationFields.PARTS_MD5);
     return fields;
   }
 
@@ -193,16 +214,22 @@ final class ObjectFields {
   }
 
   /** Describes a value, or a part of it, to an S3 client. */
-  static void answer(Exchange exchange, ValueInfo value, Optional<ByteRange.Part> range) {
+  static void answer(Exchange exchange, ValueInfo value, Optional<ByteRange.Part> asked) {
     Parameters parameters = Parameters.of(exchange);
+    Optional<ByteRange.Part> range =
+        asked.isEmpty() && parameters.has("partNumber") && value.size() > 0
+            ? Optional.of(new ByteRange.Part(0, value.size()))
+            : asked;
     exchange.status(range.isPresent() ? 206 : 200);
     ValueHeaders.write(value, range, untranslated(exchange));
-    replaceAsAsked(exchange, parameters);
-    exchange.header("ETag", etag(value.validators()));
+    translate(exchange, value.validators(), parameters);
+    if (value.fields().tags().isPresent()) {
+      exchange.header("x-amz-tagging-count", Integer.toString(Tags.of(value).values().size()));
+    }
     if (parameters.has("partNumber") && isOnePart(value)) {
       exchange.header("x-amz-mp-parts-count", "1");
     }
-    if (exchange.header("x-amz-checksum-mode").isPresent() && range.isEmpty()) {
+    if (exchange.header("x-amz-checksum-mode").isPresent() && asked.isEmpty()) {
       sha256(value).ifPresent(it -> exchange.header("x-amz-checksum-sha256", it));
     }
     String metadata = value.fields().values().get(RepresentationFields.METADATA);
@@ -215,8 +242,13 @@ final class ObjectFields {
   static void answerNotModified(Exchange exchange, Validators value) {
     exchange.status(304);
     ValueHeaders.write(value, untranslated(exchange));
-    replaceAsAsked(exchange, Parameters.of(exchange));
+    translate(exchange, value, Parameters.of(exchange));
+  }
+
+  private static void translate(Exchange exchange, Validators value, Parameters parameters) {
     exchange.header("ETag", etag(value));
+    value.cacheControl().ifPresent(it -> exchange.header(RepresentationFields.CACHE_CONTROL, it));
+    replaceAsAsked(exchange, parameters);
   }
 
   private static BiConsumer<String, String> untranslated(Exchange exchange) {
@@ -232,9 +264,14 @@ final class ObjectFields {
       for (String name : REPLACEABLE) {
         parameters
             .get("response-" + name.toLowerCase(Locale.ROOT))
-            .ifPresent(it -> exchange.header(name, it));
+            .ifPresent(it -> exchange.header(name, asBytes(it)));
       }
     }
+  }
+
+  /** The server takes each character of a header field for a byte. */
+  static String asBytes(String text) {
+    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
   /** The SHA-256 of a value, in Base64. */

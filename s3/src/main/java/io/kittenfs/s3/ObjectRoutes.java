@@ -19,15 +19,17 @@ import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Stores, copies and deletes objects. Safe for use by many threads. */
+/** Stores, copies, tags and deletes objects. Safe for use by many threads. */
 final class ObjectRoutes {
   private static final int MAX_DELETED = 1_000;
   static final String SOURCE = "x-amz-copy-source";
@@ -42,8 +44,8 @@ final class ObjectRoutes {
     this.clock = clock;
   }
 
-  private static PutOptions options(Exchange exchange) {
-    return ObjectFields.stored(exchange).with(ObjectFields.ofPut(exchange));
+  private static PutOptions options(Exchange exchange, Signer signer) {
+    return ObjectFields.stored(exchange).with(ObjectFields.ofPut(exchange, signer));
   }
 
   /** PUT with a small body that has arrived, without waiting; see {@link NonBlockingRoute}. */
@@ -53,7 +55,7 @@ final class ObjectRoutes {
       return NonBlockingRoute.NEEDS_THREAD;
     }
     return keys.forRequest(exchange.requestId())
-        .tryPut(key, options(exchange), body.bytes())
+        .tryPut(key, options(exchange, signer), body.bytes())
         .thenApply(
             result -> {
               result.ifPresent(stored -> answerStored(exchange, stored));
@@ -68,7 +70,7 @@ final class ObjectRoutes {
 
   /** PUT with a body. */
   void put(Exchange exchange, Signer signer, Key key) throws IOException {
-    put(exchange, signer, key, options(exchange));
+    put(exchange, signer, key, options(exchange, signer));
   }
 
   /** Stores the body of a request with these options, and answers with its ETag. */
@@ -98,7 +100,7 @@ final class ObjectRoutes {
     Target source = source(exchange, signer);
     SlowAnswer answer = new SlowAnswer(exchange);
     try {
-      String etag = ObjectFields.etag(copyOnce(exchange, source, target, answer));
+      String etag = ObjectFields.etag(copyOnce(exchange, signer, source, target, answer));
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
       answer.refuse(S3Error.ofEither(e));
@@ -106,19 +108,18 @@ final class ObjectRoutes {
   }
 
   /** Returns the copy, which an earlier attempt may have made. */
-  private WriteResult copyOnce(Exchange exchange, Target source, Target target, SlowAnswer answer)
+  private WriteResult copyOnce(
+      Exchange exchange, Signer signer, Target source, Target target, SlowAnswer answer)
       throws IOException {
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
-    ChangeOptions change = ObjectFields.ofCopy(exchange, source);
+    ChangeOptions change = ObjectFields.ofCopy(exchange, signer, source);
     try {
       ValueInfo value =
           CopySteps.source(cluster, source.key(), ObjectFields.conditionsOnSource(exchange));
-      boolean isReplaced =
-          exchange.header("x-amz-metadata-directive").filter("REPLACE"::equals).isPresent();
-      PutOptions fields =
-          isReplaced ? ObjectFields.stored(exchange) : PutOptions.of(value.fields());
+      PutOptions fields = fieldsOfCopy(exchange, value.fields());
       // An upload that arrives during a copy onto itself stays.
-      boolean needsGuard = source.equals(target) && change.condition() instanceof Precondition.None;
+      boolean needsGuard =
+          source.key().equals(target.key()) && change.condition() instanceof Precondition.None;
       PutOptions options =
           fields.with(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
       CopiedValues body = new CopiedValues(cluster).add(source.key(), value.etag(), value.size());
@@ -128,10 +129,35 @@ final class ObjectRoutes {
     }
   }
 
+  private static PutOptions fieldsOfCopy(Exchange exchange, RepresentationFields source) {
+    Predicate<String> isReplaced =
+        what ->
+            exchange.header("x-amz-" + what + "-directive").filter("REPLACE"::equals).isPresent();
+    PutOptions options =
+        isReplaced.test("metadata") ? ObjectFields.stored(exchange) : PutOptions.of(source);
+    String tags = isReplaced.test("tagging") ? Tags.of(exchange).text() : source.tags().orElse("");
+    return PutOptions.of(options.fields().withTags(tags)).withMd5(options.wantsMd5());
+  }
+
+  /** Reads, replaces or removes the tags of an object. */
+  void tags(Exchange exchange, Signer signer, Key key) throws IOException {
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    if (exchange.method().equals("GET")) {
+      Tags.of(cluster.head(key).orElseThrow(S3Error::noSuchKey)).xml().write(exchange, 200);
+      return;
+    }
+    boolean isPut = exchange.method().equals("PUT");
+    if (!cluster.tag(key, isPut ? Tags.ofXml(CheckedBody.document(exchange, signer)).text() : "")) {
+      throw S3Error.noSuchKey();
+    }
+    exchange.status(isPut ? 200 : 204);
+  }
+
   /** DELETE, also of an object that does not exist. */
-  void delete(Exchange exchange, Target target) {
+  void delete(Exchange exchange, Signer signer, Target target) {
     delete(
         exchange,
+        signer,
         target.key(),
         ObjectFields.conditions(exchange),
         exchange.header("x-amz-if-match-size"),
@@ -142,6 +168,7 @@ final class ObjectRoutes {
   /** Deletes an object if it has this size and this Last-Modified, or does not exist. */
   private void delete(
       Exchange exchange,
+      Signer signer,
       Key key,
       RequestHeaders conditions,
       Optional<String> size,
@@ -149,7 +176,7 @@ final class ObjectRoutes {
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     ChangeOptions change =
         new ChangeOptions(
-            Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange), false);
+            Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange), signer.holds());
     if (size.isPresent() || modified.isPresent()) {
       Optional<ValueInfo> found =
           cluster.head(
@@ -165,7 +192,8 @@ final class ObjectRoutes {
           || modified.filter(it -> !it.equals(Conditions.httpDate(value.modified()))).isPresent()) {
         throw new S3Error(412, "PreconditionFailed", "The object has another size or time.");
       }
-      change = ChangeOptions.NONE.when(Precondition.matching(value.etag()));
+      change =
+          new ChangeOptions(Precondition.matching(value.etag()), Optional.empty(), signer.holds());
     }
     try {
       cluster.delete(key, change, false);
@@ -190,8 +218,7 @@ final class ObjectRoutes {
     Xml answer = Xml.of("DeleteResult");
     for (Map<String, String> object : wanted) {
       String key = object.get("Key");
-      Optional<S3Error> refusal =
-          tryDelete(exchange, signer, new Target(bucket.bucket(), key), object);
+      Optional<S3Error> refusal = tryDelete(exchange, signer, bucket.withObject(key), object);
       if (refusal.isPresent()) {
         answer
             .begin("Error")
@@ -217,6 +244,7 @@ final class ObjectRoutes {
       List<String> etags = Stream.ofNullable(object.get("ETag")).toList();
       delete(
           exchange,
+          signer,
           target.key(),
           ObjectFields.conditions(name -> name.equals("If-Match") ? etags : List.of()),
           Optional.ofNullable(object.get("Size")),

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The parameters of a request, decoded as AWS does: a plus is a space.
@@ -32,15 +33,20 @@ record Parameters(Map<String, String> values) {
       return NONE;
     }
     Map<String, String> values = new TreeMap<>();
-    for (String parameter : Splitter.on('&').omitEmptyStrings().split(exchange.query().raw())) {
-      int equals = parameter.indexOf('=');
-      values.put(
-          decode(equals < 0 ? parameter : parameter.substring(0, equals)),
-          equals < 0 ? "" : decode(parameter.substring(equals + 1)));
-    }
+    forEach(exchange.query().raw(), values::put);
     // Base64 has no space, and some signers leave its plus unescaped.
     values.computeIfPresent(SignatureV2.NAME, (name, signature) -> signature.replace(' ', '+'));
     return new Parameters(values);
+  }
+
+  /** Decodes the names and values in a query. */
+  static void forEach(String query, BiConsumer<String, String> reader) {
+    for (String parameter : Splitter.on('&').omitEmptyStrings().split(query)) {
+      int equals = parameter.indexOf('=');
+      reader.accept(
+          decode(equals < 0 ? parameter : parameter.substring(0, equals)),
+          equals < 0 ? "" : decode(parameter.substring(equals + 1)));
+    }
   }
 
   private static String decode(String raw) {

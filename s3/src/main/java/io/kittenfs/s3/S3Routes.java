@@ -9,20 +9,24 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.random.RandomGenerator;
 
 /** Answers the requests of S3 clients. Safe for use by many threads. */
 public final class S3Routes {
   private final AccessControl control;
+  private final HostNames names;
+  private final Permissions permissions;
+  private final BucketRules rules;
   private final Signatures signatures;
   private final Downloads downloads;
   private final ObjectRoutes objects;
@@ -34,15 +38,26 @@ public final class S3Routes {
   private final Bulkhead forwarding;
   private final Bulkhead lists;
 
-  private S3Routes(ClusterKeys keys, Bulkheads limits, AccessControl control, InstantSource clock) {
-    this.control = control;
+  private S3Routes(
+      Routes routes,
+      ClusterKeys keys,
+      RuleChanges changes,
+      Bulkheads limits,
+      S3Settings settings,
+      InstantSource clock,
+      RandomGenerator random) {
+    this.control = routes.control();
+    this.names = routes.hostNames();
+    this.permissions = new Permissions(control);
+    this.rules = new BucketRules(control, changes);
     this.signatures = new Signatures(control, clock);
-    this.downloads = new Downloads(keys);
+    this.buckets = new Buckets(keys, settings, names, rules);
+    this.downloads = new Downloads(keys, buckets);
     this.objects = new ObjectRoutes(keys, control, clock);
-    this.buckets = new Buckets(keys);
+
     this.listings = new Listings(keys);
-    this.uploads = new MultipartUploads(keys, objects, new SecureRandom(), clock);
-    this.forms = new FormUploads(objects, signatures, control, clock);
+    this.uploads = new MultipartUploads(keys, objects, random, clock);
+    this.forms = new FormUploads(objects, buckets, signatures, control, clock);
     this.descriptions = new Descriptions(keys);
     this.forwarding = limits.forwarding();
     this.lists = limits.lists();
@@ -52,9 +67,17 @@ public final class S3Routes {
    * Adds the routes of a node.
    *
    * @param limits shared with the other protocols
+   * @param random must be unpredictable
    */
-  public static void addTo(Routes routes, ClusterKeys keys, Bulkheads limits, InstantSource clock) {
-    S3Routes s3 = new S3Routes(keys, limits, routes.control(), clock);
+  public static void addTo(
+      Routes routes,
+      ClusterKeys keys,
+      RuleChanges rules,
+      Bulkheads limits,
+      S3Settings settings,
+      InstantSource clock,
+      RandomGenerator random) {
+    S3Routes s3 = new S3Routes(routes, keys, rules, limits, settings, clock, random);
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
   }
 
@@ -67,11 +90,15 @@ public final class S3Routes {
     Admitted admitted;
     try {
       Parameters parameters = Parameters.of(exchange);
-      if (!parameters.arePlain() || (isPut ? ObjectRoutes.isCopy(exchange) : body.length > 0)) {
+      if (!parameters.arePlain()
+          || (isPut
+              ? ObjectRoutes.isCopy(exchange) || buckets.mustExist(exchange)
+              : body.length > 0)) {
         return NonBlockingRoute.NEEDS_THREAD;
       }
       begin(exchange);
-      admitted = admit(exchange, parameters);
+      admitted = admit(exchange, parameters, Target.of(exchange, names));
+      Unsupported.refuse(exchange, parameters, admitted.operation(), admitted.target());
     } catch (S3Error | KittenException e) {
       return S3Error.ofEither(e).answerNow(exchange);
     }
@@ -100,30 +127,19 @@ public final class S3Routes {
   }
 
   /** A request that its sender may send. */
-  private record Admitted(Signer signer, Target target) {}
+  private record Admitted(Signer signer, Operation operation, Target target) {}
 
   private void begin(Exchange exchange) {
     exchange.header(S3Error.REQUEST_ID, exchange.requestId());
     Cors.admit(exchange, control);
   }
 
-  private Admitted admit(Exchange exchange, Parameters parameters) {
-    Signer signer = signatures.of(exchange, parameters);
-    Target target = Target.of(exchange);
-    signer
-        .token()
-        .ifPresent(
-            token -> {
-              if (target.bucket().isEmpty()) {
-                control.require(token, Right.READ);
-              } else if (target.isObject() || exchange.method().equals("DELETE")) {
-                control.require(token, exchange.method(), target.text());
-              } else if (exchange.method().equals("GET")) {
-                control.require(token, "GET", target.text() + parameters.text("prefix"));
-              }
-            });
-    Unsupported.refuse(exchange, parameters, target);
-    return new Admitted(signer, target);
+  private Admitted admit(Exchange exchange, Parameters parameters, Target target) {
+    Unsupported.refuseAdministration(exchange, target);
+    Signer signer = signatures.of(exchange, parameters, target);
+    Operation operation = Operation.of(exchange, parameters, target);
+    permissions.require(exchange, signer, operation, target, parameters);
+    return new Admitted(signer, operation, target);
   }
 
   private void answer(Exchange exchange) throws IOException {
@@ -131,102 +147,59 @@ public final class S3Routes {
       begin(exchange);
       if (exchange.method().equals("OPTIONS")) {
         Cors.answerPreflight(exchange, control);
-      } else if (FormUploads.isForm(exchange)) {
-        forwarding.run(() -> forms.store(exchange));
+        return;
+      }
+      Target target = Target.of(exchange, names);
+      if (FormUploads.isForm(exchange, target)) {
+        forwarding.run(() -> forms.store(exchange, target));
       } else {
-        answerSigned(exchange);
+        Parameters parameters = Parameters.of(exchange);
+        Admitted request = admit(exchange, parameters, target);
+        (request.operation().isList() ? lists : forwarding)
+            .run(() -> answer(exchange, parameters, request));
       }
     } catch (S3Error | KittenException e) {
       S3Error.ofEither(e).answer(exchange);
     }
   }
 
-  private void answerSigned(Exchange exchange) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
-    Admitted admitted = admit(exchange, parameters);
-    if (Descriptions.areAskedFor(exchange.method(), parameters, admitted.target())) {
-      forwarding.run(() -> descriptions.answer(exchange, admitted.signer(), admitted.target()));
-    } else if (admitted.target().isObject()) {
-      forwarding.run(() -> answerObject(exchange, admitted.signer(), admitted.target()));
-    } else {
-      answerBucket(exchange, admitted.signer(), admitted.target());
+  private void answer(Exchange exchange, Parameters parameters, Admitted request)
+      throws IOException {
+    Signer signer = request.signer();
+    Target target = request.target();
+    Operation operation = request.operation();
+    if (!target.bucket().isEmpty()
+        && operation != Operation.CREATE_BUCKET
+        && operation != Operation.GET_OBJECT) {
+      buckets.require(exchange, target);
     }
-  }
-
-  private void answerObject(Exchange exchange, Signer signer, Target target) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
-    Optional<String> upload = parameters.get("uploadId");
-    switch (exchange.method()) {
-      case "GET", "HEAD" -> {
-        if (upload.isPresent()) {
-          uploads.list(exchange, target, upload.get());
-        } else {
-          downloads.get(exchange, target.key());
-        }
-      }
-      case "PUT" -> {
-        if (upload.isPresent()) {
-          uploads.put(exchange, signer, target, upload.get());
-        } else if (ObjectRoutes.isCopy(exchange)) {
-          objects.copy(exchange, signer, target);
-        } else {
-          objects.put(exchange, signer, target.key());
-        }
-      }
-      case "POST" -> {
-        if (parameters.has("uploads")) {
-          uploads.begin(exchange, target);
-        } else if (upload.isPresent()) {
-          uploads.complete(exchange, signer, target, upload.get());
-        } else {
-          throw S3Error.notImplemented("this POST");
-        }
-      }
-      case "DELETE" -> {
-        if (upload.isPresent()) {
-          uploads.abort(exchange, target, upload.get());
-        } else {
-          objects.delete(exchange, target);
-        }
-      }
-      default -> throw S3Error.notImplemented(exchange.method());
-    }
-  }
-
-  private void answerBucket(Exchange exchange, Signer signer, Target target) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
-    switch (exchange.method()) {
-      case "GET" -> lists.run(() -> list(exchange, signer, target));
-      case "HEAD" -> buckets.find(exchange, signer, target);
-      case "PUT" -> {
-        if (parameters.has("versioning")) {
-          throw S3Error.notImplemented("versions");
-        }
-        forwarding.run(() -> buckets.create(exchange, signer, target));
-      }
-      case "POST" -> {
-        if (!parameters.has("delete")) {
-          throw S3Error.notImplemented("this POST");
-        }
-        forwarding.run(() -> objects.deleteListed(exchange, signer, target));
-      }
-      case "DELETE" -> lists.run(() -> buckets.delete(exchange, target));
-      default -> throw S3Error.notImplemented(exchange.method());
-    }
-  }
-
-  private void list(Exchange exchange, Signer signer, Target target) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
-    if (target.bucket().isEmpty()) {
-      buckets.list(exchange, signer);
-    } else if (parameters.has("location")) {
-      Xml.of("LocationConstraint").write(exchange, 200);
-    } else if (parameters.has("versioning")) {
-      Xml.of("VersioningConfiguration").write(exchange, 200);
-    } else if (parameters.has("uploads")) {
-      uploads.listAll(exchange, target);
-    } else {
-      listings.objects(exchange, target);
+    Unsupported.refuse(exchange, parameters, operation, target);
+    String upload = parameters.text("uploadId");
+    switch (operation) {
+      case LIST_BUCKETS -> buckets.list(exchange, signer);
+      case HEAD_BUCKET -> exchange.status(200);
+      case CREATE_BUCKET -> buckets.create(exchange, signer, target);
+      case DELETE_BUCKET -> buckets.delete(exchange, signer, target);
+      case GET_LOCATION -> Xml.of("LocationConstraint").write(exchange, 200);
+      case GET_VERSIONING -> Xml.of("VersioningConfiguration").write(exchange, 200);
+      case POLICY -> rules.policy(exchange, signer, target);
+      case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
+      case LIST_OBJECTS, LIST_VERSIONS -> listings.objects(exchange, target);
+      case LIST_UPLOADS -> uploads.listAll(exchange, target);
+      case DELETE_OBJECTS -> objects.deleteListed(exchange, signer, target);
+      case ACL -> descriptions.acl(exchange, signer, target);
+      case GET_ATTRIBUTES -> descriptions.attributes(exchange, target);
+      case TAGS -> objects.tags(exchange, signer, target.key());
+      case GET_OBJECT -> downloads.get(exchange, target);
+      case PUT_OBJECT -> objects.put(exchange, signer, target.key());
+      case COPY_OBJECT -> objects.copy(exchange, signer, target);
+      case DELETE_OBJECT -> objects.delete(exchange, signer, target);
+      case BEGIN_UPLOAD -> uploads.begin(exchange, target);
+      case PUT_PART -> uploads.put(exchange, signer, target, upload);
+      case LIST_PARTS -> uploads.list(exchange, target, upload);
+      case COMPLETE_UPLOAD -> uploads.complete(exchange, signer, target, upload);
+      case ABORT_UPLOAD -> uploads.abort(exchange, target, upload);
+      case UNSUPPORTED -> throw S3Error.notImplemented("this " + exchange.method());
     }
   }
 }

@@ -69,14 +69,15 @@ record SignatureV2(String accessKey, List<String> texts, String signature) imple
    *
    * @throws S3Error when it is malformed or too old
    */
-  static SignatureV2 of(Exchange exchange, Parameters query, Instant now) {
+  static SignatureV2 of(Exchange exchange, Parameters query, Target target, Instant now) {
     if (query.has(ACCESS_KEY)) {
       String end = query.text(EXPIRES);
       if (!end.matches("[0-9]{1,11}")) {
         throw Signature.withoutTime();
       }
       Signature.requireBefore(Instant.ofEpochSecond(Long.parseLong(end)), now);
-      return new SignatureV2(query.text(ACCESS_KEY), texts(exchange, query, end), query.text(NAME));
+      return new SignatureV2(
+          query.text(ACCESS_KEY), texts(exchange, query, target, end), query.text(NAME));
     }
     String[] parts =
         exchange.header("Authorization").orElseThrow().substring(SCHEME.length()).split(":", 2);
@@ -86,7 +87,9 @@ record SignatureV2(String accessKey, List<String> texts, String signature) imple
     String date = exchange.header("Date").orElse("");
     Signature.requireRecent(Signature.httpDate(exchange.header(DATE).orElse(date)), now);
     return new SignatureV2(
-        parts[0], texts(exchange, query, exchange.header(DATE).isPresent() ? "" : date), parts[1]);
+        parts[0],
+        texts(exchange, query, target, exchange.header(DATE).isPresent() ? "" : date),
+        parts[1]);
   }
 
   /** The signature of a form's policy, which has its own expiration. */
@@ -97,7 +100,7 @@ record SignatureV2(String accessKey, List<String> texts, String signature) imple
 
   @Override
   public Optional<Signer> signer(AccessToken token) {
-    HashFunction key = Hashing.hmacSha1(token.sha256().getBytes(UTF_8));
+    HashFunction key = Hashing.hmacSha1(token.secretKey().getBytes(UTF_8));
     return texts.stream()
         .map(text -> BaseEncoding.base64().encode(key.hashString(text, UTF_8).asBytes()))
         .filter(expected -> Signer.isSame(expected, signature))
@@ -105,7 +108,8 @@ record SignatureV2(String accessKey, List<String> texts, String signature) imple
         .map(valid -> new Signer(Optional.of(token), key, "", signature));
   }
 
-  private static List<String> texts(Exchange exchange, Parameters query, String time) {
+  private static List<String> texts(
+      Exchange exchange, Parameters query, Target target, String time) {
     StringBuilder start = new StringBuilder(exchange.method()).append('\n');
     start.append(Signer.signedValue(exchange, "Content-MD5")).append('\n');
     start.append(Signer.signedValue(exchange, "Content-Type")).append('\n');
@@ -120,7 +124,7 @@ record SignatureV2(String accessKey, List<String> texts, String signature) imple
                 end.add(value.isEmpty() ? name : name + "=" + value);
               }
             });
-    String path = Target.path(exchange);
+    String path = (target.isInHost() ? "/" + target.bucket() : "") + Target.path(exchange);
     // Some clients sign the path of a bucket with a slash at its end, and send it without.
     return path.length() > 1 && path.lastIndexOf('/') == 0
         ? List.of(start + path + end, start + path + "/" + end)

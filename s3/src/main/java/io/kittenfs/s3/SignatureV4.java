@@ -7,6 +7,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.cache.Cache;
+import com.google.common.collect.Lists;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import io.kittenfs.http.Exchange;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
  *
  * @param scope day, region and service
  * @param time when it was made, as the client wrote it
- * @param text what was signed
+ * @param texts what may have been signed
  * @param signature in hex
  * @param keys the keys of valid signatures, by secret and scope
  */
@@ -37,7 +38,7 @@ record SignatureV4(
     String accessKey,
     String scope,
     String time,
-    String text,
+    List<String> texts,
     String signature,
     Cache<List<String>, HashFunction> keys)
     implements Signature {
@@ -54,10 +55,14 @@ record SignatureV4(
    *
    * @param credential access key and scope
    * @param headers names of the signed header fields
-   * @param payload the digest of the body that was signed, or a word that stands for it
+   * @param payloads the digests of the body that may have been signed, or words that stand for it
    */
   private record Parts(
-      String credential, String headers, String signature, String time, String payload) {}
+      String credential, String headers, String signature, String time, List<String> payloads) {}
+
+  static boolean isIn(Exchange exchange, Parameters query) {
+    return query.has(NAME) || exchange.header("Authorization").orElse("").startsWith("AWS");
+  }
 
   /**
    * The signature in the header fields or the URL of a request.
@@ -78,15 +83,15 @@ record SignatureV4(
     List<String> names = Splitter.on(';').splitToList(parts.headers());
     requireSigned(exchange, names);
     String scope = scope(parts.credential(), parts.time());
-    String digest =
-        Hashing.sha256()
-            .hashBytes(canonical(exchange, query, names, parts).getBytes(UTF_8))
-            .toString();
+    String request = canonical(exchange, query, names, parts);
+    String start = ALGORITHM + "\n" + parts.time() + "\n" + scope + "\n";
     return new SignatureV4(
         accessKey(parts.credential()),
         scope,
         parts.time(),
-        ALGORITHM + "\n" + parts.time() + "\n" + scope + "\n" + digest,
+        Lists.transform(
+            parts.payloads(),
+            payload -> start + Hashing.sha256().hashBytes((request + payload).getBytes(UTF_8))),
         parts.signature(),
         keys);
   }
@@ -100,17 +105,17 @@ record SignatureV4(
         accessKey(credential),
         scope(credential, time),
         time,
-        form.required(Form.POLICY),
+        List.of(form.required(Form.POLICY)),
         signature,
         keys);
   }
 
   @Override
   public Optional<Signer> signer(AccessToken token) {
-    List<String> name = List.of(token.sha256(), scope);
+    List<String> name = List.of(token.secretKey(), scope);
     HashFunction known = keys.getIfPresent(name);
-    HashFunction key = known == null ? Signer.key(token.sha256(), scope) : known;
-    if (!Signer.isSame(Signer.sign(key, text), signature)) {
+    HashFunction key = known == null ? Signer.key(token.secretKey(), scope) : known;
+    if (texts.stream().noneMatch(text -> Signer.isSame(Signer.sign(key, text), signature))) {
       return Optional.empty();
     }
     if (known == null) {
@@ -129,7 +134,7 @@ record SignatureV4(
     if (!scope.regionMatches(0, time, 0, 8)
         || !scope.startsWith("/", 8)
         || !scope.endsWith(SERVICE)
-        || scope.indexOf('/', 10) != service
+        || scope.indexOf('/', 9) != service
         || scope.contains("\n")) {
       throw S3Error.denied("The scope of the signature must be DATE/REGION/s3.");
     }
@@ -155,7 +160,7 @@ record SignatureV4(
         query.text("X-Amz-SignedHeaders"),
         query.text(NAME),
         query.text("X-Amz-Date"),
-        Checks.UNSIGNED);
+        List.of(Checks.UNSIGNED));
   }
 
   private static Parts ofHeader(Exchange exchange) {
@@ -174,7 +179,18 @@ record SignatureV4(
         fields.getOrDefault("SignedHeaders", ""),
         fields.getOrDefault("Signature", ""),
         exchange.header("X-Amz-Date").orElseGet(() -> ofDate(exchange)),
-        exchange.header(Checks.SHA256).orElse(Checks.UNSIGNED));
+        payloads(exchange));
+  }
+
+  private static List<String> payloads(Exchange exchange) {
+    return exchange
+        .header(Checks.SHA256)
+        .map(List::of)
+        .orElseGet(
+            () ->
+                CheckedBody.isSent(exchange)
+                    ? List.of(Checks.UNSIGNED)
+                    : List.of(Signer.NOTHING, Checks.UNSIGNED));
   }
 
   /** The time in the field Date, in the form that is signed. */
@@ -230,10 +246,6 @@ record SignatureV4(
       text.append(name).append(':');
       text.append(SPACE.collapseFrom(Signer.signedValue(exchange, name), ' ')).append('\n');
     }
-    return text.append('\n')
-        .append(parts.headers())
-        .append('\n')
-        .append(parts.payload())
-        .toString();
+    return text.append('\n').append(parts.headers()).append('\n').toString();
   }
 }

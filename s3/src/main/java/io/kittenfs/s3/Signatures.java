@@ -9,10 +9,7 @@ import io.kittenfs.model.AccessToken;
 import java.time.InstantSource;
 import java.util.List;
 
-/**
- * Finds out who signed a request. The access key is the id of a token, the secret key its SHA-256
- * in hex. Safe for use by many threads.
- */
+/** Finds out who signed a request. Safe for use by many threads. */
 final class Signatures {
   /** One for each token that a cluster can have. */
   private static final int KEPT_KEYS = 1_000;
@@ -34,14 +31,17 @@ final class Signatures {
    *
    * @throws S3Error when the signer is unknown, or the signature too old
    */
-  Signer of(Exchange exchange, Parameters parameters) {
+  Signer of(Exchange exchange, Parameters parameters, Target target) {
     if (control.isOpen()) {
       return Signer.ANYBODY;
+    }
+    if (!SignatureV2.isIn(exchange, parameters) && !SignatureV4.isIn(exchange, parameters)) {
+      return Signer.NOBODY;
     }
     return signer(
         exchange,
         SignatureV2.isIn(exchange, parameters)
-            ? SignatureV2.of(exchange, parameters, clock.instant())
+            ? SignatureV2.of(exchange, parameters, target, clock.instant())
             : SignatureV4.of(exchange, parameters, clock.instant(), keys));
   }
 
@@ -70,7 +70,7 @@ final class Signatures {
                     counted(
                         exchange,
                         "InvalidAccessKeyId",
-                        "No valid token has the id \""
+                        "No valid token has the access key \""
                             + signature.accessKey()
                             + "\". POST /tokens on the master creates one, with its keys for S3."));
     return signature

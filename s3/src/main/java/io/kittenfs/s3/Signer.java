@@ -6,6 +6,8 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.model.AccessToken;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,10 +19,25 @@ import java.util.Optional;
  * @param signature that of the request, in hex
  */
 record Signer(Optional<AccessToken> token, HashFunction key, String scope, String signature) {
-  private static final String NOTHING = Hashing.sha256().hashBytes(new byte[0]).toString();
+  static final String NOTHING = Hashing.sha256().hashBytes(new byte[0]).toString();
 
   /** Any client, in a cluster without a secret. */
   static final Signer ANYBODY = new Signer(Optional.empty(), key("", ""), "", "");
+
+  /** The sender of a request without a signature, who has no rights. */
+  static final Signer NOBODY =
+      new Signer(
+          Optional.of(
+              AccessToken.of(
+                  AccessToken.hashOf(""),
+                  "nobody",
+                  List.of(),
+                  List.of(),
+                  Instant.EPOCH,
+                  Optional.empty())),
+          key("", ""),
+          "",
+          "");
 
   /**
    * The signing key of a day.
@@ -76,5 +93,10 @@ record Signer(Optional<AccessToken> token, HashFunction key, String scope, Strin
 
   boolean isKnown() {
     return token.isPresent();
+  }
+
+  /** Whether the values that its writes delete or replace must be held. */
+  boolean holds() {
+    return token.filter(it -> !it.mayDestroy()).isPresent();
   }
 }

@@ -2,9 +2,12 @@ package io.kittenfs.s3;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
+import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PercentEncoding;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -12,20 +15,33 @@ import java.util.regex.Pattern;
  *
  * @param bucket empty for all buckets
  * @param object the key in the bucket; empty for the bucket itself
+ * @param isInHost whether the request has the bucket in its host name
  */
-record Target(String bucket, String object) {
+record Target(String bucket, String object, boolean isInHost) {
   /** For a request that makes sense only with its bucket in the host name. */
   static final String USE_PATH_STYLE =
-      "Use path style: the bucket is the first segment of the path. Nothing was changed.";
-
-  private static final Pattern BUCKET = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
+      "Use path style, or start the node with --s3-domain to have the bucket in the host name."
+          + " Nothing was changed.";
 
   /** Two dots, a dot beside a hyphen, or an IP address. */
   private static final Pattern NOT_NEW = Pattern.compile(".*(\\.[.-]|-\\.).*|\\d+(\\.\\d+){3}");
 
   /** The target of a request. */
-  static Target of(Exchange exchange) {
-    return ofPath(path(exchange).substring(1));
+  static Target of(Exchange exchange, HostNames names) {
+    Optional<String> inHost = exchange.header("Host").flatMap(names::bucketIn);
+    String path = path(exchange).substring(1);
+    if (inHost.isEmpty()) {
+      return ofPath(path);
+    }
+    if (!BucketName.isValid(inHost.get())) {
+      throw invalid(inHost.get());
+    }
+    return new Target(inHost.get(), PercentDecoding.decode(path, "key"), true);
+  }
+
+  /** Another object of this bucket, or the bucket itself for an empty key. */
+  Target withObject(String other) {
+    return new Target(bucket, other, isInHost);
   }
 
   /** The path of a request as the client sent it. */
@@ -43,19 +59,14 @@ record Target(String bucket, String object) {
     String decoded = PercentDecoding.decode(path, "key");
     int slash = decoded.indexOf('/');
     String bucket = slash < 0 ? decoded : decoded.substring(0, slash);
-    if (!decoded.isEmpty() && !isBucket(bucket)) {
+    if (!decoded.isEmpty() && !BucketName.isValid(bucket)) {
       throw invalid(bucket);
     }
-    return new Target(bucket, slash < 0 ? "" : decoded.substring(slash + 1));
+    return new Target(bucket, slash < 0 ? "" : decoded.substring(slash + 1), false);
   }
 
   private static S3Error invalid(String bucket) {
-    return new S3Error(
-        400,
-        "InvalidBucketName",
-        "A bucket has 3 to 63 lower-case letters, digits, dots and hyphens, not \""
-            + bucket
-            + "\".");
+    return new S3Error(400, "InvalidBucketName", BucketName.RULE + ", not \"" + bucket + "\".");
   }
 
   /**
@@ -66,11 +77,6 @@ record Target(String bucket, String object) {
     if (NOT_NEW.matcher(bucket).matches()) {
       throw invalid(bucket);
     }
-  }
-
-  /** Whether a bucket can have this name. */
-  static boolean isBucket(String name) {
-    return BUCKET.matcher(name).matches();
   }
 
   boolean isObject() {
@@ -84,7 +90,7 @@ record Target(String bucket, String object) {
 
   /** The URL of an object on the node that a client has asked. */
   String url(Exchange exchange) {
-    return exchange.origin() + "/" + PercentEncoding.encodePath(text());
+    return exchange.origin() + "/" + PercentEncoding.encodePath(isInHost ? object : text());
   }
 
   Key key() {

@@ -11,8 +11,6 @@ final class Unsupported {
   /** Settings of a bucket or an object that clients ask for, and the refusal if there are none. */
   private static final Map<String, String> MISSING =
       Map.of(
-          "policy", "NoSuchBucketPolicy",
-          "lifecycle", "NoSuchLifecycleConfiguration",
           "object-lock", "ObjectLockConfigurationNotFoundError",
           "tagging", "NoSuchTagSet",
           "cors", "NoSuchCORSConfiguration",
@@ -26,13 +24,16 @@ final class Unsupported {
   private static final List<String> UNKNOWN =
       List.of(
           "accelerate",
+          "acl",
           "analytics",
           "intelligent-tiering",
           "inventory",
           "legal-hold",
+          "lifecycle",
           "logging",
           "metrics",
           "notification",
+          "policy",
           "policyStatus",
           "requestPayment",
           "restore",
@@ -55,7 +56,7 @@ final class Unsupported {
 
   /** The parameters that a request may have if it changes something. */
   private static final Set<String> WRITE_PARAMETERS =
-      Set.of("acl", "delete", "partNumber", "uploadId", "uploads", "versionId", "versioning");
+      Set.of("delete", "partNumber", "uploadId", "uploads", "versionId");
 
   private Unsupported() {}
 
@@ -64,7 +65,8 @@ final class Unsupported {
    *
    * @throws S3Error when one asks for such a feature
    */
-  static void refuse(Exchange exchange, Parameters parameters, Target target) {
+  static void refuse(Exchange exchange, Parameters parameters, Operation operation, Target target) {
+
     refuseDemands(name -> exchange.header(name).isPresent() || parameters.has(name));
     if (exchange
         .header("x-amz-bucket-object-lock-enabled")
@@ -77,14 +79,15 @@ final class Unsupported {
     if (isChange && target.bucket().isEmpty()) {
       throw new S3Error(405, "MethodNotAllowed", Target.USE_PATH_STYLE);
     }
-    boolean isDescription = Descriptions.areAskedFor(method, parameters, target);
     for (String name : parameters.values().keySet()) {
+      if (operation.isNamedBy(name)) {
+        continue;
+      }
       if (UNKNOWN.contains(name)
-          || (isChange && !WRITE_PARAMETERS.contains(name) && !Parameters.isPlain(name))
-          || (name.equals("acl") && !isDescription)) {
+          || (isChange && !WRITE_PARAMETERS.contains(name) && !Parameters.isPlain(name))) {
         throw S3Error.notImplemented("?" + name);
       }
-      if (MISSING.containsKey(name) && !isDescription) {
+      if (MISSING.containsKey(name)) {
         throw method.equals("GET")
             ? new S3Error(404, MISSING.get(name), "There is none.")
             : S3Error.notImplemented("?" + name);
@@ -105,6 +108,15 @@ final class Unsupported {
       if (isSent.test(name)) {
         throw S3Error.notImplemented(name);
       }
+    }
+  }
+
+  /** MinIO's administration looks like requests for objects of a bucket. */
+  static void refuseAdministration(Exchange exchange, Target target) {
+    if (target.bucket().equals("minio")
+        && target.object().matches("admin/v[0-9]+/.*")
+        && exchange.header("User-Agent").orElse("").contains("madmin")) {
+      throw S3Error.notImplemented("mc admin. POST /tokens creates keys");
     }
   }
 }

@@ -5,13 +5,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** Reads the lists in the bodies of requests. */
+/** Reads the XML in the bodies of requests. */
 final class XmlBody {
+  private static final int MAX_TREE_BYTES = 256 << 10;
+  private static final int MAX_DEPTH = 8;
+
   private XmlBody() {}
 
   /**
@@ -56,6 +60,53 @@ final class XmlBody {
     return found;
   }
 
+  /** An element with its text, or its children. */
+  record Element(String name, String text, List<Element> children) {
+    /** The only child of this name, if there is one. */
+    Optional<Element> child(String wanted) {
+      List<Element> found = children.stream().filter(child -> child.name.equals(wanted)).toList();
+      if (found.size() > 1) {
+        throw malformed();
+      }
+      return found.stream().findAny();
+    }
+
+    Optional<String> text(String child) {
+      return child(child).map(Element::text);
+    }
+  }
+
+  /** Reads a whole document of a setting, with this outermost element. */
+  static Element tree(byte[] document, String root) {
+    if (document.length > MAX_TREE_BYTES || !hasRoot(document, root)) {
+      throw new S3Error(400, "MalformedXML", "The body must be a " + root + " of at most 256 KiB.");
+    }
+    try {
+      XMLStreamReader xml = open(document);
+      xml.nextTag();
+      return element(xml, 0);
+    } catch (XMLStreamException e) {
+      throw malformed();
+    }
+  }
+
+  private static Element element(XMLStreamReader xml, int depth) throws XMLStreamException {
+    if (depth > MAX_DEPTH) {
+      throw malformed();
+    }
+    String name = xml.getLocalName();
+    StringBuilder text = new StringBuilder();
+    List<Element> children = new ArrayList<>();
+    while (xml.next() != XMLStreamConstants.END_ELEMENT) {
+      if (xml.isStartElement()) {
+        children.add(element(xml, depth + 1));
+      } else if (xml.isCharacters()) {
+        text.append(xml.getText());
+      }
+    }
+    return new Element(name, text.toString(), children);
+  }
+
   /** Whether a body is a document with this outermost element. */
   static boolean hasRoot(byte[] document, String element) {
     try {
@@ -89,7 +140,7 @@ final class XmlBody {
     return factory.createXMLStreamReader(new ByteArrayInputStream(document));
   }
 
-  private static S3Error malformed() {
-    return new S3Error(400, "MalformedXML", "The body is not the expected list.");
+  static S3Error malformed() {
+    return new S3Error(400, "MalformedXML", "The body is not the expected XML.");
   }
 }

@@ -9,7 +9,6 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.wire.ListedKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -253,7 +252,7 @@ class S3AnswersTest {
     assertThat(send("POST", upload, first, typed, "x-amz-checksum-crc32: " + crc32).text())
         .containsPattern("<Location>http://[^/]+/answers/in%20parts</Location>");
     KeyListing left = SERVER.keys().list(ListScope.of(".s3/" + id), Optional.empty(), 9);
-    assertThat(left.next()).map(ListedKey::key).contains(Key.of(".s3/" + id + "/done"));
+    assertThat(SERVER.text(".s3/done/" + id)).isPresent();
     assertThat(left.next()).isEmpty();
   }
 

@@ -17,12 +17,15 @@ import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -33,6 +36,7 @@ final class S3Server implements BeforeAllCallback, AfterAllCallback {
   private final ClusterKeys keys = new InMemoryKeys(clock);
   private final Optional<ClusterSecret> secret;
   private volatile List<AccessToken> tokens = List.of();
+  private final AtomicReference<PrefixRules> rules = new AtomicReference<>(PrefixRules.NONE);
   private HttpService service;
 
   private S3Server(Optional<ClusterSecret> secret) {
@@ -56,10 +60,17 @@ final class S3Server implements BeforeAllCallback, AfterAllCallback {
             ListeningPort.open(settings),
             new NodeTls(TlsFiles.NONE),
             () -> NodeIdentity.ofMaster(Optional.empty()),
-            new AccessControl(secret, () -> tokens, clock),
+            new AccessControl(secret, Optional.empty(), () -> tokens, rules::get, clock),
             routes -> {
               routes.get("/health", exchange -> exchange.status(200));
-              S3Routes.addTo(routes, keys, Bulkheads.forHeap(1 << 30), clock);
+              S3Routes.addTo(
+                  routes,
+                  keys,
+                  change -> rules.updateAndGet(before -> before.with(change, clock.instant())),
+                  Bulkheads.forHeap(1 << 30),
+                  settings.s3(),
+                  clock,
+                  new SecureRandom());
             });
   }
 

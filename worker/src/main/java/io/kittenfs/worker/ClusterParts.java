@@ -7,6 +7,7 @@ import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
@@ -14,9 +15,12 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.kv.LocalKeys;
+import io.kittenfs.kv.PublicRoutes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
@@ -59,6 +63,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** The components that make a worker part of the cluster, wired together. */
 final class ClusterParts implements Closeable {
@@ -83,6 +88,9 @@ final class ClusterParts implements Closeable {
   private final DiskWatch disk;
   private final FullGroups fullGroups;
 
+  private final RuleChanges rules;
+  private final S3Settings s3;
+  private final RandomGenerator random;
   private final NodeTls tls;
   private final Scheduler scheduler;
   private final Semaphore blobSenders = new Semaphore(BLOB_SENDERS);
@@ -115,6 +123,9 @@ final class ClusterParts implements Closeable {
         Optional.of(settings.masters())
             .filter(urls -> !urls.isEmpty())
             .map(urls -> new MasterChoice(urls, identity, nodes));
+    this.rules = new RemoteRules(nodes.http(), () -> masters.map(MasterChoice::current));
+    this.s3 = settings.http().s3();
+    this.random = stores.random();
     this.zone = settings.zone();
     this.scheduler = stores.scheduler();
     this.clock = stores.clock();
@@ -343,7 +354,8 @@ final class ClusterParts implements Closeable {
     Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory());
     ClusterKeys cluster = new RoutedKeys(client);
     new KvRoutes(client, local, limits, clock, scheduler).addTo(routes);
-    S3Routes.addTo(routes, cluster, limits, clock);
+    PublicRoutes.addTo(routes, rules, limits.forwarding());
+    S3Routes.addTo(routes, cluster, rules, limits, s3, clock, random);
     new PeerRoutes(keys, identity, maps).addTo(routes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
     new GroupScrubRoutes(replicas, keeper, scrubs).addTo(routes);

@@ -89,8 +89,8 @@ final class WorkerRoutes {
         .getMetrics("/metrics", () -> facts.stats(own, cluster), facts.stores().commits());
     routes
         .openTo(Access.EVERYBODY)
-        .get("/health", exchange -> answer(exchange, identity.health()))
-        .get("/ready", this::ready);
+        .getHealth(exchange -> answer(exchange, identity.health()))
+        .getReady(this::ready);
   }
 
   private void answer(Exchange exchange, Object document) throws IOException {

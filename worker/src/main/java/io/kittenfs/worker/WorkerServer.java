@@ -177,7 +177,12 @@ public final class WorkerServer implements Closeable {
             port.serve(
                 tls,
                 identity::self,
-                new AccessControl(settings.http().secret(), identity::tokens, clock),
+                new AccessControl(
+                    settings.http().secret(),
+                    settings.http().s3().root(),
+                    identity::tokens,
+                    identity::rules,
+                    clock),
                 routes -> {
                   ApiDescription.addTo(routes);
                   new WorkerRoutes(own, cluster, facts, client).addTo(routes, settings.bodies());

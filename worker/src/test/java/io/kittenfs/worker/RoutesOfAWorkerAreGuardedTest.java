@@ -25,9 +25,17 @@ import org.junit.jupiter.api.io.TempDir;
 class RoutesOfAWorkerAreGuardedTest {
   private static final String[] FOR_EVERYBODY = {
     "GET /health",
+    "GET /minio/health/cluster",
+    "GET /minio/health/cluster/read",
+    "GET /minio/health/live",
+    "GET /minio/health/ready",
     "GET /openapi.yaml",
     "GET /ready",
     "HEAD /health",
+    "HEAD /minio/health/cluster",
+    "HEAD /minio/health/cluster/read",
+    "HEAD /minio/health/live",
+    "HEAD /minio/health/ready",
     "HEAD /openapi.yaml",
     "HEAD /ready"
   };
@@ -49,7 +57,8 @@ class RoutesOfAWorkerAreGuardedTest {
         List.of(
             token("another", Right.WRITE, "another/"),
             token("reader", Right.READ),
-            token("writer", Right.WRITE)));
+            token("writer", Right.WRITE),
+            token("job", Right.SAFE_WRITE)));
     worker = TestWorker.guardedUnder(master, directory);
     routes = new GuardedRoutes(worker.routes(), worker.client().port());
     // By then it knows the tokens, and its part of the cluster's keys is open.
@@ -111,6 +120,10 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /kv/{key}",
             "GET /map",
             "GET /metrics",
+            "GET /minio/health/cluster",
+            "GET /minio/health/cluster/read",
+            "GET /minio/health/live",
+            "GET /minio/health/ready",
             "GET /openapi.yaml",
             "GET /ready",
             "GET /stats",
@@ -127,9 +140,17 @@ class RoutesOfAWorkerAreGuardedTest {
             "DELETE /kv",
             "DELETE /kv/{key}",
             "GET /health",
+            "GET /minio/health/cluster",
+            "GET /minio/health/cluster/read",
+            "GET /minio/health/live",
+            "GET /minio/health/ready",
             "GET /openapi.yaml",
             "GET /ready",
             "HEAD /health",
+            "HEAD /minio/health/cluster",
+            "HEAD /minio/health/cluster/read",
+            "HEAD /minio/health/live",
+            "HEAD /minio/health/ready",
             "HEAD /openapi.yaml",
             "HEAD /ready",
             "LOCK /kv/{key}",
@@ -157,5 +178,16 @@ class RoutesOfAWorkerAreGuardedTest {
 
     assertThat(answers.lines().map(line -> line.replaceAll(".*\"status\":(\\d+).*", "$1")))
         .containsExactly("201", "403", "403", "403");
+  }
+
+  @Test
+  void safeWriteReachesOnlyRoutesThatHoldValues() {
+    assertThat(routes.openTo(bearer("job")))
+        .containsExactlyInAnyOrder(
+            ObjectArrays.concat(
+                FOR_EVERYBODY,
+                new String[] {"DELETE /kv", "DELETE /kv/{key}", "PUT /kv/{key}", BATCH, SIGN},
+                String.class));
+    nothingHappened();
   }
 }

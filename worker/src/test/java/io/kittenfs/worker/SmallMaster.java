@@ -128,6 +128,7 @@ final class SmallMaster implements AutoCloseable {
             List.of(),
             null,
             tokens,
+            null,
             null);
     answer(
         exchange,

@@ -199,7 +199,12 @@ public final class RemoteKeys {
 
   /** Sends a request about one key. The caller closes the response. */
   public Response send(String method, String key) throws IOException {
-    return sendWithRetries(request(method, url("/kv").addQueryParameter("key", key)));
+    return send(method, url("/kv").addQueryParameter("key", key));
+  }
+
+  /** The same with its URL. */
+  Response send(String method, HttpUrl.Builder url) throws IOException {
+    return sendWithRetries(request(method, url));
   }
 
   /** Copies the value in a response, and compares its digest at the end. */
@@ -254,7 +259,9 @@ public final class RemoteKeys {
   private static Request request(String method, HttpUrl.Builder url) {
     return new Request.Builder()
         .url(url.build())
-        .method(method, method.equals("POST") ? RequestBody.create(new byte[0]) : null)
+        .method(
+            method,
+            method.equals("POST") || method.equals("PUT") ? RequestBody.create(new byte[0]) : null)
         .build();
   }
 

@@ -1,6 +1,7 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.wire.KvProtocol;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,6 +29,24 @@ public final class Rm extends ClientCommand {
       description = "Do not ask for confirmation.")
   private boolean isSure;
 
+  @Option(names = "--forever", description = "Keep nothing for undo, and remove what is kept.")
+  private boolean isForever;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "Only values below a folder that were stored in this time, such as 10m, or since one such"
+              + " as 2026-03-01T12:00:00Z.")
+  private String since;
+
+  @Option(
+      names = "--held",
+      description =
+          "Delete no keys, but the values below a folder that tokens with safe_write have deleted or"
+              + " replaced. This cannot be undone.")
+  private boolean isOnlyHeld;
+
   public Rm(Map<String, String> environment) {
     super(environment);
   }
@@ -36,8 +55,11 @@ public final class Rm extends ClientCommand {
   protected int run(RemoteKeys keys) throws IOException {
     String key = keyOrFolder(place);
     if (!key.endsWith("/")) {
+      if (since != null || isOnlyHeld) {
+        throw wrong("--since and --held are for folders, which end in a slash.");
+      }
       try {
-        keys.send("DELETE", key).close();
+        keys.send("DELETE", url(keys).addQueryParameter("key", key)).close();
       } catch (CommandFailure e) {
         throw e.exitCode() == CommandFailure.NOT_FOUND
             ? new CommandFailure(
@@ -47,7 +69,7 @@ public final class Rm extends ClientCommand {
       }
       return ExitCode.OK;
     }
-    HttpUrl below = keys.url("/kv").addQueryParameter("prefix", key).build();
+    HttpUrl below = url(keys).addQueryParameter("prefix", key).build();
 
     JsonNode found = keys.ask("DELETE", below.newBuilder().addQueryParameter("dry_run", "true"));
     if (found.path("keys").asLong() == 0) {
@@ -57,15 +79,31 @@ public final class Rm extends ClientCommand {
       messages().println("Nothing was deleted.");
       return CommandFailure.FAILED;
     }
-    keys.changeMany("DELETE", below.newBuilder(), "deleted");
+    if (keys.changeMany("DELETE", below.newBuilder(), "deleted") == 0 && isOnlyHeld) {
+      throw new CommandFailure("Nothing is held below kv:" + key + ".", CommandFailure.NOT_FOUND);
+    }
     return ExitCode.OK;
+  }
+
+  private HttpUrl.Builder url(RemoteKeys keys) {
+    HttpUrl.Builder url = keys.url("/kv");
+    if (isForever) {
+      url.addQueryParameter(KvProtocol.FOREVER, "true");
+    }
+    if (isOnlyHeld) {
+      url.addQueryParameter(KvProtocol.HELD, "true");
+    }
+    return since == null ? url : url.addQueryParameter("since", since);
   }
 
   private boolean isConfirmed(JsonNode found, String key) throws IOException {
     messages()
         .printf(
-            "Delete %,d keys with %,d bytes below kv:%s? [y/N] ",
-            found.path("keys").asLong(), found.path("bytes").asLong(), key);
+            "Delete %s%,d keys with %,d bytes below kv:%s? [y/N] ",
+            isOnlyHeld ? "the held values of up to " : "",
+            found.path("keys").asLong(),
+            found.path("bytes").asLong(),
+            key);
     messages().flush();
     String answer =
         new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();

@@ -21,8 +21,16 @@ public final class Undo extends ClientCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Only keys below a folder that were deleted in this time, such as 10m.")
+      description =
+          "Only keys below a folder that were deleted in this time, such as 10m, or since one"
+              + " such as 2026-03-01T12:00:00Z.")
   private String since;
+
+  @Option(
+      names = "--replaced",
+      description =
+          "Also replaced values below a folder. With --since, only values from before that time.")
+  private boolean withReplaced;
 
   public Undo(Map<String, String> environment) {
     super(environment);
@@ -43,10 +51,17 @@ public final class Undo extends ClientCommand {
     if (since != null) {
       url.addQueryParameter("since", since);
     }
+    if (withReplaced) {
+      url.addQueryParameter("replaced", "true");
+    }
     long restored = keys.changeMany("POST", url, "restored");
     if (restored == 0) {
       throw new CommandFailure(
-          "No deleted keys are kept below kv:" + key + ". Name a replaced key itself to undo it.",
+          withReplaced
+              ? "No such values are kept below kv:" + key + "."
+              : "No deleted keys are kept below kv:"
+                  + key
+                  + ". For replaced values, add --replaced.",
           CommandFailure.NOT_FOUND);
     }
     messages().printf("Restored %,d %s.%n", restored, restored == 1 ? "key" : "keys");

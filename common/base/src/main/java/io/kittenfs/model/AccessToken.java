@@ -22,6 +22,7 @@ import java.util.Optional;
  *     for all keys
  * @param createdAt when it was made
  * @param expiresAt when it expires; null, and not written, for never
+ * @param keys for S3; null, and not written, if those are the id and the SHA-256
  */
 public record AccessToken(
     String id,
@@ -30,7 +31,8 @@ public record AccessToken(
     List<Right> rights,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> prefixes,
     Instant createdAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys) {
   private static final int ID_DIGITS = 12;
 
   /** A permission of a token. */
@@ -39,6 +41,8 @@ public record AccessToken(
     READ,
     /** Store and delete values. */
     WRITE,
+    /** The same, but only in ways that can be undone. */
+    SAFE_WRITE,
     /** Everything. */
     ADMIN;
   }
@@ -73,7 +77,8 @@ public record AccessToken(
         rights,
         prefixes,
         createdAt,
-        expiresAt.orElse(null));
+        expiresAt.orElse(null),
+        null);
   }
 
   /**
@@ -83,7 +88,7 @@ public record AccessToken(
    */
   public AccessToken tombstone(Instant until) {
     Instant end = isExpired(until) ? expiresAt : until;
-    return new AccessToken(id, name, null, List.of(), List.of(), createdAt, end);
+    return new AccessToken(id, name, null, List.of(), List.of(), createdAt, end, null);
   }
 
   /** Whether it was deleted. */
@@ -98,7 +103,42 @@ public record AccessToken(
 
   /** Whether its owner has this right for some keys. */
   public boolean has(Right right) {
-    return rights.contains(right) || rights.contains(Right.ADMIN);
+    return rights.contains(right)
+        || rights.contains(Right.ADMIN)
+        || (right == Right.WRITE && !mayDestroy());
+  }
+
+  /** Whether its writes, if it may write, need not hold what they delete or replace. */
+  public boolean mayDestroy() {
+    return !rights.contains(Right.SAFE_WRITE);
+  }
+
+  /** The same with keys that its owner has chosen. */
+  public AccessToken with(ChosenKeys chosen) {
+    return new AccessToken(id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen);
+  }
+
+  /** The token of a node's root user. Its id tells nothing of the password. */
+  public static AccessToken ofRoot(ChosenKeys root) {
+    return new AccessToken(
+        "0".repeat(ID_DIGITS),
+        root.accessKey(),
+        root.hash().toString(),
+        List.of(Right.ADMIN),
+        List.of(),
+        Instant.EPOCH,
+        null,
+        root);
+  }
+
+  /** The name by which S3 clients refer to it. */
+  public String accessKey() {
+    return keys == null ? id : keys.accessKey();
+  }
+
+  /** The secret with which S3 clients sign. */
+  public String secretKey() {
+    return keys == null ? sha256 : keys.secretKey();
   }
 
   /**

@@ -10,7 +10,7 @@ public final class ThreadBudget {
    * All request threads of a node. Each may hold a body's buffers; together they stay far below the
    * smallest heap, 128 MB.
    */
-  public static final int REQUESTS = 352;
+  public static final int REQUESTS = 544;
 
   /** Threads that receive large bodies from clients, which may be slow. */
   public static final int CLIENT_BODIES = 64;
@@ -26,6 +26,9 @@ public final class ThreadBudget {
 
   /** Threads that write a list over all workers. */
   public static final int LISTS = 16;
+
+  /** Threads that wait to become one of those. They hold no buffers. */
+  public static final int WAITING_LISTS = 192;
 
   /** Threads that wait for slots in the last step of their move. On a worker only. */
   public static final int FROZEN_SLOTS = 32;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.SlotTable;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param tokens the tokens with which people and programs identify themselves, tombstones included.
  *     Not written when there is none, which is the format of nodes that do not know tokens
  * @param masters null, and not written, in a cluster that always had a single master
+ * @param rules null, and not written, in a cluster that never had any
  */
 public record ClusterView(
     UUID cluster,
@@ -40,7 +42,8 @@ public record ClusterView(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Group> groups,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer replicas,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AccessToken> tokens,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Masters masters) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Masters masters,
+    @JsonInclude(JsonInclude.Include.NON_NULL) PrefixRules rules) {
   /** The view of a node that knows nothing. */
   public static final ClusterView EMPTY = new ClusterView(null, 0, 0, List.of());
 
@@ -71,6 +74,11 @@ public record ClusterView(
     return replicas == null ? 1 : replicas;
   }
 
+  /** The rules for prefixes, which may be none. */
+  public PrefixRules prefixRules() {
+    return rules == null ? PrefixRules.NONE : rules;
+  }
+
   private static List<Group> sorted(List<Group> groups) {
     if (groups.stream().anyMatch(group -> group.kind() == Group.Kind.SOLO)
         || groups.stream().map(Group::id).distinct().count() < groups.size()) {
@@ -88,7 +96,7 @@ public record ClusterView(
       SlotTable slots,
       List<Group> groups,
       Integer replicas) {
-    this(cluster, version, nextIndex, members, slots, groups, replicas, List.of(), null);
+    this(cluster, version, nextIndex, members, slots, groups, replicas, List.of(), null, null);
   }
 
   /** A view of a cluster of solo groups. */
@@ -118,7 +126,8 @@ public record ClusterView(
         replaced(groups, changes.groups, Group::id),
         changes.replicas,
         changes.tokens.isEmpty() ? tokens : changes.tokens,
-        changes.masters);
+        changes.masters,
+        changes.rules == null ? rules : changes.rules);
   }
 
   /** One element for each id, by rising id; later ones replace earlier ones. */

@@ -16,6 +16,7 @@ class ThreadBudgetTest {
                 + ThreadBudget.NODE_BODIES
                 + ThreadBudget.FORWARDING
                 + ThreadBudget.LISTS
+                + ThreadBudget.WAITING_LISTS
                 + ThreadBudget.FROZEN_SLOTS
                 + ThreadBudget.REPLICATION
                 + ThreadBudget.MISSING_FILES
@@ -29,6 +30,7 @@ class ThreadBudgetTest {
             ThreadBudget.CLIENT_BODIES
                 + ThreadBudget.FORWARDING
                 + ThreadBudget.LISTS
+                + ThreadBudget.WAITING_LISTS
                 + ThreadBudget.FEEDS
                 + LEFT)
         .isLessThanOrEqualTo(ThreadBudget.REQUESTS);

@@ -27,11 +27,19 @@ class TokensInAViewTest {
   private static AccessToken token(
       String id, String name, String sha256, List<Right> rights, String prefix, Instant expiry) {
     return new AccessToken(
-        id, name, sha256, rights, prefix == null ? null : List.of(prefix), Instant.EPOCH, expiry);
+        id,
+        name,
+        sha256,
+        rights,
+        prefix == null ? null : List.of(prefix),
+        Instant.EPOCH,
+        expiry,
+        null);
   }
 
   private static ClusterView view(List<AccessToken> tokens) {
-    return new ClusterView(ONE, 5, 0, List.of(), SlotTable.EMPTY, List.of(), null, tokens, null);
+    return new ClusterView(
+        ONE, 5, 0, List.of(), SlotTable.EMPTY, List.of(), null, tokens, null, null);
   }
 
   private void isWrittenAs(String text, ClusterView view) throws IOException {

@@ -40,13 +40,17 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_MASTER_PORT",
           "KITTEN_MAX_GROUPS",
           "KITTEN_MAX_VALUE",
+          "KITTEN_MINIO",
           "KITTEN_MOVE_PAUSE",
           "KITTEN_MOVE_RATE",
           "KITTEN_NEW_CLUSTER",
           "KITTEN_PATIENCE",
+          "KITTEN_PLAIN_HTTP",
           "KITTEN_RAFT_PORT",
           "KITTEN_REPLACE_AFTER",
           "KITTEN_REPLICAS",
+          S3Options.ROOT_PASSWORD,
+          S3Options.ROOT_USER,
           "KITTEN_RUNTIME_IMAGE",
           "KITTEN_START_WITHOUT_MASTER",
           "KITTEN_TAG",
@@ -67,6 +71,10 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
   public EnvironmentDefaults(Map<String, String> environment, Map<String, String> nodeDefaults) {
     this.environment = Map.copyOf(environment);
     this.nodeDefaults = Map.copyOf(nodeDefaults);
+  }
+
+  Map<String, String> variables() {
+    return environment;
   }
 
   /** The environment variable of a flag. */

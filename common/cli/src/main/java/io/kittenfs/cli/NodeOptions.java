@@ -4,6 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
 import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.model.ClusterSecret;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -143,6 +145,8 @@ public final class NodeOptions {
           "PEM file with the authorities that this node trusts to certify other nodes. Default:"
               + " those that Java trusts. [KITTEN_TLS_CA]")
   private Path tlsAuthorities;
+
+  @Mixin private S3Options s3;
 
   /**
    * A command line that also reads flags from the environment, and takes enum values in any case.
@@ -285,7 +289,21 @@ public final class NodeOptions {
       names.addAll(allowedHosts);
     }
     advertisedHost.ifPresent(names::add);
-    return new HttpSettings(host, port, names).withSecret(secret()).withTls(tls());
+    return new HttpSettings(host, port, names).withSecret(secret()).withTls(tls()).withS3(s3());
+  }
+
+  private S3Settings s3() {
+    try {
+      S3Settings settings = s3.settings(environment().variables());
+      if (settings.root().isPresent() && clusterSecretFile == null) {
+        throw KittenException.invalid(
+            S3Options.ROOT_USER
+                + " needs --cluster-secret-file: without a secret, no password is checked.");
+      }
+      return settings;
+    } catch (KittenException e) {
+      throw new ParameterException(command.commandLine(), e.getMessage());
+    }
   }
 
   private Optional<ClusterSecret> secret() {

@@ -1,15 +1,17 @@
 package io.kittenfs.http;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ThreadBudget;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /**
  * Limits how many requests of one kind may hold a thread of this node while they wait for other
- * requests. More are refused at once, so that threads remain for those others. See
- * docs/design/http.md. Safe for use by many threads.
+ * requests. More are refused, so that threads remain for those others. See docs/design/http.md.
+ * Safe for use by many threads.
  */
 public final class Bulkhead {
   /** Three times what a list takes: values and other requests need memory, too. */
@@ -18,11 +20,19 @@ public final class Bulkhead {
   /** For the request, and for responses that wait for earlier ones. */
   private static final long HEAP_PER_BATCH = 32 << 20;
 
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
   private final Semaphore free;
+  private final Semaphore waiting;
   private final String detail;
 
   private Bulkhead(int max, String detail) {
+    this(max, 0, detail);
+  }
+
+  private Bulkhead(int max, int maxWaiting, String detail) {
     this.free = new Semaphore(max);
+    this.waiting = new Semaphore(maxWaiting);
     this.detail = detail;
   }
 
@@ -33,13 +43,15 @@ public final class Bulkhead {
   }
 
   /**
-   * For lists over all workers. Each keeps pages of every worker in memory.
+   * For lists over all workers. Each keeps pages of every worker in memory. Further ones wait for
+   * some seconds.
    *
    * @param heap how much memory this process may use, in bytes
    */
   public static Bulkhead forLists(long heap) {
     int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST));
-    return new Bulkhead(max, "Too many lists at once. Retry, or use another node.");
+    return new Bulkhead(
+        max, ThreadBudget.WAITING_LISTS, "Too many lists at once. Retry, or use another node.");
   }
 
   /**
@@ -90,13 +102,24 @@ public final class Bulkhead {
    * @throws IOException what the work throws
    */
   public void run(Work work) throws IOException {
-    if (!free.tryAcquire()) {
+    if (!free.tryAcquire() && !awaitPlace()) {
       throw new KittenException(ErrorCode.UNAVAILABLE, detail);
     }
     try {
       work.run();
     } finally {
       free.release();
+    }
+  }
+
+  private boolean awaitPlace() {
+    if (!waiting.tryAcquire()) {
+      return false;
+    }
+    try {
+      return Uninterruptibles.tryAcquireUninterruptibly(free, MAX_WAIT);
+    } finally {
+      waiting.release();
     }
   }
 }

@@ -20,10 +20,21 @@ public final class RawClient {
   private static final int TIMEOUT_MILLIS = 120_000;
 
   private final int port;
+  private final boolean closesEarly;
 
   /** A client of the server on this port of the loopback address. */
   public RawClient(int port) {
+    this(port, true);
+  }
+
+  private RawClient(int port, boolean closesEarly) {
     this.port = port;
+    this.closesEarly = closesEarly;
+  }
+
+  /** A client that leaves the sending half open, for servers that would take it to be gone. */
+  public RawClient stayingOpen() {
+    return new RawClient(port, false);
   }
 
   /** The address of the server. */
@@ -83,7 +94,9 @@ public final class RawClient {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       try {
         socket.getOutputStream().write(request);
-        socket.shutdownOutput();
+        if (closesEarly) {
+          socket.shutdownOutput();
+        }
       } catch (IOException e) {
         // Only the response matters.
       }

@@ -25,6 +25,12 @@ class AnswersAreAsDescribedTest {
   private static final List<String> LAST =
       List.of(
           "master POST /takeover",
+          "master PUT /kv:public?prefix=a/",
+          "master GET /kv:public",
+          "master DELETE /kv:public?prefix=a/",
+          "worker PUT /kv:public?prefix=a/",
+          "worker GET /kv:public",
+          "worker DELETE /kv:public?prefix=a/",
           "master POST /workers/{index}/drain 1",
           "master DELETE /workers/{index}/drain 1",
           "master PUT /replicas?n=1",

@@ -53,7 +53,7 @@ public final class RoutesInMemory {
       Consumer<Routes> routes,
       Executor threads) {
     this.threads = threads;
-    this.guards = new Guards(List.of(), self);
+    this.guards = new Guards(new HostNames(List.of(), List.of()), !control.isOpen(), self);
     this.keys = new KeyRouter(guards, threads);
     routes.accept(
         new Routes(

@@ -3,6 +3,7 @@ package io.kittenfs.master.registry;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.WireJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -24,7 +26,8 @@ public final class RegistryCodec {
       SlotAssignments slots,
       Rebalance rebalance,
       TokenRow tokens,
-      MastersRow masters) {}
+      MastersRow masters,
+      PrefixRules rules) {}
 
   private RegistryCodec() {}
 
@@ -38,7 +41,8 @@ public final class RegistryCodec {
             now.slots(),
             now.rebalance(),
             now.tokens(),
-            now.mastersRow());
+            now.mastersRow(),
+            now.rules());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {
       out.write(WireJson.write(document));
@@ -59,7 +63,8 @@ public final class RegistryCodec {
           read.slots(),
           read.rebalance(),
           read.tokens(),
-          read.masters());
+          read.masters(),
+          Objects.requireNonNullElse(read.rules(), PrefixRules.NONE));
     } catch (IOException e) {
       throw new KittenException(
           ErrorCode.BAD_GATEWAY, "The registry of another node is damaged.", e);

@@ -8,6 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.Transaction;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,13 +21,14 @@ import java.util.TreeMap;
 /**
  * The registry's rows in a database: JSON under keys that start with one byte for the family.
  * {@code C} the cluster, {@code S} index = member, {@code T} the slots, {@code R} the rebalance,
- * {@code G} id = replicated group, {@code K} the tokens, {@code M} the masters, {@code F} index =
- * last known figures. Earlier releases also read {@code U} uuid = index of a worker, and {@code A}
- * url = index reserved for that address. Safe for use by many threads.
+ * {@code G} id = replicated group, {@code K} the tokens, {@code M} the masters, {@code P} the rules
+ * for prefixes, {@code F} index = last known figures. Earlier releases also read {@code U} uuid =
+ * index of a worker, and {@code A} url = index reserved for that address. Safe for use by many
+ * threads.
  */
 final class RegistryRows {
   /** The families that make up a {@link RegistrySnapshot}. The database keeps them in memory. */
-  private static final byte[] STATE = {'C', 'S', 'T', 'R', 'G', 'K', 'M'};
+  private static final byte[] STATE = {'C', 'S', 'T', 'R', 'G', 'K', 'M', 'P'};
 
   /** The contents of rows. The database returns the same array until a row changes. */
   private final Cache<byte[], Object> known = CacheBuilder.newBuilder().weakKeys().build();
@@ -56,7 +58,8 @@ final class RegistryRows {
         read(rows.get(key('T')), SlotAssignments.EMPTY),
         read(rows.get(key('R')), Rebalance.NONE),
         read(rows.get(key('K')), TokenRow.NONE),
-        read(rows.get(key('M')), MastersRow.NONE));
+        read(rows.get(key('M')), MastersRow.NONE),
+        read(rows.get(key('P')), PrefixRules.NONE));
   }
 
   @SuppressWarnings("unchecked")
@@ -100,6 +103,7 @@ final class RegistryRows {
     put(rows, key('R'), state.rebalance(), other.rebalance(), Rebalance.NONE);
     put(rows, key('K'), state.tokens(), other.tokens(), TokenRow.NONE);
     put(rows, key('M'), state.mastersRow(), other.mastersRow(), MastersRow.NONE);
+    put(rows, key('P'), state.rules(), other.rules(), PrefixRules.NONE);
     for (GroupRow row : state.groups()) {
       int id = row.group().id();
       byte[] key = key('G', id >>> 16, id >>> 8, id);

@@ -11,6 +11,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
@@ -41,6 +42,7 @@ public final class RegistrySnapshot {
   private final Rebalance rebalance;
   private final TokenRow tokens;
   private final MastersRow masters;
+  private final PrefixRules rules;
 
   /** Calculated when first used, because most snapshots are only steps of a command. */
   private final Supplier<Derived> derived = Suppliers.memoize(this::derive);
@@ -58,7 +60,8 @@ public final class RegistrySnapshot {
       SlotAssignments slots,
       Rebalance rebalance,
       TokenRow tokens,
-      MastersRow masters) {
+      MastersRow masters,
+      PrefixRules rules) {
     this.cluster = cluster;
     this.members = members;
     this.groups = groups;
@@ -66,6 +69,7 @@ public final class RegistrySnapshot {
     this.rebalance = rebalance;
     this.tokens = tokens;
     this.masters = masters;
+    this.rules = rules;
   }
 
   private Derived derive() {
@@ -79,7 +83,8 @@ public final class RegistrySnapshot {
             groups.values().stream().map(GroupRow::group).toList(),
             cluster.replicas(),
             tokens.tokens(),
-            masters.masters());
+            masters.masters(),
+            rules.equals(PrefixRules.NONE) ? null : rules);
     return new Derived(
         view,
         Maps.uniqueIndex(
@@ -98,7 +103,7 @@ public final class RegistrySnapshot {
   RegistrySnapshot with(ClusterRow row) {
     return row.equals(cluster)
         ? this
-        : new RegistrySnapshot(row, members, groups, slots, rebalance, tokens, masters);
+        : new RegistrySnapshot(row, members, groups, slots, rebalance, tokens, masters, rules);
   }
 
   /** Marks the view as newer, after a change of the members, the groups or the slots. */
@@ -122,7 +127,7 @@ public final class RegistrySnapshot {
     after.putAll(changed);
     int next = Math.max(cluster.nextIndex(), after.lastKey() + 1);
     return new RegistrySnapshot(
-        cluster.withNextIndex(next), after, groups, slots, rebalance, tokens, masters);
+        cluster.withNextIndex(next), after, groups, slots, rebalance, tokens, masters, rules);
   }
 
   /** Adds or replaces a replicated group, whose id is never given again. */
@@ -134,7 +139,7 @@ public final class RegistrySnapshot {
     SortedMap<Integer, GroupRow> after = new TreeMap<>(groups);
     after.put(id, row);
     return new RegistrySnapshot(
-        cluster.withGroup(id), members, after, slots, rebalance, tokens, masters);
+        cluster.withGroup(id), members, after, slots, rebalance, tokens, masters, rules);
   }
 
   /** Replaces the owners and claims of the slots. */
@@ -144,7 +149,7 @@ public final class RegistrySnapshot {
     }
     long highest = Math.max(cluster.highestEpoch(), row.highestEpoch());
     return new RegistrySnapshot(
-        cluster.withHighestEpoch(highest), members, groups, row, rebalance, tokens, masters);
+        cluster.withHighestEpoch(highest), members, groups, row, rebalance, tokens, masters, rules);
   }
 
   /** Assigns slots to some of these groups, empty: their keys are lost. */
@@ -162,7 +167,7 @@ public final class RegistrySnapshot {
   RegistrySnapshot with(Rebalance row) {
     return row.equals(rebalance)
         ? this
-        : new RegistrySnapshot(cluster, members, groups, slots, row, tokens, masters);
+        : new RegistrySnapshot(cluster, members, groups, slots, row, tokens, masters, rules);
   }
 
   /** Replaces the tokens. A new version of the view brings them to the workers. */
@@ -171,7 +176,20 @@ public final class RegistrySnapshot {
       return this;
     }
     ClusterRow after = cluster.settled() ? cluster.changed() : cluster;
-    return new RegistrySnapshot(after, members, groups, slots, rebalance, row, masters);
+    return new RegistrySnapshot(after, members, groups, slots, rebalance, row, masters, rules);
+  }
+
+  /** Replaces the rules for prefixes, if these are later ones. */
+  RegistrySnapshot with(PrefixRules row) {
+    if (row.version() <= rules.version()) {
+      return this;
+    }
+    ClusterRow after = cluster.settled() ? cluster.changed() : cluster;
+    return new RegistrySnapshot(after, members, groups, slots, rebalance, tokens, masters, row);
+  }
+
+  PrefixRules rules() {
+    return rules;
   }
 
   /** Replaces the masters. */
@@ -182,7 +200,7 @@ public final class RegistrySnapshot {
   private RegistrySnapshot with(MastersRow row) {
     return row.equals(masters)
         ? this
-        : new RegistrySnapshot(cluster, members, groups, slots, rebalance, tokens, row);
+        : new RegistrySnapshot(cluster, members, groups, slots, rebalance, tokens, row, rules);
   }
 
   /** Marks this as the result of a decision, with this version. */
@@ -225,7 +243,8 @@ public final class RegistrySnapshot {
         SlotAssignments.EMPTY,
         Rebalance.NONE,
         tokens,
-        masters);
+        masters,
+        rules);
   }
 
   /** The properties of the cluster, without its members. */

@@ -68,6 +68,15 @@ record TokenRow(List<AccessToken> tokens) {
               + " tokens, which is the limit. Delete one with DELETE /tokens/ID; GET /tokens lists"
               + " them.");
     }
+    for (AccessToken other : all.values()) {
+      if (!other.wasDeleted() && other.accessKey().equals(token.accessKey())) {
+        throw new Refusal(
+            ErrorCode.CONFLICT,
+            "Another token has this access key. Choose another one, or DELETE /tokens/"
+                + other.id()
+                + " first.");
+      }
+    }
     all.put(token.id(), token);
     return of(all);
   }

@@ -32,7 +32,7 @@ final class ViewAdoption {
       after = after.with(view.masters());
     }
     // Whichever view is newer: that of an older node has no tokens.
-    return after.with(after.tokens().told(view.tokens()));
+    return after.with(after.tokens().told(view.tokens())).with(view.prefixRules());
   }
 
   private static RegistrySnapshot adopt(RegistrySnapshot now, List<Member> theirs, boolean newer) {

@@ -102,6 +102,7 @@ class TokensOfARegistryTest {
             now.groups(),
             now.replicas(),
             IntStream.range(1, TokenRow.MAX_TOKENS).mapToObj(number -> token(number)).toList(),
+            null,
             null);
     worker.register(master);
     assertThatThrownBy(() -> master.apply(new CreateToken(token(-1)))).isInstanceOf(Refusal.class);

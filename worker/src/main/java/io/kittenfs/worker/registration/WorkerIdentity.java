@@ -8,6 +8,7 @@ import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
@@ -42,7 +43,9 @@ public final class WorkerIdentity {
   private final IdentityFile file;
   private final String process;
   private volatile Identity identity;
-  private volatile List<AccessToken> tokens;
+
+  /** The last view that was received, even if it could not be saved. */
+  private volatile ClusterView received;
 
   // The last view that this process and the master have in common; null when everything must be
   // sent.
@@ -51,7 +54,7 @@ public final class WorkerIdentity {
   private WorkerIdentity(IdentityFile file, Identity identity, String process) {
     this.file = file;
     this.identity = identity;
-    this.tokens = identity.view().tokens();
+    this.received = identity.view();
     this.process = process;
   }
 
@@ -191,7 +194,12 @@ public final class WorkerIdentity {
 
   /** The tokens of the cluster, as last received. */
   public List<AccessToken> tokens() {
-    return tokens;
+    return received.tokens();
+  }
+
+  /** Its rules for prefixes, likewise. */
+  public PrefixRules rules() {
+    return received.prefixRules();
   }
 
   /** The identity by which other nodes recognise this worker at its address. */
@@ -295,7 +303,7 @@ public final class WorkerIdentity {
     }
     ClusterView view = reply.viewAfter(known.view());
     // Before saving, which may fail: a deleted token must stop working at once.
-    tokens = view.tokens();
+    received = view;
     Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted(reply);
     if (!learned.equals(identity)) {
       save(learned);

@@ -52,7 +52,7 @@ class WorkerIdentityTest {
   @Test
   void aDeletedTokenCountsNoMoreAlthoughTheDiskRefuses() throws IOException {
     AccessToken token =
-        new AccessToken("id", "ci", "00", List.of(), List.of(), Instant.EPOCH, null);
+        new AccessToken("id", "ci", "00", List.of(), List.of(), Instant.EPOCH, null, null);
     WorkerIdentity identity = start();
     identity.learn(Samples.heartbeatReply(3, viewWith(identity.uuid(), 7, token)));
     assertThat(identity.tokens()).containsExactly(token);
@@ -72,7 +72,7 @@ class WorkerIdentityTest {
   private static ClusterView viewWith(UUID worker, long version, AccessToken token) {
     ClusterView bare = viewWith(worker, 3);
     return new ClusterView(
-        bare.cluster(), version, 4, bare.members(), null, null, null, List.of(token), null);
+        bare.cluster(), version, 4, bare.members(), null, null, null, List.of(token), null, null);
   }
 
   @Test

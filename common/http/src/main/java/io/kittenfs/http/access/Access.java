@@ -13,8 +13,14 @@ public enum Access {
    * every other method.
    */
   PER_KEY,
-  /** The same for one key, or a URL that was signed for it: {@link UrlSignature}. */
+  /**
+   * The same for one key, or a URL that was signed for it: {@link UrlSignature}. None for reading a
+   * public key.
+   */
   PER_KEY_OR_SIGNED,
+
+  /** As {@link #PER_KEY} for a list; none for a prefix that anybody may list. */
+  PER_LIST,
   /** All rights. */
   ADMINS
 }

@@ -2,6 +2,7 @@ package io.kittenfs.http.access;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -9,7 +10,9 @@ import io.kittenfs.http.LogText;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.model.PrefixRules;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -36,14 +39,29 @@ public final class AccessControl {
   private final SignedUrls signed;
 
   private final FailedAttempts failed;
+  private final Supplier<PrefixRules> rules;
+
+  /** That of a node without a root user and without rules. */
+  public AccessControl(
+      Optional<ClusterSecret> secret, Supplier<List<AccessToken>> tokens, InstantSource clock) {
+    this(secret, Optional.empty(), tokens, () -> PrefixRules.NONE, clock);
+  }
 
   /**
    * @param secret the secret of the cluster; empty when it has none
    * @param tokens the current tokens, in an immutable list
    */
   public AccessControl(
-      Optional<ClusterSecret> secret, Supplier<List<AccessToken>> tokens, InstantSource clock) {
-    this.callers = secret.map(known -> new Callers(known, tokens, clock)).orElse(null);
+      Optional<ClusterSecret> secret,
+      Optional<ChosenKeys> root,
+      Supplier<List<AccessToken>> tokens,
+      Supplier<PrefixRules> rules,
+      InstantSource clock) {
+    this.rules = rules;
+    this.callers =
+        secret
+            .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, clock))
+            .orElse(null);
     this.signed = callers == null ? null : new SignedUrls(callers, clock);
     this.failed = new FailedAttempts(clock);
   }
@@ -54,7 +72,7 @@ public final class AccessControl {
   }
 
   /**
-   * Checks that a request may use a route.
+   * Checks that a request may use a route. Returns it as the route must see it.
    *
    * @param access who may use the route
    * @param start the key that the request names, or the prefix of all keys that it asks for; empty
@@ -62,19 +80,49 @@ public final class AccessControl {
    * @throws KittenException UNAUTHENTICATED without valid credentials, FORBIDDEN when these do not
    *     allow the request
    */
-  public void require(Exchange exchange, Access access, String start) {
+  @CanIgnoreReturnValue
+  public Exchange require(Exchange exchange, Access access, String start) {
+    Optional<Exchange> ofAnybody =
+        (access == Access.PER_KEY_OR_SIGNED || access == Access.PER_LIST)
+                && READING.contains(exchange.method())
+            ? PublicReads.admit(exchange, rules().open(), access == Access.PER_LIST, start)
+            : Optional.empty();
     if (callers == null || access == Access.EVERYBODY) {
-      return;
+      return exchange;
     }
     if (access == Access.PER_KEY_OR_SIGNED && UrlSignature.isIn(exchange.query())) {
-      requireSigned(exchange, start);
-      return;
+      return restricted(exchange, access, requireSigned(exchange, start));
+    }
+    if (ofAnybody.isPresent() && exchange.header("Authorization").isEmpty()) {
+      return ofAnybody.get();
     }
     Caller caller = callerOf(exchange);
+    if (ofAnybody.isPresent() && !(caller.has(Right.READ) && caller.mayUse(start))) {
+      return ofAnybody.get();
+    }
+    require(exchange, caller, access, start);
+    return restricted(exchange, access, caller);
+  }
+
+  private static Exchange restricted(Exchange exchange, Access access, Caller caller) {
+    if (caller.mayDestroy() || READING.contains(exchange.method())) {
+      return exchange;
+    }
+    return access == Access.KNOWN
+        ? new SafeWriteExchange(exchange)
+        : SafeWriteExchange.ofChange(exchange);
+  }
+
+  /** The current rules for prefixes. */
+  public PrefixRules rules() {
+    return rules.get();
+  }
+
+  private static void require(Exchange exchange, Caller caller, Access access, String start) {
     switch (access) {
       case KNOWN -> {}
       case READERS -> require(caller, Right.READ);
-      case PER_KEY, PER_KEY_OR_SIGNED -> {
+      case PER_KEY, PER_KEY_OR_SIGNED, PER_LIST -> {
         require(caller, rightFor(exchange.method()), start);
         if (exchange.query().get(DRY_RUN).isPresent()) {
           // A dry run reveals which keys there are.
@@ -110,12 +158,12 @@ public final class AccessControl {
   }
 
   /**
-   * The valid token with this id. Its SHA-256 signs the requests of S3 clients.
+   * The valid token with this access key.
    *
    * @return empty when there is none, or it expired
    */
-  public Optional<AccessToken> signer(String id) {
-    return signed.signer(id);
+  public Optional<AccessToken> signer(String accessKey) {
+    return callers.withAccessKey(accessKey);
   }
 
   /**
@@ -152,13 +200,15 @@ public final class AccessControl {
   }
 
   /** Checks a signed URL, which gives every sender the same access. */
-  private void requireSigned(Exchange exchange, String key) {
+  private Caller requireSigned(Exchange exchange, String key) {
     String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
     Caller signer;
     try {
       signer = signed.signerOf(UrlSignature.of(exchange.query()), method, key);
     } catch (KittenException e) {
-      failed.add(exchange.remoteAddress());
+      if (e.code() == ErrorCode.FORBIDDEN) {
+        failed.add(exchange.remoteAddress());
+      }
       throw e;
     }
     require(signer, rightFor(method), key);
@@ -167,6 +217,7 @@ public final class AccessControl {
           ErrorCode.FORBIDDEN,
           "A signed URL is valid for one key, and cannot copy from another. Nothing was changed.");
     }
+    return signer;
   }
 
   /**
@@ -265,6 +316,11 @@ public final class AccessControl {
         admin,
         exchange.remoteAddress(),
         status);
+  }
+
+  /** The same for the owner of a token. */
+  public void log(Exchange exchange, AccessToken admin, int status) {
+    log(exchange, Caller.of(admin).name(), status);
   }
 
   /** The target of a request, in a form that cannot look like two lines of the log. */

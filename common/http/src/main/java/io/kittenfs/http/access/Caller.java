@@ -22,6 +22,10 @@ record Caller(String name, Optional<AccessToken> token) {
     return new Caller("token " + token.name() + " (" + token.id() + ")", Optional.of(token));
   }
 
+  boolean mayDestroy() {
+    return token.map(AccessToken::mayDestroy).orElse(true);
+  }
+
   boolean has(Right right) {
     return token.map(known -> known.has(right)).orElse(true);
   }

@@ -9,12 +9,12 @@ import io.kittenfs.model.ClusterSecret;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Identifies the senders of requests by {@code Authorization}. Called for every request, by threads
@@ -24,30 +24,45 @@ final class Callers {
   private final ClusterSecret secret;
   private final Supplier<List<AccessToken>> tokens;
   private final InstantSource clock;
-  private volatile Known known = Known.of(List.of());
+  private final Optional<AccessToken> root;
+  private volatile Known known;
 
   /**
    * @param tokens the current tokens, in an immutable list
    */
-  Callers(ClusterSecret secret, Supplier<List<AccessToken>> tokens, InstantSource clock) {
+  Callers(
+      ClusterSecret secret,
+      Optional<AccessToken> root,
+      Supplier<List<AccessToken>> tokens,
+      InstantSource clock) {
     this.secret = secret;
     this.tokens = tokens;
     this.clock = clock;
+    this.root = root;
+    this.known = Known.of(List.of(), root);
   }
 
-  /** The tokens of a list by their SHA-256, and by their ids. */
+  /** The tokens of a list, and that of the root user, by everything that names them. */
   private record Known(
-      List<AccessToken> list, Map<HashCode, AccessToken> byHash, Map<String, AccessToken> byId) {
-    static Known of(List<AccessToken> list) {
-      return new Known(
-          list, by(token -> HashCode.fromString(token.sha256()), list), by(AccessToken::id, list));
+      List<AccessToken> list,
+      Map<HashCode, AccessToken> byHash,
+      Map<String, AccessToken> byId,
+      Map<String, AccessToken> byAccessKey) {
+    static Known of(List<AccessToken> list, Optional<AccessToken> root) {
+      Known known = new Known(list, new HashMap<>(), new HashMap<>(), new HashMap<>());
+      Stream.concat(root.stream(), list.stream())
+          .filter(token -> !token.wasDeleted())
+          .forEach(known::add);
+      return known;
     }
 
-    private static <T> Map<T, AccessToken> by(
-        Function<AccessToken, T> name, List<AccessToken> list) {
-      return list.stream()
-          .filter(token -> !token.wasDeleted())
-          .collect(Collectors.toUnmodifiableMap(name, token -> token, (one, same) -> one));
+    private void add(AccessToken token) {
+      byHash.putIfAbsent(HashCode.fromString(token.sha256()), token);
+      byId.putIfAbsent(token.id(), token);
+      byAccessKey.putIfAbsent(token.accessKey(), token);
+      if (token.keys() != null) {
+        byHash.putIfAbsent(token.keys().hash(), token);
+      }
     }
   }
 
@@ -69,20 +84,30 @@ final class Callers {
     if (secret.isOfNode(credentials.get(0))) {
       return Caller.NODE;
     }
-    HashCode sha256 =
-        password(credentials.get(0)).map(AccessToken::hashOf).orElseThrow(Callers::unknown);
-    return secret.hasHash(sha256) ? Caller.OPERATOR : Caller.of(token(sha256));
+    for (String password : passwords(credentials.get(0))) {
+      HashCode sha256 = AccessToken.hashOf(password);
+      if (secret.hasHash(sha256)) {
+        return Caller.OPERATOR;
+      }
+      AccessToken token = known().byHash().get(sha256);
+      if (token != null) {
+        return Caller.of(unexpired(token));
+      }
+    }
+    throw unknown();
   }
 
   boolean isNode(Exchange exchange) {
     return exchange.header("Authorization").filter(secret::isOfNode).isPresent();
   }
 
-  private AccessToken token(HashCode sha256) {
-    AccessToken token = known().byHash().get(sha256);
-    if (token == null) {
-      throw unknown();
-    }
+  /** The token with this access key, if it is valid now. */
+  Optional<AccessToken> withAccessKey(String accessKey) {
+    return Optional.ofNullable(known().byAccessKey().get(accessKey))
+        .filter(token -> !token.isExpired(clock.instant()));
+  }
+
+  private AccessToken unexpired(AccessToken token) {
     if (token.expiresAt() != null && token.isExpired(clock.instant())) {
       throw unauthenticated(
           "This token expired at "
@@ -108,30 +133,31 @@ final class Callers {
     if (before.list() == now) {
       return before;
     }
-    Known changed = Known.of(now);
+    Known changed = Known.of(now, root);
     known = changed;
     return changed;
   }
 
-  /** The token in the credentials; empty when there is none, or in an unknown scheme. */
-  private static Optional<String> password(String credentials) {
+  /**
+   * What may be a token in the credentials. Chosen keys are one as a user name with its password.
+   */
+  private static List<String> passwords(String credentials) {
     int space = credentials.indexOf(' ');
     String scheme = credentials.substring(0, Math.max(0, space));
     String rest = credentials.substring(space + 1).strip();
     if (scheme.equalsIgnoreCase("Bearer")) {
-      return Optional.of(rest);
+      return List.of(rest);
     }
-    return scheme.equalsIgnoreCase("Basic") ? passwordOfBasic(rest) : Optional.empty();
+    return scheme.equalsIgnoreCase("Basic") ? passwordsOfBasic(rest) : List.of();
   }
 
-  private static Optional<String> passwordOfBasic(String base64) {
+  private static List<String> passwordsOfBasic(String base64) {
     try {
       String pair = new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
-      return Optional.of(pair.indexOf(':'))
-          .filter(colon -> colon >= 0)
-          .map(colon -> pair.substring(colon + 1));
+      int colon = pair.indexOf(':');
+      return colon < 0 ? List.of() : List.of(pair.substring(colon + 1), pair);
     } catch (IllegalArgumentException e) {
-      return Optional.empty();
+      return List.of();
     }
   }
 

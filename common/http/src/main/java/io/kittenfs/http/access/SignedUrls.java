@@ -8,7 +8,6 @@ import io.kittenfs.model.AccessToken;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
 
 /**
  * Signs URLs with tokens, and checks signed URLs. Called by threads that must not wait. Safe for
@@ -44,11 +43,6 @@ final class SignedUrls {
               + "d.");
     }
     return UrlSignature.make(token, method, key, end(token, clock.instant().plus(ttl)));
-  }
-
-  /** The token with this id, if it is valid now. */
-  Optional<AccessToken> signer(String id) {
-    return callers.tokenOf(id).filter(token -> !token.isExpired(clock.instant()));
   }
 
   /** When a URL expires: not later than its token. */

@@ -1,7 +1,15 @@
 package io.kittenfs.http.server;
 
-import java.util.function.Predicate;
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.model.BucketName;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
@@ -23,60 +31,121 @@ final class AwsRequests extends Handler.Wrapper {
   private static final Pattern SIGNED_QUERY =
       Pattern.compile("(^|&)(X-Amz-Signature|AWSAccessKeyId)=");
 
-  private final Predicate<String> hasRoutes;
+  private static final String MARK = AwsRequests.class.getName();
+
+  private final KeyRouter keys;
+  private final AccessControl control;
+  private final boolean strictBuckets;
+
+  /** The segments of the paths of all routes without a key. Complete before the server starts. */
+  private final Set<List<String>> routes = new HashSet<>();
 
   /**
-   * @param hasRoutes whether the paths of routes begin with a segment, such as {@code /kv}
+   * @param strictBuckets whether S3 answers for all buckets, and not only for public ones, without
+   *     a signature
    */
-  AwsRequests(Handler handler, Predicate<String> hasRoutes) {
+  AwsRequests(KeyHandler handler, AccessControl control, boolean strictBuckets) {
     super(handler);
-    this.hasRoutes = hasRoutes;
+    this.keys = handler.router();
+    this.control = control;
+    this.strictBuckets = strictBuckets;
+  }
+
+  KeyRouter router() {
+    return keys;
+  }
+
+  void addRoute(String path) {
+    routes.add(segments(path));
+  }
+
+  private static List<String> segments(String path) {
+    return Splitter.on('/').splitToList(path.substring(1));
   }
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
-    return super.handle(
-        isOfS3(request, hasRoutes) ? redirected(request) : request, response, callback);
+    if (!isForS3(request)) {
+      return super.handle(request, response, callback);
+    }
+    request.setAttribute(MARK, true);
+    return super.handle(redirected(request), response, callback);
   }
 
-  /** Whether a request is from an S3 client. */
-  static boolean isOfS3(Request request, Predicate<String> hasRoutes) {
-    return isSigned(request) || isForm(request, hasRoutes) || isPreflight(request, hasRoutes);
+  /** Whether a request was led to S3. */
+  static boolean wasForS3(Request request) {
+    return request.getAttribute(MARK) != null;
   }
 
-  /**
-   * A browser asks without a signature whether it may send a request. That is one for S3 if it will
-   * have fields of AWS, or if its path has no other route.
-   */
-  private static boolean isPreflight(Request request, Predicate<String> hasRoutes) {
+  private boolean isForS3(Request request) {
+    if (isSigned(request)) {
+      return true;
+    }
+    String path = request.getHttpURI().getPath();
+    if (path == null || !path.startsWith("/")) {
+      return false;
+    }
     HttpFields fields = request.getHeaders();
-    if (!request.getMethod().equals("OPTIONS")
-        || !fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
-      return false;
+    if (keys.guards()
+        .names()
+        .bucketIn(Strings.nullToEmpty(fields.get(HttpHeader.HOST)))
+        .isPresent()) {
+      return true;
     }
-    String path = request.getHttpURI().getPath();
-    return path != null
-        && path.startsWith("/")
-        && (fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_HEADERS, "x-amz-date")
-            || isBucket(KeyRouter.firstSegments(path, 1), hasRoutes));
-  }
-
-  private static boolean isBucket(String path, Predicate<String> hasRoutes) {
-    return path.matches("/[a-z0-9.-]{3,63}/?") && !hasRoutes.test(KeyRouter.firstSegments(path, 1));
+    if (request.getMethod().equals("OPTIONS")
+        && fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
+      return isPreflightForS3(fields, path);
+    }
+    return isOfBucket(path)
+        && (isForm(request, path)
+            || (strictBuckets && !fields.contains(HttpHeader.AUTHORIZATION))
+            || hasPublicPrefix(path));
   }
 
   /**
-   * A form has its signature in the body, so it is known by its type and by a path without a route.
+   * A browser asks without a signature whether it may send a request. For a public key, S3's answer
+   * will do.
    */
-  private static boolean isForm(Request request, Predicate<String> hasRoutes) {
-    if (!request.getMethod().equals("POST")) {
+  private boolean isPreflightForS3(HttpFields fields, String path) {
+    return fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_HEADERS, "x-amz-date")
+        || isOfBucket(path)
+        || (path.startsWith("/kv/") && hasPublicPrefix(path.substring("/kv".length())));
+  }
+
+  /** Whether a path begins with a bucket, and is not that of a route. */
+  private boolean isOfBucket(String path) {
+    if (keys.prefix(path).isPresent()) {
       return false;
     }
-    String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
-    String path = request.getHttpURI().getPath();
-    return MimeTypes.getBaseType(type) == MimeTypes.Type.MULTIPART_FORM_DATA
-        && path != null
-        && isBucket(path, hasRoutes);
+    List<String> asked = segments(path);
+    return BucketName.isValid(asked.get(0))
+        && routes.stream().noneMatch(route -> matches(route, asked));
+  }
+
+  private static boolean matches(List<String> route, List<String> asked) {
+    return route.size() == asked.size()
+        && IntStream.range(0, route.size())
+            .allMatch(i -> route.get(i).startsWith("{") || route.get(i).equals(asked.get(i)));
+  }
+
+  private boolean hasPublicPrefix(String path) {
+    try {
+      return control
+          .rules()
+          .open()
+          .hasAnyWithin(KeyRouter.firstSegments(path, 1).substring(1) + "/");
+    } catch (KittenException e) {
+      // This node does not know; S3 tells the client so.
+      return true;
+    }
+  }
+
+  /** A form has its signature in the body, so it is known by its type and its path. */
+  private static boolean isForm(Request request, String path) {
+    return request.getMethod().equals("POST")
+        && path.matches("/[^/]+/?")
+        && MimeTypes.getBaseType(request.getHeaders().get(HttpHeader.CONTENT_TYPE))
+            == MimeTypes.Type.MULTIPART_FORM_DATA;
   }
 
   private static boolean isSigned(Request request) {

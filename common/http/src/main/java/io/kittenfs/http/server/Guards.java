@@ -2,41 +2,37 @@ package io.kittenfs.http.server;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import com.google.common.base.Splitter;
-import com.google.common.net.HostAndPort;
-import com.google.common.net.InetAddresses;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.request.TransferCodings;
 import io.kittenfs.model.NodeIdentity;
-import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Checks every request before its route runs. Thread-safe. */
 final class Guards {
   /** Replaces bytes in a request target that are not UTF-8. */
   private static final char REPLACEMENT = '\ufffd';
 
-  private final List<Pattern> allowed;
+  private final HostNames names;
+  private final boolean hasSecret;
   private final Supplier<NodeIdentity> self;
   private volatile Consumer<Exchange> misdirected = exchange -> {};
 
   /**
-   * @param allowed host names besides IP addresses and localhost, without ports; a {@code *} stands
-   *     for any letters but a dot, so it never opens a name to other domains
    * @param self the identity of this node; called for each request that names a recipient
    */
-  Guards(Collection<String> allowed, Supplier<NodeIdentity> self) {
-    this.allowed = allowed.stream().map(Guards::pattern).toList();
+  Guards(HostNames names, boolean hasSecret, Supplier<NodeIdentity> self) {
+    this.names = names;
+    this.hasSecret = hasSecret;
     this.self = self;
+  }
+
+  HostNames names() {
+    return names;
   }
 
   void onMisdirected(Consumer<Exchange> listener) {
@@ -56,7 +52,7 @@ final class Guards {
     }
     TransferCodings.check(exchange);
     requireUtf8(exchange);
-    checkHost(exchange);
+    checkHost(exchange, route.equals(Routes.AWS));
     if (!route.equals(Routes.AWS)) {
       BrowserGuard.refuseForeignOrigin(exchange);
     }
@@ -79,43 +75,20 @@ final class Guards {
    * would pass as the node's own. IP addresses and localhost cannot be misused like that, and a
    * request without a Host (HTTP/1.0) does not come from a browser.
    */
-  private void checkHost(Exchange exchange) {
+  private void checkHost(Exchange exchange, boolean isS3) {
+    // With a secret, S3 answers only what is signed or public.
+    if (isS3 ? hasSecret : exchange.rawPath().startsWith(Routes.MINIO_HEALTH)) {
+      return;
+    }
     for (String host : exchange.headers("Host")) {
-      if (!isAllowed(host.strip())) {
+      if (!names.isOfNode(host) && !(isS3 && names.bucketIn(host).isPresent())) {
         throw new KittenException(
             ErrorCode.FORBIDDEN,
             "This node does not answer to the host name of this request. Use its IP address, or"
-                + " start it with --allowed-host NAME. S3 clients must use path style: the bucket"
-                + " in the path.");
+                + " start it with --allowed-host NAME. S3 clients must use path style, unless"
+                + " --s3-domain names what follows the bucket in the host name.");
       }
     }
-  }
-
-  private boolean isAllowed(String host) {
-    if (host.isEmpty()) {
-      return true;
-    }
-    try {
-      String name = normal(HostAndPort.fromString(host).getHost());
-      return name.equals("localhost")
-          || InetAddresses.isInetAddress(name)
-          || allowed.stream().anyMatch(pattern -> pattern.matcher(name).matches());
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
-
-  private static Pattern pattern(String allowed) {
-    return Pattern.compile(
-        Splitter.on('*')
-            .splitToStream(normal(allowed))
-            .map(Pattern::quote)
-            .collect(Collectors.joining("[^.]*")));
-  }
-
-  private static String normal(String host) {
-    String lower = host.toLowerCase(Locale.ROOT);
-    return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
   }
 
   /**

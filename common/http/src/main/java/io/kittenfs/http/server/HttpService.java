@@ -67,7 +67,11 @@ public final class HttpService implements Port.Service {
       Supplier<NodeIdentity> self,
       AccessControl control,
       Consumer<Routes> routes) {
-    Guards guards = new Guards(settings.allowedHosts(), self);
+    Guards guards =
+        new Guards(
+            new HostNames(settings.allowedHosts(), settings.s3().domains()),
+            !control.isOpen(),
+            self);
     try {
       Javalin javalin =
           Javalin.create(config -> configure(config, settings, port, tls, guards, control, routes));
@@ -109,14 +113,10 @@ public final class HttpService implements Port.Service {
     UnreadBody unread = new UnreadBody();
     KeyRouter keys = new KeyRouter(guards, threads);
     Metrics metrics = new Metrics();
-    JettySetup.apply(
-        config,
-        settings,
-        port,
-        tls,
-        threads,
-        new KeyHandler(keys, threads, unread),
-        metrics.requests());
+    AwsRequests aws =
+        new AwsRequests(
+            new KeyHandler(keys, threads, unread), control, settings.s3().strictBuckets());
+    JettySetup.apply(config, settings, port, tls, threads, aws, metrics.requests());
     config.routes.before(
         context -> {
           Exchange exchange = new JavalinExchange(context);
@@ -125,11 +125,13 @@ public final class HttpService implements Port.Service {
           String unused = PercentDecoding.decode(exchange.rawPath(), "path");
         });
     OtherRoutes others =
-        (method, path, handler) ->
-            config.routes.addHttpHandler(
-                method,
-                path,
-                context -> handler.accept(new JavalinExchange(context), context.res()::getStatus));
+        (method, path, handler) -> {
+          aws.addRoute(path);
+          config.routes.addHttpHandler(
+              method,
+              path,
+              context -> handler.accept(new JavalinExchange(context), context.res()::getStatus));
+        };
     routes.accept(new Routes(others, keys, metrics, control));
     config.routes.after(context -> JavalinExchange.finish(context, unread));
     config.routes.exception(

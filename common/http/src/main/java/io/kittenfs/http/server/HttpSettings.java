@@ -33,7 +33,8 @@ public record HttpSettings(
     Duration stopTimeout,
     Duration stopSilence,
     Optional<ClusterSecret> secret,
-    TlsFiles tls) {
+    TlsFiles tls,
+    S3Settings s3) {
   /** Copies the set. */
   public HttpSettings {
     allowedHosts = Set.copyOf(allowedHosts);
@@ -52,19 +53,26 @@ public record HttpSettings(
         // On a busy machine a request may take longer than 0.1 s to arrive.
         Duration.ofMillis(300),
         Optional.empty(),
-        TlsFiles.NONE);
+        TlsFiles.NONE,
+        S3Settings.DEFAULT);
   }
 
   /** The same settings with this secret. */
   public HttpSettings withSecret(Optional<ClusterSecret> other) {
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, other, tls);
+        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, other, tls, s3);
   }
 
   /** The same with these files for TLS. */
   public HttpSettings withTls(TlsFiles files) {
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, files);
+        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, files, s3);
+  }
+
+  /** The same with these settings for S3. */
+  public HttpSettings withS3(S3Settings other) {
+    return new HttpSettings(
+        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, tls, other);
   }
 
   /** The scheme in the URL of this service. */

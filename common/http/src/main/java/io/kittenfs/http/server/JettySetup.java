@@ -26,9 +26,9 @@ final class JettySetup {
       ListeningPort port,
       NodeTls tls,
       RequestThreads threads,
-      KeyHandler keys,
+      AwsRequests handler,
       RequestMetrics requests) {
-    config.unsafe.jettyInternal.server = server(settings, threads, keys, requests);
+    config.unsafe.jettyInternal.server = server(settings, threads, handler, requests);
     config.jetty.modifyHttpConfiguration(JettySetup::configure);
     config.jetty.modifyServletContextHandler(
         context -> {
@@ -37,7 +37,7 @@ final class JettySetup {
         });
     config.jetty.addConnector(
         (server, http) -> {
-          Http1Connections http1 = new Http1Connections(http, keys.router(), requests);
+          Http1Connections http1 = new Http1Connections(http, handler.router(), requests);
           ConnectionFactory[] connections =
               tls.isServed()
                   ? TlsConnections.of(tls, http, http1)
@@ -67,12 +67,11 @@ final class JettySetup {
   }
 
   private static Server server(
-      HttpSettings settings, RequestThreads threads, KeyHandler keys, RequestMetrics requests) {
+      HttpSettings settings, RequestThreads threads, AwsRequests handler, RequestMetrics requests) {
     Server server = new Server(threads);
     server.setRequestLog(requests);
     // Javalin puts its own handler below the last of these.
-    server.setHandler(
-        new GracefulStop(new AwsRequests(keys, requests::hasRoutes), settings.stopSilence()));
+    server.setHandler(new GracefulStop(handler, settings.stopSilence()));
     server.setErrorHandler(new ServerErrors());
     server.setStopTimeout(settings.stopTimeout().toMillis());
     OpenFiles.read()

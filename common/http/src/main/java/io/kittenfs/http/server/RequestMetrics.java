@@ -59,15 +59,9 @@ final class RequestMetrics implements RequestLog, MultiCollector {
     routes.putIfAbsent(KeyRouter.firstSegments(path, 1), new Route());
   }
 
-  /** Whether the path of a route begins with this segment, such as {@code /kv}. */
-  boolean hasRoutes(String segment) {
-    return routes.containsKey(segment);
-  }
-
   @Override
   public void log(Request request, Response response) {
-    String path =
-        AwsRequests.isOfS3(request, this::hasRoutes) ? Routes.AWS : request.getHttpURI().getPath();
+    String path = AwsRequests.wasForS3(request) ? Routes.AWS : request.getHttpURI().getPath();
     Route route = path == null ? null : routes.get(KeyRouter.firstSegments(path, 1));
     if (route == null) {
       route = routes.get(OTHER);

@@ -35,6 +35,9 @@ public final class Routes {
   /** The path below which the requests that are signed as AWS does arrive. */
   public static final String AWS = "/s3";
 
+  /** The path below which health checks for MinIO arrive. */
+  public static final String MINIO_HEALTH = "/minio/health/";
+
   private final OtherRoutes others;
   private final KeyRouter keys;
   private final Metrics metrics;
@@ -77,6 +80,22 @@ public final class Routes {
   /** Sets what learns of requests that are meant for another node. It must not wait. */
   public void onMisdirected(Consumer<Exchange> listener) {
     keys.guards().onMisdirected(listener);
+  }
+
+  /** The host names of this node and its buckets. */
+  public HostNames hostNames() {
+    return keys.guards().names();
+  }
+
+  /** Adds the route that tells whether a node runs, also at the path that MinIO has for it. */
+  public Routes getHealth(Route route) {
+    return get("/health", route).get(MINIO_HEALTH + "live", route);
+  }
+
+  /** The same for the route that tells whether it is ready. */
+  public Routes getReady(Route route) {
+    Stream.of("ready", "cluster", "cluster/read").forEach(name -> get(MINIO_HEALTH + name, route));
+    return get("/ready", route);
   }
 
   /** The access control, for a route that must know more of its caller. */
@@ -193,11 +212,7 @@ public final class Routes {
    */
   public Routes readValue(String path, MemoryRead route) {
     keys.addRead(
-        path,
-        (exchange, key) -> {
-          control.require(exchange, access, key.text());
-          return route.answer(exchange, key);
-        });
+        path, (exchange, key) -> route.answer(control.require(exchange, access, key.text()), key));
     return this;
   }
 
@@ -309,10 +324,7 @@ public final class Routes {
 
   /** The same route, open only to the callers of routes declared here. */
   private KeyRoute guarded(KeyRoute route) {
-    return (exchange, key) -> {
-      control.require(exchange, access, key.text());
-      route.handle(exchange, key);
-    };
+    return (exchange, key) -> route.handle(control.require(exchange, access, key.text()), key);
   }
 
   private void addNonBlocking(String method, String path, NonBlockingRoute route) {
@@ -321,8 +333,8 @@ public final class Routes {
 
   private NonBlockingRoute checked(NonBlockingRoute route) {
     return (exchange, key, body) -> {
-      control.require(exchange, access, key.text());
-      return route.answer(exchange, key, body);
+      boolean isUnrestricted = control.require(exchange, access, key.text()).equals(exchange);
+      return isUnrestricted ? route.answer(exchange, key, body) : NonBlockingRoute.NEEDS_THREAD;
     };
   }
 
@@ -330,10 +342,9 @@ public final class Routes {
     keys.addList(
         method,
         path,
-        exchange -> {
-          control.require(exchange, access, exchange.query().get("prefix").orElse(""));
-          route.handle(exchange);
-        });
+        exchange ->
+            route.handle(
+                control.require(exchange, access, exchange.query().get("prefix").orElse(""))));
     return this;
   }
 
@@ -397,8 +408,7 @@ public final class Routes {
 
   private void answer(Exchange exchange, Route route) {
     try {
-      control.require(exchange, access, "");
-      route.handle(exchange);
+      route.handle(control.require(exchange, access, ""));
     } catch (IOException | RuntimeException e) {
       Failures.answer(exchange, e);
     }

@@ -26,7 +26,8 @@ final class ImpatientService {
             Duration.ofSeconds(10),
             Duration.ofMillis(20),
             Optional.empty(),
-            tls),
+            tls,
+            S3Settings.DEFAULT),
         () -> NodeIdentity.ofMaster(Optional.empty()),
         routes);
   }

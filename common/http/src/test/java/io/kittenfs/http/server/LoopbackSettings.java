@@ -28,6 +28,7 @@ public final class LoopbackSettings {
         Duration.ofSeconds(10),
         Duration.ofMillis(20),
         Optional.empty(),
-        TlsFiles.NONE);
+        TlsFiles.NONE,
+        S3Settings.DEFAULT);
   }
 }

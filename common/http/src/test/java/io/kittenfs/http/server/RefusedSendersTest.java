@@ -40,7 +40,8 @@ class RefusedSendersTest {
             Duration.ZERO,
             Duration.ofMillis(20),
             Optional.empty(),
-            TlsFiles.NONE);
+            TlsFiles.NONE,
+            S3Settings.DEFAULT);
     List<Socket> senders = new ArrayList<>();
     try (HttpService service =
         HttpService.start(

@@ -1,0 +1,77 @@
+package io.kittenfs.app.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.MultimapBuilder;
+import io.kittenfs.http.LogText;
+import io.kittenfs.http.request.KeyPath;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import okhttp3.HttpUrl;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Opens a folder to everybody, closes it, or lists those that are open. */
+@Command(
+    name = "public",
+    description =
+        "Lets anyone read the keys below a folder, without a token and from any web site. Replaces"
+            + " what was set for folders below it. Without a folder, lists the public ones.")
+public final class Public extends ClientCommand {
+  private static final String PATH = "/kv:public";
+
+  @Parameters(arity = "0..1", paramLabel = "kv:FOLDER/", description = "Such as kv:photos/.")
+  private String place;
+
+  @Option(names = "--list", description = "Let anyone list its keys, too.")
+  private boolean isListed;
+
+  @Option(names = "--off", description = "Make it private again.")
+  private boolean isOff;
+
+  public Public(Map<String, String> environment) {
+    super(environment);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (place == null ? isListed || isOff : isListed && isOff) {
+      throw wrong("Name a folder, with at most one of --list and --off.");
+    }
+    if (place == null) {
+      open(keys)
+          .asMap()
+          .forEach(
+              (prefix, rights) ->
+                  out().printf("%-9s  kv:%s%n", String.join(",", rights), LogText.visible(prefix)));
+      return ExitCode.OK;
+    }
+    String folder = keyOrFolder(place);
+    HttpUrl.Builder url = keys.url(PATH).addQueryParameter("prefix", folder);
+    if (isOff) {
+      boolean wasOpen = open(keys).keySet().stream().anyMatch(prefix -> prefix.startsWith(folder));
+      keys.ask("DELETE", url);
+      if (!wasOpen) {
+        throw new CommandFailure(
+            "Nothing below kv:" + folder + " is public.", CommandFailure.NOT_FOUND);
+      }
+    } else {
+      keys.ask("PUT", url.addQueryParameter("list", Boolean.toString(isListed)));
+      messages().println("Anyone can read the keys below " + keys.liveUrl(KeyPath.target(folder)));
+    }
+    return ExitCode.OK;
+  }
+
+  /** What anyone may do, by prefix. */
+  private static Multimap<String, String> open(RemoteKeys keys) throws IOException {
+    JsonNode open = keys.ask(PATH);
+    Multimap<String, String> rights = MultimapBuilder.treeKeys().arrayListValues().build();
+    for (String right : List.of("read", "list")) {
+      open.path(right).forEach(prefix -> rights.put(prefix.asText(), right));
+    }
+    return rights;
+  }
+}

@@ -1,0 +1,104 @@
+package io.kittenfs.cli;
+
+import com.google.common.collect.Maps;
+import com.google.common.net.InternetDomainName;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.ChosenKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The flags and variables for S3 that every node has. A picocli mixin. */
+public final class S3Options {
+  /**
+   * The variable with the access key of the root user. It has no flag, which other users could see.
+   */
+  public static final String ROOT_USER = "KITTEN_ROOT_USER";
+
+  /** The variable with the secret key of the root user. */
+  public static final String ROOT_PASSWORD = "KITTEN_ROOT_PASSWORD";
+
+  @Option(
+      names = "--s3-domain",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Take the bucket from host names such as BUCKET.NAME. [KITTEN_S3_DOMAIN]")
+  private List<String> domains;
+
+  @Option(
+      names = "--strict-buckets",
+      arity = "0..1",
+      defaultValue = "false",
+      fallbackValue = "true",
+      paramLabel = "true|false",
+      description = "S3 answers 404 for a bucket that was not created. [KITTEN_STRICT_BUCKETS]")
+  private boolean strictBuckets;
+
+  @Option(
+      names = "--buckets",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Buckets that exist without being created. [KITTEN_BUCKETS]")
+  private List<String> buckets;
+
+  /**
+   * The same as variables, for the nodes that a command starts; without those that have their
+   * default.
+   */
+  public Map<String, String> asVariables() {
+    return Maps.filterValues(
+        Map.of(
+            "KITTEN_S3_DOMAIN",
+            String.join(",", stripped(domains)),
+            "KITTEN_BUCKETS",
+            String.join(",", stripped(buckets)),
+            "KITTEN_STRICT_BUCKETS",
+            strictBuckets ? "true" : ""),
+        value -> !value.isEmpty());
+  }
+
+  private static List<String> stripped(List<String> names) {
+    return names == null ? List.of() : names.stream().map(String::strip).toList();
+  }
+
+  /** Throws a {@link KittenException} that names the wrong flag or variable. */
+  S3Settings settings(Map<String, String> environment) {
+    for (String domain : stripped(domains)) {
+      if (!InternetDomainName.isValid(domain)) {
+        throw KittenException.invalid(
+            "--s3-domain needs a name such as s3.example.com, without a scheme or a port, not '"
+                + domain
+                + "'.");
+      }
+    }
+    for (String bucket : stripped(buckets)) {
+      if (!BucketName.isValid(bucket)) {
+        throw KittenException.invalid(
+            "--buckets cannot have '" + bucket + "'. " + BucketName.RULE + ".");
+      }
+    }
+    return new S3Settings(stripped(domains), strictBuckets, stripped(buckets), root(environment));
+  }
+
+  /**
+   * The keys of the root user, if there is one. Throws a {@link KittenException} if they are wrong.
+   */
+  public static Optional<ChosenKeys> root(Map<String, String> environment) {
+    Optional<String> user = EnvironmentDefaults.read(environment, ROOT_USER);
+    Optional<String> password = EnvironmentDefaults.read(environment, ROOT_PASSWORD);
+    if (user.isPresent() != password.isPresent()) {
+      throw KittenException.invalid(
+          "Set both " + ROOT_USER + " and " + ROOT_PASSWORD + ", or neither.");
+    }
+    try {
+      return user.map(name -> new ChosenKeys(name, password.get()));
+    } catch (KittenException e) {
+      throw KittenException.invalid(
+          "The root user's name is an access key, and the password a secret key. "
+              + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.NodeRefusedException;
+import io.kittenfs.client.NodeUnreachableException;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.PrefixRules;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Sends changes of the rules to a master. Safe for use by many threads. */
+public final class RemoteRules implements RuleChanges {
+  /** The route on masters. */
+  public static final String PATH = "/local/rules";
+
+  /** Enough for a takeover, and for all nodes to learn of the change. */
+  private static final Duration DEADLINE = Duration.ofSeconds(20);
+
+  private final NodeHttp http;
+  private final Supplier<Optional<NodeUrl>> master;
+
+  /**
+   * @param master the one to ask now; empty if there is none
+   */
+  public RemoteRules(NodeHttp http, Supplier<Optional<NodeUrl>> master) {
+    this.http = http;
+    this.master = master;
+  }
+
+  @Override
+  public void apply(PrefixRules.Change change) {
+    NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
+    try {
+      http.call(
+          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(PATH))
+              .body(http.body(change)),
+          DEADLINE);
+    } catch (NodeUnreachableException e) {
+      throw e.neverSent() || e.isSomebodyElse()
+          ? unavailable(e.getMessage())
+          : new KittenException(
+              ErrorCode.OUTCOME_UNKNOWN,
+              "The master stopped answering. The change may or may not have been made.",
+              e);
+    } catch (NodeRefusedException e) {
+      throw e.code() == ErrorCode.NOT_FOUND
+          ? new KittenException(
+              ErrorCode.CONFLICT, "Upgrade the master first. Nothing was changed.")
+          : e;
+    }
+  }
+
+  private static KittenException unavailable(String why) {
+    return new KittenException(ErrorCode.UNAVAILABLE, why + " Nothing was changed.");
+  }
+}

@@ -1,0 +1,12 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.model.PrefixRules;
+
+/** Changes the rules for prefixes. Safe for use by many threads. */
+@FunctionalInterface
+public interface RuleChanges {
+  /**
+   * Returns when all live nodes know the change. Fails as a write of {@link KeyOperations} does.
+   */
+  void apply(PrefixRules.Change change);
+}

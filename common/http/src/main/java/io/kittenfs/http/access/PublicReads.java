@@ -1,0 +1,41 @@
+package io.kittenfs.http.access;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.ForwardingExchange;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.wire.KvProtocol;
+import java.util.List;
+import java.util.Optional;
+
+/** The requests for {@code /kv} that public prefixes allow. */
+final class PublicReads {
+  /** Parameters that could show a value that is deleted, or the name of one. */
+  private static final List<String> PRIVATE = List.of("deleted", "salvage", KvProtocol.CONSISTENCY);
+
+  private PublicReads() {}
+
+  /**
+   * Returns the request as its route may answer it to anybody, whose pages may then read the
+   * answer. Empty if it is not public.
+   *
+   * @param start the key, or the prefix of a list
+   */
+  static Optional<Exchange> admit(
+      Exchange exchange, PublicPrefixes open, boolean isList, String start) {
+    if (!(isList ? open.mayList(start) : open.mayRead(start))
+        || PRIVATE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+      return Optional.empty();
+    }
+    BrowserGuard.shareWithAllSites(exchange);
+    if (!start.endsWith("/") || open.mayList(start)) {
+      return Optional.of(exchange);
+    }
+    return Optional.of(
+        new ForwardingExchange(exchange) {
+          @Override
+          public boolean mayList() {
+            return false;
+          }
+        });
+  }
+}

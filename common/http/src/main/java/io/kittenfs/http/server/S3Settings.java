@@ -1,0 +1,26 @@
+package io.kittenfs.http.server;
+
+import io.kittenfs.model.ChosenKeys;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a node presents itself to S3 clients.
+ *
+ * @param domains in host names below these, what comes first is a bucket
+ * @param strictBuckets whether a bucket must exist before it is used
+ * @param buckets exist without being created
+ * @param root keys with all rights that this node accepts, besides those of tokens
+ */
+public record S3Settings(
+    List<String> domains, boolean strictBuckets, List<String> buckets, Optional<ChosenKeys> root) {
+  /** Those without any flag. */
+  public static final S3Settings DEFAULT =
+      new S3Settings(List.of(), false, List.of(), Optional.empty());
+
+  /** Copies the lists. */
+  public S3Settings {
+    domains = List.copyOf(domains);
+    buckets = List.copyOf(buckets);
+  }
+}

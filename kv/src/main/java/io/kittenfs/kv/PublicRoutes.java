@@ -1,0 +1,80 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import java.io.IOException;
+import java.util.List;
+
+/** Lists, opens and closes public folders: {@code /kv:public}. Safe for use by many threads. */
+public final class PublicRoutes {
+  private static final String PATH = "/kv:public";
+
+  private final AccessControl control;
+  private final RuleChanges rules;
+  private final Bulkhead bulkhead;
+
+  private PublicRoutes(AccessControl control, RuleChanges rules, Bulkhead bulkhead) {
+    this.control = control;
+    this.rules = rules;
+    this.bulkhead = bulkhead;
+  }
+
+  /** Adds the routes, which only admins may use. */
+  public static void addTo(Routes routes, RuleChanges rules, Bulkhead forwarding) {
+    PublicRoutes own = new PublicRoutes(routes.control(), rules, forwarding);
+    routes
+        .get(PATH, exchange -> Json.write(exchange, 200, routes.control().rules().open()))
+        .set(PATH, own::open, "prefix", "list")
+        .delete(PATH, own::close, "prefix");
+  }
+
+  private void open(Exchange exchange) throws IOException {
+    String prefix = prefix(exchange);
+    if (!prefix.endsWith("/")) {
+      throw KittenException.invalid(
+          "A public folder ends in a slash: photos would also open photos2. Nothing was changed.");
+    }
+    change(
+        exchange,
+        prefix,
+        new PublicPrefixes(
+            List.of(prefix), exchange.query().flag("list") ? List.of(prefix) : List.of()));
+  }
+
+  private void close(Exchange exchange) throws IOException {
+    change(exchange, prefix(exchange), PublicPrefixes.NONE);
+  }
+
+  private static String prefix(Exchange exchange) {
+    return exchange
+        .query()
+        .get("prefix")
+        .filter(text -> !text.isEmpty())
+        .orElseThrow(
+            () ->
+                KittenException.invalid(
+                    "Name a folder, such as ?prefix=photos/. Nothing was changed."));
+  }
+
+  private void change(Exchange exchange, String prefix, PublicPrefixes wanted) throws IOException {
+    PublicPrefixes now = control.rules().open();
+    String parent = prefix.substring(0, prefix.length() - 1);
+    if ((now.mayRead(parent) && wanted.read().isEmpty())
+        || (now.mayList(parent) && wanted.list().isEmpty())) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "A folder above this one opens more than that. Change that folder; kittenfs public lists it."
+              + " Nothing was changed.");
+    }
+    bulkhead.run(() -> rules.apply(new PrefixRules.Change(prefix, wanted, null)));
+    exchange.status(204);
+  }
+}

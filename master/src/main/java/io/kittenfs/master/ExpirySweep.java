@@ -1,0 +1,112 @@
+package io.kittenfs.master;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.LogText;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ListingEntry;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the keys that rules of expiry cover, while this master acts. They can be brought back
+ * like any other.
+ */
+final class ExpirySweep implements Closeable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ExpirySweep.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
+
+  private final MasterNode node;
+  private final ClusterKeys keys;
+  private final InstantSource clock;
+  private final Scheduler scheduler;
+  private final Job job;
+
+  /** When each rule was last applied to all its keys, in nanoseconds. Only the job uses it. */
+  private final Map<PrefixRules.Expiry, Long> sweptAt = new HashMap<>();
+
+  ExpirySweep(MasterNode node, ClusterKeys keys, InstantSource clock, Scheduler scheduler) {
+    this.node = node;
+    this.keys = keys;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.job = new TaskQueue(scheduler, "expiry-rules").job(POLL_INTERVAL, this::run);
+    job.start(POLL_INTERVAL);
+  }
+
+  /** Applies new rules now. */
+  void wake() {
+    job.wake();
+  }
+
+  private List<PrefixRules.Expiry> rules() {
+    return node.isActing() && !job.isClosed() ? node.view().prefixRules().expiries() : List.of();
+  }
+
+  private Duration run() throws IOException {
+    List<PrefixRules.Expiry> rules = rules();
+    sweptAt.keySet().retainAll(rules);
+    sweptAt.values().removeIf(time -> scheduler.nanoTime() - time >= SWEEP_INTERVAL.toNanos());
+    for (PrefixRules.Expiry rule : rules) {
+      if (rule.enabled() && !sweptAt.containsKey(rule)) {
+        try {
+          sweep(rule);
+          sweptAt.put(rule, scheduler.nanoTime());
+        } catch (KittenException e) {
+          LOGGER.warn(
+              "The lifecycle rule for {} is applied later: {}",
+              LogText.visible(rule.prefix()),
+              e.getMessage());
+        }
+      }
+    }
+    return POLL_INTERVAL;
+  }
+
+  private void sweep(PrefixRules.Expiry rule) throws IOException {
+    Instant cutoff = clock.instant().minus(Duration.ofDays(rule.days()));
+    KeyListing listing =
+        keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
+    for (Optional<ListedKey> key = listing.next();
+        key.isPresent() && rules().contains(rule);
+        key = listing.next()) {
+      ListingEntry value = key.get().entry();
+      if (value.modifiedAt().isBefore(cutoff)) {
+        delete(key.get().key(), value.etag());
+      }
+    }
+  }
+
+  private void delete(Key key, String etag) {
+    try {
+      keys.delete(key, ChangeOptions.NONE.when(Precondition.matching(etag)), false);
+    } catch (PreconditionFailedException e) {
+      // It was stored again, or deleted.
+    }
+  }
+
+  @Override
+  public void close() {
+    job.close();
+  }
+}

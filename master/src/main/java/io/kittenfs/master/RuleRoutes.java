@@ -1,0 +1,75 @@
+package io.kittenfs.master;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.master.registry.ChangeRules;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.wire.WorkerFormat;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Changes the rules for prefixes, for other nodes and for this master's own clients. Thread-safe.
+ */
+final class RuleRoutes implements RuleChanges {
+  private static final int MAX_BODY_BYTES = 200_000;
+
+  private final MasterNode node;
+  private final NodeHttp http;
+  private final ViewPropagation nodes;
+  private final InstantSource clock;
+  private final Runnable changed;
+
+  /**
+   * @param changed called after each change that this master has decided
+   */
+  RuleRoutes(
+      MasterNode node,
+      NodeHttp http,
+      ViewPropagation nodes,
+      InstantSource clock,
+      Runnable changed) {
+    this.node = node;
+    this.http = http;
+    this.nodes = nodes;
+    this.clock = clock;
+    this.changed = changed;
+  }
+
+  void addTo(Routes forwarded) {
+    forwarded.post(
+        RemoteRules.PATH,
+        exchange -> {
+          decide(
+              JsonBodies.read(
+                  exchange,
+                  PrefixRules.Change.class,
+                  MAX_BODY_BYTES,
+                  "These rules are too many, or malformed."));
+          exchange.status(204);
+        });
+  }
+
+  @Override
+  public void apply(PrefixRules.Change change) {
+    String other = node.use(MasterStore::election).role().target();
+    if (other == null) {
+      decide(change);
+    } else {
+      new RemoteRules(http, () -> Optional.of(NodeUrl.parse(other))).apply(change);
+    }
+  }
+
+  private void decide(PrefixRules.Change change) {
+    if (change.open() != null && !change.open().equals(PublicPrefixes.NONE)) {
+      node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
+    }
+    nodes.change(node, new ChangeRules(change, clock.instant()));
+    changed.run();
+  }
+}

@@ -1,0 +1,78 @@
+package io.kittenfs.s3;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.BrowserGuard;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.PublicPrefixes;
+
+/** The rights that each operation needs. Safe for use by many threads. */
+final class Permissions {
+  private final AccessControl control;
+
+  Permissions(AccessControl control) {
+    this.control = control;
+  }
+
+  /** Refuses a request that neither its signer nor the public may send. */
+  void require(
+      Exchange exchange, Signer signer, Operation operation, Target target, Parameters parameters) {
+    String start = target.isObject() ? target.text() : target.text() + parameters.text("prefix");
+    if (isPublic(operation, target, start)) {
+      BrowserGuard.shareWithAllSites(exchange);
+    } else if (signer.equals(Signer.NOBODY)) {
+      throw S3Error.denied("This is not public. Sign the request.");
+    } else {
+      signer
+          .token()
+          .ifPresent(token -> require(token, exchange.method(), operation, target, start));
+    }
+  }
+
+  private boolean isPublic(Operation operation, Target target, String start) {
+    return switch (operation) {
+      case GET_OBJECT -> open().mayRead(start);
+      case LIST_OBJECTS -> open().mayList(start);
+      case HEAD_BUCKET -> open().mayList(target.text());
+      case GET_LOCATION -> open().hasAnyWithin(target.text());
+      default -> false;
+    };
+  }
+
+  private PublicPrefixes open() {
+    return control.rules().open();
+  }
+
+  private void require(
+      AccessToken token, String method, Operation operation, Target target, String start) {
+    switch (operation) {
+      case LIST_BUCKETS -> control.require(token, Right.READ);
+      case HEAD_BUCKET, GET_LOCATION -> {
+        if (!isVisible(token, target.text())) {
+          throw S3Error.denied("The token is for other buckets.");
+        }
+      }
+      case POLICY, LIFECYCLE -> {
+        if (method.equals("GET")) {
+          control.require(token, method, target.text());
+        } else {
+          control.require(token, Right.ADMIN);
+        }
+      }
+      case CREATE_BUCKET, DELETE_OBJECTS, UNSUPPORTED -> {
+        // The first two check for themselves.
+      }
+      case DELETE_BUCKET -> control.require(token, method, target.text());
+      default -> control.require(token, method, start);
+    }
+    if (operation == Operation.TAGS && !method.equals("GET") && !token.mayDestroy()) {
+      throw S3Error.denied("The right safe_write changes no tags, because that cannot be undone.");
+    }
+  }
+
+  /** Whether a token is for any key with this prefix. */
+  static boolean isVisible(AccessToken token, String start) {
+    return token.isFor(start) || token.prefixes().stream().anyMatch(it -> it.startsWith(start));
+  }
+}
