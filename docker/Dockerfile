@@ -56,6 +56,12 @@ EXPOSE 3001
 ENTRYPOINT ["/opt/kittenfs/node.sh", "worker"]
 
 FROM node
+# The health checks in compose files for MinIO run curl or mc.
+USER root
+RUN command -v curl || ! command -v apt-get || \
+    { apt-get update -qq && apt-get install -y -qq --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
+COPY docker/mc.sh /usr/local/bin/mc
+USER kitten
 ENV KITTEN_PORT=3000
 EXPOSE 3000
 ENTRYPOINT ["/opt/kittenfs/node.sh", "serve", "/data"]

@@ -81,6 +81,16 @@ final class FirstSteps {
     out.printf("See %s/ui#/workers%n%n", console);
   }
 
+  /** Prints how the root user gets in. */
+  void printRoot(String url, String user) {
+    out.printf("S3 clients use the endpoint %s, the access key %s and its password.%n", url, user);
+    out.printf("So does the console: %s/ui%n", url);
+    if (flags.home().hasCertificate()) {
+      out.printf("They must trust %s%n", flags.home().tls().resolve("ca.pem").toAbsolutePath());
+    }
+    out.println();
+  }
+
   private String newToken(RemoteKeys cluster) {
     Map<String, Object> wanted = Map.of("name", "owner", "rights", List.of("admin"));
     try {

@@ -22,23 +22,23 @@ import java.util.Set;
  */
 record Placement(
     String host, Optional<JoinList> join, Optional<NodeUrl> own, int masterPort, int workerPort) {
-  private static final int MASTER_PORT = 3000;
+  static final int MASTER_PORT = 3000;
 
   /**
    * Reads the flags, each of which is null if it is missing.
    *
    * @throws KittenException with a message for the user if they are wrong
    */
-  static Placement of(String host, Integer port, String join) throws IOException {
-    int given = port == null ? MASTER_PORT : port;
+  static Placement of(String host, Integer port, String join, int usualPort) throws IOException {
+    int given = port == null ? usualPort : port;
     if (join == null) {
       return new Placement(host, Optional.empty(), Optional.empty(), given, 0);
     }
     boolean isList = join.contains(",");
-    JoinList list = parse(join, isList ? given : MASTER_PORT);
+    JoinList list = parse(join, isList ? given : usualPort);
     List<NodeUrl> here = list.here(host);
     if (!isList) {
-      int workerPort = port == null ? MASTER_PORT + 1 : port;
+      int workerPort = port == null ? usualPort + 1 : port;
       return new Placement(
           host,
           Optional.of(list),
@@ -91,13 +91,17 @@ record Placement(
         : !Set.of("127.0.0.1", "::1", "[::1]", "localhost").contains(host);
   }
 
+  /** Whether it listens on one address that the user has chosen. */
+  boolean hasSingleAddress() throws IOException {
+    return host != null && !InetAddress.getByName(host).isAnyLocalAddress();
+  }
+
   /** The address at which other machines reach this one. */
   String address() throws IOException {
     if (own.isPresent()) {
       return CharMatcher.anyOf("[]").trimFrom(own.get().host());
     }
-    boolean isNamed = host != null && !InetAddress.getByName(host).isAnyLocalAddress();
-    return isNamed
+    return hasSingleAddress()
         ? host
         : InetAddresses.toAddrString(HostAddress.find(join.map(list -> list.urls(false).get(0))));
   }

@@ -4,8 +4,10 @@ import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProcess;
+import io.kittenfs.cli.S3Options;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.worker.groups.storage.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +17,11 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -101,6 +106,23 @@ public final class Serve implements Callable<Integer> {
               + " [KITTEN_ALLOWED_HOST]")
   private String allowedHosts;
 
+  @Option(
+      names = "--minio",
+      arity = "0",
+      description =
+          "Take the place of MinIO: --host 0.0.0.0 --port 9000 --plain-http --strict-buckets, and the"
+              + " root user of MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. [KITTEN_MINIO]")
+  private boolean isMinio;
+
+  @Option(
+      names = "--plain-http",
+      arity = "0",
+      description =
+          "Create no certificates with --host or --join. Tokens are still required. [KITTEN_PLAIN_HTTP]")
+  private boolean isPlain;
+
+  @Mixin private S3Options s3;
+
   @Spec private CommandSpec command;
 
   private final Map<String, String> environment;
@@ -115,9 +137,14 @@ public final class Serve implements Callable<Integer> {
     passOn("KITTEN_REPLICAS", replicas);
     passOn("KITTEN_ZONE", zone);
     passOn("KITTEN_ALLOWED_HOST", allowedHosts);
+    environment.putAll(s3.asVariables());
+    prepareS3();
+    ForeignData.ofMinio(directory)
+        .or(() -> ForeignData.ofSingleNode(directory))
+        .ifPresent(message -> command.commandLine().getErr().println("Warning: " + message));
     Placement placement = placement();
     ServeProtection protection =
-        new ServeProtection(environment, placement, command.commandLine().getErr());
+        new ServeProtection(environment, placement, isPlain, command.commandLine().getErr());
     Home home = protection.home(directory);
     boolean hadSecret = Files.exists(home.secret());
     boolean isNew = new Home(directory).isNew();
@@ -141,9 +168,34 @@ public final class Serve implements Callable<Integer> {
     if (join == null || placement.hasList()) {
       startup.serve(master(home, placement), before);
     } else {
-      startup.join();
+      startup.join(isPlain);
     }
     return startup.awaitEnd();
+  }
+
+  /** Refuses what is wrong before anything is written. */
+  private void prepareS3() {
+    // Picocli flips a flag that its variable has set.
+    isMinio |= command.commandLine().getParseResult().hasMatchedOption("--minio");
+    isPlain |= isMinio || command.commandLine().getParseResult().hasMatchedOption("--plain-http");
+    try {
+      if (isMinio) {
+        replaceMinio();
+      }
+      Optional<ChosenKeys> unused = S3Options.root(environment);
+    } catch (KittenException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private void replaceMinio() {
+    Optional<String> old = ForeignData.ofMinio(directory);
+    if (old.isPresent()) {
+      throw wrong("Nothing was changed: " + old.get());
+    }
+    environment.putAll(
+        MinioVariables.translate(environment, command.commandLine().getErr()::println));
+    host = Objects.requireNonNullElse(host, "0.0.0.0");
   }
 
   private void passOn(String variable, String value) {
@@ -154,7 +206,7 @@ public final class Serve implements Callable<Integer> {
 
   private Placement placement() throws IOException {
     try {
-      return Placement.of(host, port, join);
+      return Placement.of(host, port, join, isMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
     } catch (KittenException e) {
       throw wrong(e.getMessage());
     }

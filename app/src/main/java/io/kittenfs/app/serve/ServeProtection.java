@@ -5,6 +5,7 @@ import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.Protection;
 import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,9 +29,12 @@ final class ServeProtection {
 
   private final Map<String, String> environment;
   private final Placement placement;
+  private final boolean isPlain;
   private final PrintWriter warnings;
 
-  ServeProtection(Map<String, String> environment, Placement placement, PrintWriter warnings) {
+  ServeProtection(
+      Map<String, String> environment, Placement placement, boolean isPlain, PrintWriter warnings) {
+    this.isPlain = isPlain;
     this.environment = environment;
     this.placement = placement;
     this.warnings = warnings;
@@ -64,6 +69,10 @@ final class ServeProtection {
     }
   }
 
+  private boolean needsSecretForRoot() {
+    return variable(S3Options.ROOT_USER).isPresent() && variable(SECRET_FILE).isEmpty();
+  }
+
   private Optional<String> objection(Home home) throws IOException {
     if (placement.hasList() && variable(SECRET_FILE).isPresent()) {
       return Optional.of(SECRET_FILE + " is set.");
@@ -73,7 +82,7 @@ final class ServeProtection {
     if (Files.exists(home.secret()) && (!joins || home.hasJoined())) {
       return Optional.of("it differs from " + home.secret() + ", which stays in use.");
     }
-    if (joins) {
+    if (joins || needsSecretForRoot()) {
       return Optional.empty();
     }
     return ownProtection()
@@ -96,15 +105,34 @@ final class ServeProtection {
     boolean isOpen =
         placement.isBeyondThisMachine()
             || (host == null && placement.join().isPresent() && Files.exists(home.secret()));
-    if (!isOpen || ownProtection().isPresent()) {
-      return placement.hasList()
-          ? new NodeFlags(
-              home,
-              host == null ? placement.address() : host,
-              placement.address(),
-              variable(CERTIFICATE).isPresent())
-          : NodeFlags.plain(home, host == null ? "127.0.0.1" : host);
+    if (needsSecretForRoot()) {
+      requireCommonSecret(home);
+      Protection.addSecret(home);
     }
+    if (!isOpen || ownProtection().isPresent()) {
+      return withoutNewCertificate(home, placement.hasList());
+    }
+    requireCommonSecret(home);
+    if (isPlain && !home.hasCertificate()) {
+      Protection.addSecret(home);
+      return withoutNewCertificate(home, placement.join().isPresent());
+    }
+    String address = placement.address();
+    return NodeFlags.open(home, host == null ? address : host, address, furtherNames());
+  }
+
+  private NodeFlags withoutNewCertificate(Home home, boolean isInCluster) throws IOException {
+    boolean hasAddress =
+        isInCluster || (placement.isBeyondThisMachine() && placement.hasSingleAddress());
+    String address = hasAddress ? placement.address() : null;
+    return new NodeFlags(
+        home,
+        Objects.requireNonNullElse(placement.host(), hasAddress ? address : "127.0.0.1"),
+        address,
+        variable(CERTIFICATE).isPresent());
+  }
+
+  private void requireCommonSecret(Home home) {
     if (placement.join().isPresent() && !Files.exists(home.secret())) {
       throw KittenException.invalid(
           variable(SECRET_FILE).isPresent()
@@ -113,17 +141,19 @@ final class ServeProtection {
                   + SECRET
                   + ". For a new cluster, make one with: openssl rand -hex 32");
     }
-    String address = placement.address();
-    return NodeFlags.open(home, host == null ? address : host, address, furtherNames());
   }
 
-  /** The allowed hosts, as far as a certificate can name them. */
+  /** The allowed hosts and those of buckets, as far as a certificate can name them. */
   private List<String> furtherNames() {
-    return Splitter.on(',')
-        .trimResults()
-        .splitToStream(variable("KITTEN_ALLOWED_HOST").orElse(""))
+    return Stream.concat(
+            names("KITTEN_ALLOWED_HOST"),
+            names("KITTEN_S3_DOMAIN").flatMap(domain -> Stream.of(domain, "*." + domain)))
         .filter(name -> name.matches("([*][.])?[A-Za-z0-9._:-]+"))
         .toList();
+  }
+
+  private Stream<String> names(String variable) {
+    return Splitter.on(',').trimResults().splitToStream(variable(variable).orElse(""));
   }
 
   /** The variable with which the user configures the protection, if any. */

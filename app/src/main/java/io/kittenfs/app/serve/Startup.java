@@ -7,11 +7,13 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.Role;
+import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.worker.WorkerServer;
 import java.io.IOException;
@@ -106,21 +108,35 @@ final class Startup {
     if (list.isPresent()) {
       steps.printCopies(master.view(), url);
     }
-    if (flags.isOpen() && home.hasCertificate()) {
+    Optional<ChosenKeys> root = S3Options.root(environment);
+    if (root.isPresent()) {
+      steps.printRoot(url, root.get().accessKey());
+      if (flags.isOpen() && home.hasCertificate()) {
+        steps.printJoin(list.orElse(url), before.generatesSecret());
+      }
+    } else if (flags.isOpen() && home.hasCertificate()) {
       boolean needsToken =
           (!before.hadSecret() || !before.hadJoined())
               && master.role().kind() == Role.Kind.ACTING
               && master.view().tokens().isEmpty();
       steps.printUse(url, list.orElse(url), before.generatesSecret() || needsToken);
       steps.printJoin(list.orElse(url), before.generatesSecret());
+    } else if (Files.exists(home.secret())) {
+      out.printf(
+          "Clients need a token. The secret in %s works as one, and creates others.%n%n",
+          home.secret().toAbsolutePath());
     } else {
       out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
     }
   }
 
   /** Runs workers for the cluster of another machine, and a standby master where it can. */
-  void join() throws IOException {
-    String master = placement.join().orElseThrow().flag(Files.exists(home.secret()));
+  void join(boolean isPlain) throws IOException {
+    String master =
+        placement
+            .join()
+            .orElseThrow()
+            .flag(flags.hasTls() || (!isPlain && Files.exists(home.secret())));
     List<Home.Node> workers = home.workers(placement.workerPort());
     List<WorkerServer> started = new ArrayList<>();
     for (Home.Node worker : workers) {

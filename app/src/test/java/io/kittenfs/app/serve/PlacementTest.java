@@ -25,7 +25,7 @@ class PlacementTest {
           """)
   void ports(String host, Integer port, String join, int master, int worker, boolean isListed)
       throws IOException {
-    assertThat(Placement.of(host, port, join))
+    assertThat(Placement.of(host, port, join, Placement.MASTER_PORT))
         .extracting(Placement::masterPort, Placement::workerPort, it -> it.own().isPresent())
         .containsExactly(master, worker, isListed);
   }
@@ -39,6 +39,7 @@ class PlacementTest {
         "localhost:4000,localhost:4010 | Choose one"
       })
   void aWrongListIsRefused(String join, String message) {
-    assertThatThrownBy(() -> Placement.of(null, null, join)).hasMessageContaining(message);
+    assertThatThrownBy(() -> Placement.of(null, null, join, Placement.MASTER_PORT))
+        .hasMessageContaining(message);
   }
 }
