@@ -61,6 +61,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.minio</groupId>
+      <artifactId>minio</artifactId>
+      <version>9.0.4</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-app</artifactId>
       <scope>test</scope>

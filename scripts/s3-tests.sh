@@ -1,15 +1,18 @@
 #!/usr/bin/env bash
-# Runs the selection of ceph/s3-tests that docs/s3.md describes against kittenfs serve, or compares two runs.
+# Runs the selection of ceph/s3-tests that docs/s3.md describes against kittenfs serve or MinIO, or compares two runs.
 # usage: scripts/s3-tests.sh run CHECKOUT [JAR] >RESULTS     (CHECKOUT is a clone of s3-tests outside this project)
+#        scripts/s3-tests.sh minio CHECKOUT >RESULTS         (needs minio and mc)
 #        scripts/s3-tests.sh compare BEFORE AFTER            (fails if a test that passed before does not pass now)
 # PYTHON (python3) needs the packages of the checkout's requirements.txt, and pytest-timeout. The tests run in a network
-# of their own, which has only loopback; that needs Linux with unshare and ip.
+# of their own, which has only loopback; that needs Linux with unshare and ip. KITTEN_STRICT_BUCKETS is true by default.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 url=http://127.0.0.1:3000
-left_out="version or delete_marker or policy or tagging or object_lock or encryption or sse_ or lifecycle or logging
+left_out="version or delete_marker or object_lock or encryption or sse_ or logging
   or website or iam or cloud_ or public_block or block_public or ignore_public or bucket_ownership
   or create_bucket_bucket_owner or object_writer"
+# These wait for days to pass, which only Ceph can shorten.
+slow="lifecycle_expiration or lifecycle_transition"
 
 usage() { sed -n -e 1d -e '/^#/!q' -e 's/^# \{0,1\}//p' "$0"; }
 
@@ -18,8 +21,13 @@ fail() { echo "error: $*" >&2 && exit 1; }
 # Prints the section of a user, with a new token.
 user() { # SECTION NAME
   printf '[%s]\nuser_id = %s\ndisplay_name = %s\nemail = %s@example.com\ntenant = none\n' "$1" "$2" "$2" "$2"
+  if [ "$program" = minio ]; then
+    { mc admin user add it "$2" "$2-secret" && mc admin policy attach it readwrite --user "$2"; } >/dev/null
+    printf 'access_key = %s\nsecret_key = %s-secret\n' "$2" "$2"
+    return
+  fi
   curl -fsS --noproxy '*' -H "Authorization: Bearer $(cat "$work/secret")" \
-    -d "{\"name\": \"$2\", \"rights\": [\"read\", \"write\"]}" "$url/tokens?pretty" |
+    -d "{\"name\": \"$2\", \"rights\": [\"admin\"]}" "$url/tokens?pretty" |
     sed -nE 's/.*"(access_key|secret_key)" *: *"([^"]*)".*/\1 = \2/p'
 }
 
@@ -36,25 +44,34 @@ stop() {
   rm -rf "$work"
 }
 
-start() { # JAR
+start() {
   work=$(mktemp -d)
   (umask 077 && od -An -N32 -tx1 /dev/urandom | tr -d ' \n' >"$work/secret")
-  KITTEN_CLUSTER_SECRET_FILE=$work/secret "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$1" serve "$work/data" --port 3000 \
-    >"$work/log" 2>&1 &
+  local ready=ready secret
+  if [ "$program" = minio ]; then
+    ready=minio/health/cluster secret=$(cut -c 1-32 "$work/secret")
+    export MC_CONFIG_DIR=$work/mc MC_UPDATE=off MC_HOST_it=http://root:$secret@127.0.0.1:3000
+    HOME=$work MINIO_UPDATE=off MINIO_BROWSER=off MINIO_ROOT_USER=root MINIO_ROOT_PASSWORD=$secret \
+      minio server --address 127.0.0.1:3000 "$work/data" >"$work/log" 2>&1 &
+  else
+    KITTEN_CLUSTER_SECRET_FILE=$work/secret KITTEN_STRICT_BUCKETS=${KITTEN_STRICT_BUCKETS:-true} \
+      "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$program" serve "$work/data" --port 3000 >"$work/log" 2>&1 &
+  fi
   server=$!
   trap stop EXIT
-  curl -fs --noproxy '*' --retry 60 --retry-delay 1 --retry-connrefused "$url/ready" >/dev/null ||
-    fail "KittenFS did not start: $(cat "$work/log")"
+  curl -fs --noproxy '*' --retry 60 --retry-delay 1 --retry-connrefused "$url/$ready" >/dev/null ||
+    fail "$program did not start: $(cat "$work/log")"
 }
 
-run() { # CHECKOUT JAR
+run() { # CHECKOUT JAR|minio
   ip link set lo up
-  start "$2"
+  program=$2
+  start
   configuration >"$work/s3tests.conf"
   local status=0
   (cd "$1/s3tests/functional" && S3TEST_CONF=$work/s3tests.conf AWS_EC2_METADATA_DISABLED=true no_proxy='*' \
     "${PYTHON:-python3}" -m pytest -v --tb=no -p no:cacheprovider --timeout 120 -k "not (${left_out//$'\n'/})" \
-    test_s3.py test_headers.py) >"$work/output" || status=$?
+    -m "not ($slow)" test_s3.py test_headers.py) >"$work/output" || status=$?
   # 1 means that tests failed, which some always do.
   [ "$status" -le 1 ] || fail "pytest ended with $status: $(tail -20 "$work/output")"
   sed -nE 's/^(test_.*::.*) (PASSED|FAILED|ERROR|SKIPPED) .*/\2 \1/p' "$work/output"
@@ -80,6 +97,7 @@ case ${1:-}:$# in
     [ -f "$jar" ] || fail "$jar is missing. Build it with mvn package"
     exec unshare --map-root-user --net bash "$0" run-in-this-network "$2" "$jar"
     ;;
+  minio:2) exec unshare --map-root-user --net bash "$0" run-in-this-network "$2" minio ;;
   run-in-this-network:3) run "$2" "$3" ;;
   compare:3) compare "$2" "$3" ;;
   -h:1 | --help:1) usage ;;

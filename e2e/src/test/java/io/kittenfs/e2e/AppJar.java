@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs commands of {@code kittenfs.jar}, each in a separate process. */
-final class AppJar {
+public final class AppJar {
   private static final Path JAR =
       Path.of(System.getProperty("kittenfs.root"), "app", "target", "kittenfs.jar");
 
@@ -18,7 +18,7 @@ final class AppJar {
    *
    * @param variables added to the environment of this process
    */
-  static ProcessBuilder command(Map<String, String> variables, String... arguments) {
+  public static ProcessBuilder command(Map<String, String> variables, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElseThrow());
     command.addAll(NodeSetup.SHORT_LIFE);

@@ -20,7 +20,7 @@ public record EndedProcess(int exitCode, String output) {
   }
 
   /** Runs a process until it ends, and fails if that takes too long. */
-  static EndedProcess of(ProcessBuilder builder) throws IOException, InterruptedException {
+  public static EndedProcess of(ProcessBuilder builder) throws IOException, InterruptedException {
     Process process = builder.redirectErrorStream(true).start();
     Thread guard =
         new Thread(

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Runs installed programs. */
-final class Programs {
+public final class Programs {
   /** Bash does not end a script when a command after {@code !} succeeds. */
   private static final String FAILS = "fails() { if \"$@\"; then return 1; fi; }\n";
 
@@ -21,7 +21,8 @@ final class Programs {
    *
    * @param programs their names, separated by spaces
    */
-  static void run(String programs, String commands) throws IOException, InterruptedException {
+  public static void run(String programs, String commands)
+      throws IOException, InterruptedException {
     for (String program : Splitter.on(' ').split(programs)) {
       assumeTrue(bash("command -v " + program).exitCode() == 0, program + " is not installed");
     }

@@ -1,0 +1,184 @@
+package io.kittenfs.e2e.minio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minio.BucketExistsArgs;
+import io.minio.CopyObjectArgs;
+import io.minio.GetObjectArgs;
+import io.minio.GetObjectTagsArgs;
+import io.minio.ListObjectsArgs;
+import io.minio.MakeBucketArgs;
+import io.minio.MinioClient;
+import io.minio.PutObjectArgs;
+import io.minio.SourceObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The clients that people use with MinIO work with the settings that they have. */
+@Tag("full")
+@EnabledOnOs(OS.LINUX)
+class ClientsOfMinioIT {
+  private static final String MC =
+      "mc alias set new $URL \"$AWS_ACCESS_KEY_ID\" \"$AWS_SECRET_ACCESS_KEY\"\n";
+  private static ServerProcess server;
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void start(@TempDir Path shared) throws IOException {
+    server = ServerProcess.kittenfs(shared.resolve("data"), Map.of());
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @Test
+  void mc() throws Exception {
+    server.run(
+        directory,
+        "minio mc",
+        MC
+            + """
+            fails mc alias set wrong $URL "$AWS_ACCESS_KEY_ID" not-the-password
+            mc ready new
+            fails mc ls new/local
+            mc mb new/local
+            mc mb --ignore-existing new/local
+            echo meow | mc pipe new/local/pub/cat
+            for place in new/local new/local/pub/; do
+              mc anonymous set download $place
+              mc anonymous get $place | grep download
+              curl -fsS $URL/local/pub/cat | grep meow
+              curl -fsS "$URL/local?prefix=pub/" | grep pub/cat
+              mc anonymous set none $place
+              fails curl -fs $URL/local/pub/cat
+              fails curl -fs "$URL/local?prefix=pub/"
+            done
+            fails mc anonymous set public new/local
+            mc ilm rule add --expire-days 7 --prefix tmp/ new/local
+            mc ilm rule add --expire-days 90 new/local
+            mc ilm rule ls new/local | grep tmp/
+            fails mc ilm rule add --noncurrent-expire-days 7 new/local
+            mc ilm rule rm --all --force new/local
+            mc tag set new/local/pub/cat 'mood=very happy'
+            mc tag list new/local/pub/cat | grep 'very happy'
+            mc tag remove new/local/pub/cat
+            fails mc admin user add new someone a-long-password 2>refusal
+            grep 'POST /tokens' refusal
+            mc anonymous set download new/local
+            mc rb --force new/local
+            mc mb new/local
+            mc anonymous get new/local | grep private
+            """);
+  }
+
+  @Test
+  void bucketsAreCopiedAsTheRefusalOfTheirDirectorySays() throws Exception {
+    try (ServerProcess old = ServerProcess.minio(directory.resolve("minio"))) {
+      server.run(
+          directory,
+          "mc",
+          MC
+              + MC.replace("new $URL", "old " + old.url())
+              + """
+              mkdir files
+              for size in 0 70000 20000000; do head -c $size /dev/urandom >"files/$size ü+"; done
+              mc mb old/moved
+              mc mirror --quiet --attr 'Cache-Control=max-age=60;owner=cat' files old/moved
+              mc tag set 'old/moved/0 ü+' mood=happy
+              fails kittenfs serve --minio minio --host 127.0.0.1 --port $PORT 2>refusal
+              test "$(ls minio)" = moved
+              $(grep 'mc mirror' refusal)
+              mc mirror --quiet new/moved back
+              diff -r files back
+              mc stat 'new/moved/20000000 ü+' | tee stat
+              grep max-age=60 stat && grep -i 'owner.*cat' stat
+              mc tag list 'new/moved/0 ü+' | grep happy
+              """);
+    }
+  }
+
+  @Test
+  void rcloneComparesTheEtagOfParts() throws Exception {
+    server.run(
+        directory,
+        "rclone",
+        """
+        export RCLONE_CONFIG=/dev/null RCLONE_CONFIG_K_TYPE=s3 RCLONE_CONFIG_K_PROVIDER=Minio RCLONE_RETRIES=1
+        export RCLONE_CONFIG_K_ENDPOINT=$URL RCLONE_CONFIG_K_ENV_AUTH=true RCLONE_CONFIG_K_UPLOAD_CUTOFF=5Mi
+        head -c 12M /dev/urandom >dump
+        rclone rcat k:rclone/piped < <(cat dump)
+        rclone copy dump k:rclone
+        rclone cat k:rclone/piped | cmp - dump
+        """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"minio.js", "aws.js"})
+  void javaScript(String program) throws Exception {
+    Path root = Path.of(System.getProperty("kittenfs.root"));
+    assumeTrue(Files.exists(root.resolve("node_modules/minio")), "needs npm ci");
+    server.run(
+        directory, "node", "node '" + root.resolve("e2e/src/test/js").resolve(program) + "'");
+  }
+
+  @Test
+  void minioJava() throws Exception {
+    String bucket = "minio-java";
+    byte[] value = new byte[6 << 20];
+    new Random(1).nextBytes(value);
+    MinioClient client =
+        MinioClient.builder()
+            .endpoint(server.url())
+            .credentials(ServerProcess.USER, ServerProcess.PASSWORD)
+            .build();
+    try {
+      assertThat(client.bucketExists(BucketExistsArgs.builder().bucket(bucket).build())).isFalse();
+      client.makeBucket(MakeBucketArgs.builder().bucket(bucket).build());
+      assertThat(
+              client
+                  .putObject(
+                      PutObjectArgs.builder()
+                          .bucket(bucket)
+                          .object("a b")
+                          .tags(Map.of("mood", "happy"))
+                          .stream(new ByteArrayInputStream(value), -1L, 5L << 20)
+                          .build())
+                  .etag())
+          .contains("-2");
+      client.copyObject(
+          CopyObjectArgs.builder()
+              .bucket(bucket)
+              .object("copy")
+              .source(SourceObject.builder().bucket(bucket).object("a b").build())
+              .build());
+      assertThat(client.getObject(GetObjectArgs.builder().bucket(bucket).object("copy").build()))
+          .hasBinaryContent(value);
+      assertThat(
+              client
+                  .getObjectTags(GetObjectTagsArgs.builder().bucket(bucket).object("copy").build())
+                  .get())
+          .containsEntry("mood", "happy");
+      assertThat(client.listObjects(ListObjectsArgs.builder().bucket(bucket).build()))
+          .map(item -> item.get().objectName())
+          .containsExactly("a b", "copy");
+    } finally {
+      client.close();
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.kittenfs.e2e.minio;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.collect.ObjectArrays;
+import io.kittenfs.http.RawClient;
+import io.kittenfs.http.Reply;
+import io.kittenfs.model.Digests;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+
+/** Sends requests byte for byte, with a pair of keys. */
+record SigningClient(RawClient client, String accessKey, String secretKey) {
+  /** With the keys as a user name and a password. */
+  Reply basic(String method, String target, String body, String... headers) {
+    return client.sendText(
+        method,
+        target,
+        body,
+        ObjectArrays.concat(
+            headers, "Authorization: " + okhttp3.Credentials.basic(accessKey, secretKey)));
+  }
+
+  /** With a signature of version 4. */
+  Reply s3(String method, String target, String body, String... headers) {
+    SdkHttpRequest.Builder request =
+        SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method));
+    List<String> sent = new ArrayList<>();
+    String host = "localhost";
+    for (String header : headers) {
+      String[] parts = header.split(": ", 2);
+      if (parts[0].equals("Host")) {
+        host = parts[1];
+      } else if (parts[0].startsWith("x-amz-")) {
+        request.putHeader(parts[0], parts[1]);
+      } else {
+        sent.add(new String(header.getBytes(UTF_8), StandardCharsets.ISO_8859_1));
+      }
+    }
+    request.uri(URI.create("http://" + host + target));
+    sent.add(
+        "Content-MD5: "
+            + Base64.getEncoder().encodeToString(Digests.of("MD5").digest(body.getBytes(UTF_8))));
+    AwsV4HttpSigner.create()
+        .sign(
+            it ->
+                it.identity(AwsBasicCredentials.create(accessKey, secretKey))
+                    .request(request.build())
+                    .payload(ContentStreamProvider.fromUtf8String(body))
+                    .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                    .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1")
+                    .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+                    .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false))
+        .request()
+        .forEachHeader((name, values) -> sent.add(name + ": " + values.get(0)));
+    return client.sendText(method, target, body, sent.toArray(String[]::new));
+  }
+
+  /** The id in the answer that begins an upload. */
+  static String uploadId(Reply begun) {
+    return begun.text().replaceAll("(?s).*<UploadId>(.*?)</UploadId>.*", "$1");
+  }
+
+  /** The body that completes an upload with these parts. */
+  static String completion(Reply... parts) {
+    return IntStream.range(0, parts.length)
+        .mapToObj(
+            i ->
+                "<Part><PartNumber>%d</PartNumber><ETag>%s</ETag></Part>"
+                    .formatted(i + 1, parts[i].header("ETag")))
+        .collect(Collectors.joining("", "<CompleteMultipartUpload>", "</CompleteMultipartUpload>"));
+  }
+}
