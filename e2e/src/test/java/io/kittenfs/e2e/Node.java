@@ -258,4 +258,9 @@ public final class Node implements AutoCloseable {
   private static <T> T call(Callable<T> action) {
     return Assertions.assertDoesNotThrow(action::call);
   }
+
+  /** Adds flags for its later starts. */
+  public void addFlags(String... flags) {
+    setup.flags(flags);
+  }
 }

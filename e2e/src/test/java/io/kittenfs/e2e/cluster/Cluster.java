@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -161,6 +162,9 @@ public final class Cluster implements AutoCloseable {
               .flags("--join", master.url(""))
               .launch());
     }
+    // As docs/operations.md says: without it, an emptied master that is cut off would act alone.
+    master.addFlags(
+        "--join", masters().stream().map(it -> it.url("")).collect(Collectors.joining(",")));
     await("the standbys can take over")
         .until(
             () -> json("/"),
