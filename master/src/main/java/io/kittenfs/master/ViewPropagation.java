@@ -3,6 +3,7 @@ package io.kittenfs.master;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.MasterPeers;
@@ -37,6 +38,7 @@ final class ViewPropagation {
    * request.
    */
   void change(MasterNode node, RegistryCommand<Void> command) {
+    awaitGrace(node);
     MasterPeers standbys = node.use(MasterStore::election).peers();
     await(
         node.use(
@@ -66,6 +68,20 @@ final class ViewPropagation {
     while (scheduler.nanoTime() - end < 0
         && standbys.live().stream().anyMatch(peer -> peer.report().decided() < now.decided())) {
       standbys.askNow();
+      scheduler.sleepUninterruptibly(POLL_INTERVAL);
+    }
+  }
+
+  /**
+   * An emptied master may be about to copy the registry of another one, and would lose the change.
+   */
+  private void awaitGrace(MasterNode node) {
+    long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();
+    while (scheduler.nanoTime() - end < 0
+        && node.use(
+            store ->
+                store.registry().snapshot().isEmpty()
+                    && store.registrar().settledFor().isEmpty())) {
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
   }
