@@ -40,6 +40,11 @@ public final class SpaceGuard {
     /** The size of the values that are only kept for undo. */
     long keptBytes();
 
+    /** Whether it has values for undo that do not give way. */
+    default boolean holdsValues() {
+      return false;
+    }
+
     /** Whether kept values or files are about to be removed; hastens that. */
     boolean isRemoving();
 
@@ -132,7 +137,12 @@ public final class SpaceGuard {
    */
   public void check(long more) {
     if (room() < more) {
-      throw full("Delete something, add disk space, or lower --min-free");
+      throw full(
+          "Delete something, "
+              + (reserves.stream().anyMatch(Reserve::holdsValues)
+                  ? "remove what safe_write has deleted with kittenfs rm --held kv:FOLDER/, "
+                  : "")
+              + "add disk space, or lower --min-free");
     }
   }
 

@@ -83,6 +83,11 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   }
 
   @Override
+  public boolean holdsValues() {
+    return orElse(false, () -> StoreTotals.of(database.residentRows()).held().keys() > 0);
+  }
+
+  @Override
   public long deadBytes() {
     return reclaimer.reclaimableBytes();
   }
