@@ -84,17 +84,11 @@ final class Buckets {
     return Key.of(PLACE + bucket.bucket());
   }
 
-  /** Creates a bucket. Unless buckets are strict, it may exist. */
+  /** Creates a bucket, or leaves it as it is. */
   void create(Exchange exchange, Signer signer, Target bucket) throws IOException {
     bucket.requireNewBucket();
     refuseObject(exchange, signer);
-    boolean mayCreate = signer.token().map(token -> isFor(token, bucket)).orElse(true);
-    if (settings.strictBuckets()
-        && signer.token().map(token -> Permissions.isVisible(token, bucket.text())).orElse(true)
-        && exists(bucket)) {
-      throw new S3Error(409, "BucketAlreadyOwnedByYou", "The bucket exists already.");
-    }
-    if (mayCreate) {
+    if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
       try {
         keys.forRequest(exchange.requestId())
             .put(
@@ -104,7 +98,9 @@ final class Buckets {
       } catch (PreconditionFailedException e) {
         // It exists, and keeps its date.
       }
-    } else if (settings.strictBuckets() || (mayBeInHost(exchange) && !exists(bucket))) {
+    } else if (mustExist(exchange)
+        && !(Permissions.isVisible(signer.token().orElseThrow(), bucket.text())
+            && exists(bucket))) {
       // Otherwise it can be used, and programs with a token for a part of it create it, too.
       throw S3Error.denied("Creating a bucket needs the write right for all of it.");
     }

@@ -23,6 +23,8 @@ class SameAnswersIT {
   /** What KittenFS answers where it differs on purpose; docs/s3.md has the reasons. */
   private static final Map<String, String> DIFFERENCES =
       Map.of(
+          "create again",
+          "200 []",
           "public uploads",
           REFUSED,
           "a policy that denies",
