@@ -132,7 +132,10 @@ class NodeOptionsTest {
             "KITTEN_CLUSTER_SECRET_FILE",
             "KITTEN_TLS_CERT",
             "KITTEN_TLS_KEY",
-            "KITTEN_TLS_CA");
+            "KITTEN_TLS_CA",
+            "KITTEN_S3_DOMAIN",
+            "KITTEN_STRICT_BUCKETS",
+            "KITTEN_BUCKETS");
   }
 
   @Test

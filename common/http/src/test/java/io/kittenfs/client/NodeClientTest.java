@@ -106,11 +106,11 @@ class NodeClientTest {
     try (ServerSocket silent = new ServerSocket(0, 200, InetAddress.getLoopbackAddress())) {
       List<CompletableFuture<?>> waiting =
           Stream.<CompletableFuture<?>>generate(
-                  () -> client.requestHeartbeat(at(silent.getLocalPort())))
+                  () -> client.askHealth(at(silent.getLocalPort()), Duration.ofMinutes(1)))
               .limit(100)
               .toList();
 
-      client.requestHeartbeat(node).handle((answer, failure) -> true).join();
+      client.askHealth(node, Duration.ofMinutes(2)).handle((answer, failure) -> true).join();
 
       assertThat(waiting).noneMatch(CompletableFuture::isDone);
     }
