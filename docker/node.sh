@@ -11,6 +11,9 @@ secret=${KITTEN_CLUSTER_SECRET_FILE:-}
 case "${KITTEN_JOIN:-} $*" in
   *,*" serve "* | *" serve "*--join*,*) secret=$secret${KITTEN_CLUSTER_SECRET:-} ;;
 esac
+case " $* " in
+  *" --minio "* | *" --plain-http "*) secret=generated ;;
+esac
 case "$secret $*" in
   " "*--cluster-secret-file*) ;;
   " "*) export KITTEN_INSECURE="${KITTEN_INSECURE:-true}" ;;

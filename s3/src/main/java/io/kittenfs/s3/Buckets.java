@@ -101,7 +101,7 @@ final class Buckets {
     } else if (mustExist(exchange)
         && !(Permissions.isVisible(signer.token().orElseThrow(), bucket.text())
             && exists(bucket))) {
-      // Otherwise it can be used, and programs with a token for a part of it create it, too.
+      // Only then: programs create their bucket even with a token for a part of it.
       throw S3Error.denied("Creating a bucket needs the write right for all of it.");
     }
     exchange.header("Location", "/" + bucket.bucket());

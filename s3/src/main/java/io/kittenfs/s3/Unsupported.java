@@ -66,7 +66,6 @@ final class Unsupported {
    * @throws S3Error when one asks for such a feature
    */
   static void refuse(Exchange exchange, Parameters parameters, Operation operation, Target target) {
-
     refuseDemands(name -> exchange.header(name).isPresent() || parameters.has(name));
     if (exchange
         .header("x-amz-bucket-object-lock-enabled")

@@ -173,7 +173,7 @@ public final class Serve implements Callable<Integer> {
     return startup.awaitEnd();
   }
 
-  /** Refuses what is wrong before anything is written. */
+  /** Applies --minio, and checks the root user before anything is written. */
   private void prepareS3() {
     // Picocli flips a flag that its variable has set.
     isMinio |= command.commandLine().getParseResult().hasMatchedOption("--minio");

@@ -114,6 +114,11 @@ final class ServeProtection {
     }
     requireCommonSecret(home);
     if (isPlain && !home.hasCertificate()) {
+      if (placement.join().isPresent()) {
+        warnings.println(
+            "Warning: without TLS, three copies need KITTEN_INSECURE=true, and a firewall that opens the"
+                + " Raft port only to these machines.");
+      }
       Protection.addSecret(home);
       return withoutNewCertificate(home, placement.join().isPresent());
     }

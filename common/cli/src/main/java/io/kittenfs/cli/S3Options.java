@@ -8,6 +8,7 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.ChosenKeys;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -31,11 +32,10 @@ public final class S3Options {
   @Option(
       names = "--strict-buckets",
       arity = "0..1",
-      defaultValue = "false",
       fallbackValue = "true",
       paramLabel = "true|false",
       description = "S3 answers 404 for a bucket that was not created. [KITTEN_STRICT_BUCKETS]")
-  private boolean strictBuckets;
+  private Boolean strictBuckets;
 
   @Option(
       names = "--buckets",
@@ -45,8 +45,7 @@ public final class S3Options {
   private List<String> buckets;
 
   /**
-   * The same as variables, for the nodes that a command starts; without those that have their
-   * default.
+   * The same as variables, for the nodes that a command starts; without those that were not given.
    */
   public Map<String, String> asVariables() {
     return Maps.filterValues(
@@ -56,7 +55,7 @@ public final class S3Options {
             "KITTEN_BUCKETS",
             String.join(",", stripped(buckets)),
             "KITTEN_STRICT_BUCKETS",
-            strictBuckets ? "true" : ""),
+            Objects.toString(strictBuckets, "")),
         value -> !value.isEmpty());
   }
 
@@ -80,7 +79,11 @@ public final class S3Options {
             "--buckets cannot have '" + bucket + "'. " + BucketName.RULE + ".");
       }
     }
-    return new S3Settings(stripped(domains), strictBuckets, stripped(buckets), root(environment));
+    return new S3Settings(
+        stripped(domains),
+        Boolean.TRUE.equals(strictBuckets),
+        stripped(buckets),
+        root(environment));
   }
 
   /**
