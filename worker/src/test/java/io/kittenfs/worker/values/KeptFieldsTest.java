@@ -119,9 +119,11 @@ class KeptFieldsTest {
         "Cache-Control"
       })
   void bytesThatProgramsReadDifferentlyAreRefused(String name) {
-    // As ISO-8859-1, and as UTF-8.
-    for (String text : List.of("a/b; x=\"\u00e9\"", "a/b; x=\"\u00c3\u00a9\"")) {
-      assertRefused(client.sendText("PUT", "/put/key", "x", name + ": " + text), 400, name);
+    // As ISO-8859-1, and as UTF-8, which S3 clients send in file names.
+    assertRefused(client.sendText("PUT", "/put/key", "x", name + ": a/b; x=\"\u00e9\""), 400, name);
+    if (!name.equals("Content-Disposition")) {
+      assertRefused(
+          client.sendText("PUT", "/put/key", "x", name + ": a/b; x=\"\u00c3\u00a9\""), 400, name);
     }
     assertThat(client.sendText("PUT", "/put/key", "x", name + ": a\u0001b").status())
         .isEqualTo(400);
