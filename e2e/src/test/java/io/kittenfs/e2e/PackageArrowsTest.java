@@ -25,7 +25,7 @@ class PackageArrowsTest {
     new PackageArrows()
         .from("error")
         .from("model", "error")
-        .from("wire", "model")
+        .from("wire", "model", "error")
         .from("tasks", "error")
         .from("files", "tasks", "error")
         .from("tls", "files", "tasks", "error")
@@ -89,9 +89,9 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("http", "wire", "model", "error")
+        .from("http", "tasks", "wire", "model", "error")
         .from("http.request", "http", "model", "error")
-        .from("http.access", "http.request", "http", "model", "error")
+        .from("http.access", "http.request", "http", "wire", "model", "error")
         .from("metrics")
         .from(
             "http.server",
@@ -345,7 +345,7 @@ class PackageArrowsTest {
             "files",
             "model",
             "error")
-        .from("app.backup", "app.client", "files", "model", "error")
+        .from("app.backup", "app.client", "keys", "files", "model", "error")
         .from("app.cp", "app.client", "model", "error")
         .from(
             "app.serve",

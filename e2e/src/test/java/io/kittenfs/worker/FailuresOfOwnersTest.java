@@ -19,6 +19,7 @@ import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -70,7 +71,7 @@ class FailuresOfOwnersTest {
 
   private static HttpService node(LocalWorkers<LocalKeys> local) {
     ClusterClient client = cluster.client(owner.map(), local);
-    Bulkheads limits = Bulkheads.forHeap(1 << 30);
+    Bulkheads limits = Bulkheads.forHeap(1 << 30, new SystemScheduler());
     InstantSource clock = InstantSource.system();
     return HttpService.start(
         LoopbackSettings.anyPort(),

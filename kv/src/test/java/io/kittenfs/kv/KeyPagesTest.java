@@ -7,6 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,8 @@ class KeyPagesTest {
   void whenTooManyWaitAPageIsRefusedToo() throws IOException {
     Bulkhead forwarding = Bulkhead.forForwarding();
     // Without a client, because no other node may be asked.
-    KeyPages pages = new KeyPages(null, forwarding, Bulkhead.forLists(1 << 30));
+    KeyPages pages =
+        new KeyPages(null, forwarding, Bulkhead.forLists(1 << 30, new SystemScheduler()));
     whileTaken(
         forwarding,
         ThreadBudget.FORWARDING,

@@ -243,7 +243,7 @@ public final class MasterServer implements Closeable {
     ExpirySweep expiry =
         parts.register(new ExpirySweep(node, new RoutedKeys(keys), clock, scheduler));
     RuleRoutes rules = new RuleRoutes(node, client.http(), propagation, clock, expiry::wake);
-    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory());
+    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
     Port.Service http =
         parts.register(
             port.serve(

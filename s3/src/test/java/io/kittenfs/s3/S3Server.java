@@ -18,6 +18,7 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.security.SecureRandom;
@@ -67,7 +68,7 @@ final class S3Server implements BeforeAllCallback, AfterAllCallback {
                   routes,
                   keys,
                   change -> rules.updateAndGet(before -> before.with(change, clock.instant())),
-                  Bulkheads.forHeap(1 << 30),
+                  Bulkheads.forHeap(1 << 30, new SystemScheduler()),
                   settings.s3(),
                   clock,
                   new SecureRandom());

@@ -351,7 +351,7 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory());
+    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
     ClusterKeys cluster = new RoutedKeys(client);
     new KvRoutes(client, local, limits, clock, scheduler).addTo(routes);
     PublicRoutes.addTo(routes, rules, limits.forwarding());

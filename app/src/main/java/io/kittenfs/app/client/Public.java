@@ -1,9 +1,9 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.MultimapBuilder;
-import io.kittenfs.http.LogText;
 import io.kittenfs.http.request.KeyPath;
 import java.io.IOException;
 import java.util.List;
@@ -46,7 +46,11 @@ public final class Public extends ClientCommand {
           .asMap()
           .forEach(
               (prefix, rights) ->
-                  out().printf("%-9s  kv:%s%n", String.join(",", rights), LogText.visible(prefix)));
+                  out()
+                      .printf(
+                          "%-9s  kv:%s%n",
+                          String.join(",", rights),
+                          CharMatcher.javaIsoControl().replaceFrom(prefix, '?')));
       return ExitCode.OK;
     }
     String folder = keyOrFolder(place);

@@ -1,12 +1,15 @@
 package io.kittenfs.http;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Limits how many requests of one kind may hold a thread of this node while they wait for other
@@ -22,17 +25,23 @@ public final class Bulkhead {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-  private final Semaphore free;
-  private final Semaphore waiting;
+  private final int maxWaiting;
+  private final Consumer<CompletableFuture<?>> awaitTurn;
   private final String detail;
 
+  // Guarded by this.
+  private final Queue<CompletableFuture<?>> waiting = new ArrayDeque<>();
+  private int free;
+
   private Bulkhead(int max, String detail) {
-    this(max, 0, detail);
+    this(max, 0, turn -> {}, detail);
   }
 
-  private Bulkhead(int max, int maxWaiting, String detail) {
-    this.free = new Semaphore(max);
-    this.waiting = new Semaphore(maxWaiting);
+  private Bulkhead(
+      int max, int maxWaiting, Consumer<CompletableFuture<?>> awaitTurn, String detail) {
+    this.free = max;
+    this.maxWaiting = maxWaiting;
+    this.awaitTurn = awaitTurn;
     this.detail = detail;
   }
 
@@ -48,10 +57,15 @@ public final class Bulkhead {
    *
    * @param heap how much memory this process may use, in bytes
    */
-  public static Bulkhead forLists(long heap) {
+  public static Bulkhead forLists(long heap, Scheduler scheduler) {
     int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST));
     return new Bulkhead(
-        max, ThreadBudget.WAITING_LISTS, "Too many lists at once. Retry, or use another node.");
+        max,
+        ThreadBudget.WAITING_LISTS,
+        turn -> {
+          boolean unused = scheduler.awaitUninterruptibly(turn, MAX_WAIT);
+        },
+        "Too many lists at once. Retry, or use another node.");
   }
 
   /**
@@ -102,24 +116,40 @@ public final class Bulkhead {
    * @throws IOException what the work throws
    */
   public void run(Work work) throws IOException {
-    if (!free.tryAcquire() && !awaitPlace()) {
+    if (!enter()) {
       throw new KittenException(ErrorCode.UNAVAILABLE, detail);
     }
     try {
       work.run();
     } finally {
-      free.release();
+      leave();
     }
   }
 
-  private boolean awaitPlace() {
-    if (!waiting.tryAcquire()) {
-      return false;
+  private boolean enter() {
+    CompletableFuture<?> turn = new CompletableFuture<>();
+    synchronized (this) {
+      if (free > 0) {
+        free--;
+        return true;
+      }
+      if (waiting.size() == maxWaiting) {
+        return false;
+      }
+      waiting.add(turn);
     }
-    try {
-      return Uninterruptibles.tryAcquireUninterruptibly(free, MAX_WAIT);
-    } finally {
-      waiting.release();
+    awaitTurn.accept(turn);
+    synchronized (this) {
+      return !waiting.remove(turn);
+    }
+  }
+
+  /** Hands the place to the request that has waited longest. */
+  private synchronized void leave() {
+    if (waiting.isEmpty()) {
+      free++;
+    } else {
+      waiting.remove().complete(null);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.kittenfs.http;
 
+import io.kittenfs.tasks.Scheduler;
+
 /**
  * The limits that all protocols of a node share.
  *
@@ -9,8 +11,8 @@ package io.kittenfs.http;
  */
 public record Bulkheads(Bulkhead forwarding, Bulkhead lists, Bulkhead batches) {
   /** Those of a node whose process may use this many bytes of heap. */
-  public static Bulkheads forHeap(long bytes) {
+  public static Bulkheads forHeap(long bytes, Scheduler scheduler) {
     return new Bulkheads(
-        Bulkhead.forForwarding(), Bulkhead.forLists(bytes), Bulkhead.forBatches(bytes));
+        Bulkhead.forForwarding(), Bulkhead.forLists(bytes, scheduler), Bulkhead.forBatches(bytes));
   }
 }

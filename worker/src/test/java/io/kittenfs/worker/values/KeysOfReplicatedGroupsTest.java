@@ -100,7 +100,7 @@ class KeysOfReplicatedGroupsTest {
                 new KvRoutes(
                         client,
                         local,
-                        Bulkheads.forHeap(1 << 30),
+                        Bulkheads.forHeap(1 << 30, new SystemScheduler()),
                         InstantSource.system(),
                         new SystemScheduler())
                     .addTo(routes));
