@@ -140,7 +140,10 @@ public final class Bulkhead {
     }
     awaitTurn.accept(turn);
     synchronized (this) {
-      return !waiting.remove(turn);
+      // Unless it has got a place meanwhile.
+      turn.cancel(false);
+      waiting.removeIf(CompletableFuture::isCancelled);
+      return !turn.isCancelled();
     }
   }
 
