@@ -11,8 +11,8 @@ secret=${KITTEN_CLUSTER_SECRET_FILE:-}
 case "${KITTEN_JOIN:-} $*" in
   *,*" serve "* | *" serve "*--join*,*) secret=$secret${KITTEN_CLUSTER_SECRET:-} ;;
 esac
-case " $* " in
-  *" --minio "* | *" --plain-http "*) secret=generated ;;
+case "${KITTEN_PLAIN_HTTP:-} $* " in
+  [Tt][Rr][Uu][Ee]" serve "* | *" --minio "* | *" --plain-http "*) secret=generated ;;
 esac
 case "$secret $*" in
   " "*--cluster-secret-file*) ;;
