@@ -81,6 +81,9 @@ final class BucketPolicy {
     }
     BucketPolicy policy = new BucketPolicy(bucket);
     all(root.get("Statement")).forEach(policy::add);
+    if (policy.read.isEmpty() && policy.list.isEmpty() && !all(root.get("Statement")).isEmpty()) {
+      throw unsupported("only " + LOCATE);
+    }
     return new PublicPrefixes(policy.read, policy.list);
   }
 
