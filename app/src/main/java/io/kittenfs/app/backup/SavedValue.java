@@ -137,7 +137,7 @@ record SavedValue(
   private boolean isStored(RemoteKeys keys) throws IOException {
     try (Response present = keys.send("GET", key)) {
       boolean isSame =
-          Stream.concat(RepresentationFields.NAMES.stream(), Stream.of(DIGEST))
+          Stream.concat(Archive.FIELDS.stream(), Stream.of(DIGEST))
                   .allMatch(name -> Objects.equals(present.header(name), fields.get(name)))
               && Archive.httpDate(present.header("Expires"))
                   .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));
