@@ -107,7 +107,8 @@ class ClientsOfMinioIT {
               mc mirror --quiet new/moved back
               diff -r files back
               mc stat 'new/moved/20000000 ü+' | tee stat
-              grep max-age=60 stat && grep -i 'owner.*cat' stat
+              grep max-age=60 stat
+              grep -i 'owner.*cat' stat
               mc tag list 'new/moved/0 ü+' | grep happy
               """);
     }
