@@ -9,6 +9,7 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
@@ -83,11 +84,10 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--max-groups",
       paramLabel = "N",
-      defaultValue = "" + MasterServer.Settings.MAX_GROUPS,
       description =
-          "With three copies, create at most this many groups, instead of one for each worker."
-              + " Existing groups stay. [KITTEN_MAX_GROUPS]")
-  private int maxGroups;
+          "With three copies, create at most this many groups. By default, three workers get one,"
+              + " and more get one each. Existing groups stay. [KITTEN_MAX_GROUPS]")
+  private Integer maxGroups;
 
   @Option(
       names = "--keep-deleted",
@@ -162,6 +162,9 @@ public final class Main implements Callable<Integer> {
   }
 
   private int atLeastOneGroup() {
+    if (maxGroups == null) {
+      return RebalanceRules.DEFAULT_GROUPS;
+    }
     if (maxGroups < 1) {
       throw invalid("A cluster needs at least one group.");
     }

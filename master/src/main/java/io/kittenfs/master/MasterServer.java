@@ -28,6 +28,7 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.WorkerProbe;
+import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.master.standby.Role;
@@ -111,7 +112,7 @@ public final class MasterServer implements Closeable {
     /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
     public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
 
-    /** The default of {@code maxGroups}: further groups would get no slot. */
+    /** The {@code maxGroups} that gives each worker a group: further groups would get no slot. */
     public static final int MAX_GROUPS = SlotTable.SLOTS;
 
     /** The default of {@code keepDeleted}. */
@@ -137,8 +138,12 @@ public final class MasterServer implements Closeable {
 
     /** The flags that should be the same on all masters of a cluster. */
     String sharedFlags() {
-      return "--keep-deleted=%ds --replace-after=%ds --max-groups=%d --auto-rebalance=%b"
-          .formatted(keepDeleted.toSeconds(), replaceAfter.toSeconds(), maxGroups, autoRebalance);
+      return "--keep-deleted=%ds --replace-after=%ds --max-groups=%s --auto-rebalance=%b"
+          .formatted(
+              keepDeleted.toSeconds(),
+              replaceAfter.toSeconds(),
+              maxGroups == RebalanceRules.DEFAULT_GROUPS ? "default" : maxGroups,
+              autoRebalance);
     }
   }
 

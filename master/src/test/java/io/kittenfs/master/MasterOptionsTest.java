@@ -8,6 +8,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
 import java.io.PrintWriter;
@@ -45,7 +46,7 @@ class MasterOptionsTest {
                 true,
                 MasterServer.Settings.REPLACE_AFTER,
                 OptionalInt.empty(),
-                MasterServer.Settings.MAX_GROUPS,
+                RebalanceRules.DEFAULT_GROUPS,
                 MasterServer.Settings.KEEP_DELETED,
                 JoinSettings.NONE));
   }

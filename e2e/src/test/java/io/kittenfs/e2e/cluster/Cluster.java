@@ -54,11 +54,15 @@ public final class Cluster implements AutoCloseable {
     this.directory = directory;
     this.workerFlags = workerFlags;
     this.place = place;
-    this.masterFlags = masterFlags;
+    // Several groups make more of a test than the one that three workers get by default.
+    this.masterFlags =
+        masterFlags.contains("--max-groups")
+            ? masterFlags
+            : Stream.concat(masterFlags.stream(), Stream.of("--max-groups", "1024")).toList();
     this.master =
         place
             .apply(NodeSetup.master(directory, "master"))
-            .flags(masterFlags.toArray(String[]::new))
+            .flags(this.masterFlags.toArray(String[]::new))
             .launch();
   }
 

@@ -78,7 +78,7 @@ sealed interface NextStep {
     }
     Rebalance rebalance = now.rebalance();
     if (automatic || rebalance.isRunning()) {
-      List<Integer> leaders = leadersOfMoreGroups(facts, rules.maxGroups());
+      List<Integer> leaders = leadersOfMoreGroups(facts, rules);
       if (!leaders.isEmpty() && isSettled(settledFor, times.noNewMember())) {
         return new Found(leaders, facts.voters());
       }
@@ -115,7 +115,7 @@ sealed interface NextStep {
       return isSettled(
               settledFor,
               announced ? NO_MORE_COPIES : all ? times.noNewMember() : EVERY_STORE_OPENS)
-          ? new Found(firstLeaders(workers, rules.maxGroups()), workers)
+          ? new Found(firstLeaders(workers, rules), workers)
           : new Wait();
     }
     // Workers that are up but cannot vote yet get more time: they may be busy.
@@ -129,8 +129,8 @@ sealed interface NextStep {
    * The preferred leaders of the first replicated groups. They are evenly spaced, because the other
    * members of a group are the workers that follow its leader.
    */
-  private static List<Integer> firstLeaders(List<Integer> workers, int maxGroups) {
-    int groups = Math.min(workers.size(), maxGroups);
+  private static List<Integer> firstLeaders(List<Integer> workers, RebalanceRules rules) {
+    int groups = rules.groupsFor(workers.size());
     return IntStream.range(0, groups)
         .mapToObj(n -> workers.get(n * workers.size() / groups))
         .toList();
@@ -142,7 +142,7 @@ sealed interface NextStep {
    * workers than groups and the last new group has a leader. A worker that never reported to this
    * master may know more groups; then the slots are spread over the present ones.
    */
-  private static List<Integer> leadersOfMoreGroups(ClusterFacts facts, int maxGroups) {
+  private static List<Integer> leadersOfMoreGroups(ClusterFacts facts, RebalanceRules rules) {
     List<Integer> workers = facts.voters();
     List<Group> groups = facts.replicatedGroups();
     List<Integer> up = workers.stream().filter(facts::isUp).toList();
@@ -151,9 +151,9 @@ sealed interface NextStep {
       return List.of();
     }
     if (groups.isEmpty()) {
-      return firstLeaders(workers, maxGroups);
+      return firstLeaders(workers, rules);
     }
-    return groups.size() < Math.min(up.size(), maxGroups)
+    return groups.size() < rules.groupsFor(up.size())
             && areNewGroupsThere(facts)
             && facts.snapshot().everyWorkerReported()
         ? up.stream()

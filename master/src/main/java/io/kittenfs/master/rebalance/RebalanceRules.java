@@ -6,7 +6,21 @@ import io.kittenfs.master.membership.MasterTimes;
  * The settings that decide when groups are created and slots move.
  *
  * @param automatic whether slots move automatically when the workers change
- * @param maxGroups the most replicated groups to create; at least 1
+ * @param maxGroups the most replicated groups to create; or {@link #DEFAULT_GROUPS}
  * @param times how long to wait for workers that may still join
  */
-public record RebalanceRules(boolean automatic, int maxGroups, MasterTimes times) {}
+public record RebalanceRules(boolean automatic, int maxGroups, MasterTimes times) {
+  /**
+   * One group for three workers, since each has all data anyway and more groups only split the
+   * batches of writes. One for each worker if there are more.
+   */
+  public static final int DEFAULT_GROUPS = 0;
+
+  /** How many replicated groups so many workers should have. */
+  int groupsFor(int workers) {
+    if (maxGroups == DEFAULT_GROUPS) {
+      return workers <= 3 ? 1 : workers;
+    }
+    return Math.min(workers, maxGroups);
+  }
+}

@@ -64,4 +64,14 @@ class MaxGroupsTest {
     cluster.apply(new ChangeReplicas(3, Instant.EPOCH));
     assertThat(leaders(next(cluster, 1))).containsExactly(0);
   }
+
+  @Test
+  void byDefaultThreeWorkersShareOneGroupAndMoreHaveOneEach() {
+    ClusterFactsFixture three = voters(3);
+    three.apply(new ChangeReplicas(3, Instant.EPOCH));
+    assertThat(leaders(next(three, RebalanceRules.DEFAULT_GROUPS))).containsExactly(0);
+    ClusterFactsFixture four = voters(4);
+    four.apply(new ChangeReplicas(3, Instant.EPOCH));
+    assertThat(leaders(next(four, RebalanceRules.DEFAULT_GROUPS))).containsExactly(0, 1, 2, 3);
+  }
 }
