@@ -8,7 +8,6 @@ import io.kittenfs.model.BucketName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -26,10 +25,6 @@ import org.eclipse.jetty.util.Callback;
 final class AwsRequests extends Handler.Wrapper {
   /** How the credentials of all versions begin. */
   private static final String HEADER = "AWS";
-
-  /** A parameter of a signed URL, of version 4 or 2. */
-  private static final Pattern SIGNED_QUERY =
-      Pattern.compile("(^|&)(X-Amz-Signature|AWSAccessKeyId)=");
 
   private static final String MARK = AwsRequests.class.getName();
 
@@ -151,8 +146,15 @@ final class AwsRequests extends Handler.Wrapper {
   private static boolean isSigned(Request request) {
     String credentials = request.getHeaders().get(HttpHeader.AUTHORIZATION);
     String query = request.getHttpURI().getQuery();
-    boolean isSignedUrl = query != null && SIGNED_QUERY.matcher(query).find();
+    boolean isSignedUrl =
+        query != null
+            && (hasParameter(query, "&X-Amz-Signature=")
+                || hasParameter(query, "&AWSAccessKeyId="));
     return isSignedUrl || (credentials != null && credentials.startsWith(HEADER));
+  }
+
+  private static boolean hasParameter(String query, String ampersandAndName) {
+    return ("&" + query).contains(ampersandAndName);
   }
 
   private static Request redirected(Request request) {

@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -30,16 +29,11 @@ final class JettyExchange implements ServedExchange {
   /** The largest body that is read before a route asks for it. */
   private static final int SMALL_BYTES = 64 << 10;
 
-  /**
-   * Memory for each client that takes a large value slowly. Half of it nearly halves the rate of
-   * large values; four times as much gains a tenth.
-   */
-  private static final int PIECE_BYTES = 32 << 10;
-
   private final Request request;
   private final Response response;
   private final Callback callback;
   private final UnreadBody unread;
+  private final ValueStreams streams;
   private final SmallBodies.Share memory;
   private final Query query;
   private ResponseStream output;
@@ -73,7 +67,9 @@ final class JettyExchange implements ServedExchange {
       Response response,
       Callback callback,
       UnreadBody unread,
-      SmallBodies bodies) {
+      SmallBodies bodies,
+      ValueStreams streams) {
+    this.streams = streams;
     this.unread = unread;
     this.memory = bodies.share(isSmall(request.getLength()) ? (int) request.getLength() : 0);
     this.request = request;
@@ -295,14 +291,7 @@ final class JettyExchange implements ServedExchange {
     if (isSent) {
       callback.succeeded();
     } else if (rest != null) {
-      // Outside the heap, which thousands of slow clients would fill. The system needs no copy of
-      // it.
-      ByteBufferPool.Sized buffers =
-          new ByteBufferPool.Sized(request.getComponents().getByteBufferPool(), true, PIECE_BYTES);
-      Content.copy(
-          Content.Source.from(buffers, new ReadOnlyChannel(rest)),
-          response,
-          Callback.from(callback::succeeded, brokenOff));
+      streams.send(rest, response, Callback.from(callback::succeeded, brokenOff));
     } else if (!isRead && UnreadBody.mayCome(request.getHeaders(), asked)) {
       output().close();
       unread.take(request, Content.Source.asInputStream(source), asked);

@@ -88,6 +88,9 @@ final class JettySetup {
     // Caching the fields that a client has sent would take 100 kB for each connection.
     http.setHeaderCacheSize(0);
     http.setRequestHeaderSize(MAX_HEADER_BYTES);
+    // Four times the default, for fewer system calls. Each upload that waits for a thread holds
+    // one.
+    http.setInputBufferSize(32 << 10);
     // A path may contain any key, and only KeyPath decides what it means. Nothing here maps paths
     // to files.
     http.setUriCompliance(

@@ -19,6 +19,7 @@ final class KeyHandler extends Handler.Wrapper {
   private final Executor threads;
   private final UnreadBody unread;
   private final SmallBodies bodies = new SmallBodies(SMALL_BODIES_BYTES);
+  private final ValueStreams streams = new ValueStreams();
 
   KeyHandler(KeyRouter keys, Executor threads, UnreadBody unread) {
     this.keys = keys;
@@ -47,7 +48,8 @@ final class KeyHandler extends Handler.Wrapper {
       threads.execute(() -> passOn(request, response, callback));
       return true;
     }
-    JettyExchange exchange = new JettyExchange(request, response, callback, unread, bodies);
+    JettyExchange exchange =
+        new JettyExchange(request, response, callback, unread, bodies, streams);
     exchange.takeArrived();
     keys.answer(exchange, prefix.get());
     return true;

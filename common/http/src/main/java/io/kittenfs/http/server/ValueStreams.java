@@ -1,0 +1,41 @@
+package io.kittenfs.http.server;
+
+import java.nio.channels.ReadableByteChannel;
+import java.util.concurrent.Semaphore;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.ByteBufferPool;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Sends large values without a waiting thread. The buffers are outside the heap, so the system
+ * needs no copy of them. Thread-safe.
+ */
+final class ValueStreams {
+  /** For the first clients: fewer system calls. */
+  private static final int LARGE_BYTES = 256 << 10;
+
+  private static final int LARGE_BUFFERS = 32;
+
+  /** For all further ones, since there may be thousands of slow clients. */
+  private static final int SMALL_BYTES = 32 << 10;
+
+  private final Semaphore largeLeft = new Semaphore(LARGE_BUFFERS);
+  private final ByteBufferPool large =
+      new ArrayByteBufferPool(0, LARGE_BYTES, LARGE_BYTES, LARGE_BUFFERS, -1, -1);
+
+  /** Sends the rest of a response, and closes the channel. */
+  void send(ReadableByteChannel value, Response response, Callback done) {
+    boolean isLarge = largeLeft.tryAcquire();
+    ByteBufferPool.Sized buffers =
+        isLarge
+            ? new ByteBufferPool.Sized(large, true, LARGE_BYTES)
+            : new ByteBufferPool.Sized(
+                response.getRequest().getComponents().getByteBufferPool(), true, SMALL_BYTES);
+    Content.copy(
+        Content.Source.from(buffers, new ReadOnlyChannel(value)),
+        response,
+        isLarge ? Callback.from(done, () -> largeLeft.release()) : done);
+  }
+}
