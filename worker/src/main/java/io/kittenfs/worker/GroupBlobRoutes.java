@@ -8,22 +8,24 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.wire.CommandCount;
 import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * The routes by which the other members of a replicated group read this worker's copy: files of
@@ -33,6 +35,9 @@ import java.util.function.IntFunction;
  */
 final class GroupBlobRoutes {
   private static final int SHA256_DIGITS = 64;
+
+  /** Enough for the ids of 10,000 parts. */
+  private static final int MAX_LIST_BYTES = 1 << 20;
 
   private final IntFunction<StoreAccess> copies;
 
@@ -47,6 +52,7 @@ final class GroupBlobRoutes {
   void addTo(Routes routes) {
     routes
         .put("/local/groups/{group}/blobs/{id}", this::receive, "size", "sha256")
+        .post("/local/groups/{group}/blobs/{id}", this::join, "size", "sha256")
         .get("/local/groups/{group}/blobs/{id}", this::send)
         .delete("/local/groups/{group}/blobs/{id}", this::discard)
         .delete("/local/groups/{group}/kept", this::forgetDeleted, "up_to")
@@ -61,13 +67,37 @@ final class GroupBlobRoutes {
    */
   private void receive(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
-    BlobContent blob =
-        new BlobContent(id(exchange), sha256(exchange), exchange.query().requiredNumber("size", 1));
+    BlobContent blob = content(exchange);
     if (exchange.contentLength() >= 0 && exchange.contentLength() != blob.size()) {
       throw invalid("The length of the body is not that of the parameter ?size=.");
     }
     copy.with(store -> store.blobs().receive(blob, exchange::body));
     exchange.status(204);
+  }
+
+  /**
+   * Joins the files that the body lists: 204 when the result is durable, 409 when it must be sent
+   * instead.
+   */
+  private void join(Exchange exchange) throws IOException {
+    StoreAccess copy = copy(exchange);
+    BlobContent blob = content(exchange);
+    List<BlobId> parts =
+        Stream.of(
+                JsonBodies.read(
+                    exchange, String[].class, MAX_LIST_BYTES, "Send a list of the names of files."))
+            .map(GroupBlobRoutes::id)
+            .toList();
+    if (!copy.call(store -> store.blobs().join(blob, parts))) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, "This worker cannot join these files. Send the whole value.");
+    }
+    exchange.status(204);
+  }
+
+  private static BlobContent content(Exchange exchange) {
+    return new BlobContent(
+        id(exchange), sha256(exchange), exchange.query().requiredNumber("size", 1));
   }
 
   /**
@@ -83,11 +113,11 @@ final class GroupBlobRoutes {
 
   private static void send(Exchange exchange, Store store, BlobId id, Optional<LogPosition> named)
       throws IOException {
-    try (FileChannel file = store.blobs().open(id).orElseThrow(() -> notHere(store, id, named))) {
+    try (BlobReader file = store.blobs().open(id).orElseThrow(() -> notHere(store, id, named))) {
       exchange.status(200);
       exchange.header("Content-Type", "application/octet-stream");
       exchange.header("Content-Length", Long.toString(file.size()));
-      Channels.newInputStream(file).transferTo(exchange.output());
+      file.stream().transferTo(exchange.output());
     }
   }
 
@@ -151,8 +181,11 @@ final class GroupBlobRoutes {
   }
 
   private static BlobId id(Exchange exchange) {
-    String id = exchange.pathParameter("id");
-    if (!BlobId.isHex(id)) {
+    return id(exchange.pathParameter("id"));
+  }
+
+  private static BlobId id(String id) {
+    if (id == null || !BlobId.isHex(id)) {
       throw invalid("The name of a file must be " + BlobId.BYTES + " lower-case hex digits.");
     }
     return new BlobId(id);

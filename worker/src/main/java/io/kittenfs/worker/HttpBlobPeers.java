@@ -14,11 +14,13 @@ import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.wire.CommandCount;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
 import org.slf4j.Logger;
@@ -94,32 +97,51 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   @Override
-  public void replicate(BlobContent blob, Source file) {
+  public void replicate(BlobContent blob, List<BlobId> parts, Source file) {
     ReplicaAddresses copies;
     do {
       copies = others.get();
-      send(copies, blob, file);
+      send(copies, blob, parts, file);
       // The members may have changed, and a majority of the present ones must have the file.
     } while (!copies.members().equals(others.get().members()));
   }
 
-  private void send(ReplicaAddresses copies, BlobContent blob, Source file) {
+  private void send(ReplicaAddresses copies, BlobContent blob, List<BlobId> parts, Source file) {
     BlobFanOut fanOut = new BlobFanOut(limits, blob.size(), copies.needed(), http.scheduler());
     for (NodeAddress worker : copies.copies()) {
       fanOut.start(
           executor,
           copies.members().contains(worker),
-          (moved, running) -> upload(worker, blob, file, moved, running));
+          (moved, running) -> {
+            if (parts.isEmpty() || !join(worker, blob, parts, running)) {
+              upload(worker, blob, file, moved, running);
+            }
+          });
     }
     fanOut.await();
   }
 
+  /** Returns false if the member lacks a part, or runs a release that cannot join. */
+  private boolean join(
+      NodeAddress member, BlobContent blob, List<BlobId> parts, CancellableCalls running) {
+    byte[] ids = WireJson.write(parts.stream().map(BlobId::hex).toList());
+    Request request =
+        http.request(member, "POST", target(blob))
+            .body(new BytesRequestContent("application/json", ids));
+    try {
+      byte[] unused = http.call(request, Timeouts.idle(limits.silence(blob.size())), running);
+      return true;
+    } catch (KittenException e) {
+      LOGGER.debug("{} did not join blob {}", member, blob.id().hex(), e);
+      return false;
+    }
+  }
+
   private void upload(
       NodeAddress member, BlobContent blob, Source file, Runnable moved, CancellableCalls running) {
-    RequestTarget target =
-        target(blob.id()).with("size", blob.size()).with("sha256", blob.digest().toString());
+
     Request request =
-        http.request(member, "PUT", target)
+        http.request(member, "PUT", target(blob))
             // Lets the member refuse before the file is sent; its answer could be lost during the
             // upload.
             .headers(fields -> fields.put(HttpHeader.EXPECT, "100-continue"))
@@ -257,5 +279,9 @@ final class HttpBlobPeers implements BlobPeers {
 
   private RequestTarget target(BlobId id) {
     return RequestTarget.ofGroup(group, "blobs/" + id.hex());
+  }
+
+  private RequestTarget target(BlobContent blob) {
+    return target(blob.id()).with("size", blob.size()).with("sha256", blob.digest().toString());
   }
 }

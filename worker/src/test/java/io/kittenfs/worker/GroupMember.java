@@ -15,13 +15,12 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -97,10 +96,8 @@ final class GroupMember implements AutoCloseable {
 
   /** The bytes of a file; empty when it is not here. */
   Optional<byte[]> file(BlobId id) throws IOException {
-    try (FileChannel file = store.blobs().open(id).orElse(null)) {
-      return file == null
-          ? Optional.empty()
-          : Optional.of(Channels.newInputStream(file).readAllBytes());
+    try (BlobReader file = store.blobs().open(id).orElse(null)) {
+      return file == null ? Optional.empty() : Optional.of(file.stream().readAllBytes());
     }
   }
 

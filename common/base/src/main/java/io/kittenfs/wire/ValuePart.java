@@ -1,5 +1,9 @@
 package io.kittenfs.wire;
 
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Metadata;
+
 /**
  * A value that becomes a part of another one, which its owner joins: see {@code ?joined=} of {@code
  * PUT /local/kv}.
@@ -7,4 +11,23 @@ package io.kittenfs.wire;
  * @param key the key of the part, in the same slot as the whole
  * @param etag the entity tag that the part must have, with quotes
  */
-public record ValuePart(String key, String etag) {}
+public record ValuePart(String key, String etag) {
+  /** That value as a part. */
+  public static ValuePart of(Metadata value) {
+    return new ValuePart(value.key().text(), value.etag());
+  }
+
+  /** Throws {@link #changed} unless this is the value that was listed. */
+  public void require(Metadata found) {
+    if (!found.etag().equals(etag)) {
+      throw changed();
+    }
+  }
+
+  /** The refusal, with UNAVAILABLE, to join it. */
+  public KittenException changed() {
+    return new KittenException(
+        ErrorCode.UNAVAILABLE,
+        "The part " + key + " has changed or is gone. Nothing was stored; begin again.");
+  }
+}

@@ -1,11 +1,13 @@
 package io.kittenfs.keys;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 
 /**
  * The body of a request about a cluster key, which is sent to one worker and, after a refusal, to
@@ -24,6 +26,19 @@ public abstract class ReplayableBody {
   /** How many bytes its receiver has to store, or -1 when that is not known. */
   public long storedLength() {
     return contentLength();
+  }
+
+  /**
+   * Its SHA-256, if {@link #writeTo} fails unless the bytes have it. The receiver need not compute
+   * it then.
+   */
+  public Optional<HashCode> checkedSha256() {
+    return Optional.empty();
+  }
+
+  /** The same for its MD5. */
+  public Optional<HashCode> checkedMd5() {
+    return Optional.empty();
   }
 
   /** Whether it can be written only once. */

@@ -8,13 +8,14 @@ import io.kittenfs.model.Key;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.blob.BlobReaper;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.StoredRecord;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -62,12 +63,17 @@ public final class SharedBlobs {
     receiver.receive(blob, sent);
   }
 
+  /** As {@link StagedValues#join(BlobContent, List)}. */
+  public boolean join(BlobContent blob, List<BlobId> parts) {
+    return receiver.join(blob, parts);
+  }
+
   /**
    * Opens a file for another copy; empty when it is missing here. The caller closes it.
    *
    * @throws IOException when the file cannot be read
    */
-  public Optional<FileChannel> open(BlobId id) throws IOException {
+  public Optional<BlobReader> open(BlobId id) throws IOException {
     try {
       return Optional.of(files.read(id));
     } catch (NoSuchFileException e) {

@@ -34,6 +34,7 @@ import io.kittenfs.store.transfer.SnapshotInstall;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
 import io.kittenfs.store.transfer.StoreSnapshot;
+import io.kittenfs.wire.ValuePart;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -132,7 +134,21 @@ public final class Store implements Closeable {
    *     after this refusal may the same value be put again; otherwise {@link #discard} it
    */
   public Stored put(Key key, PutRequest request) {
-    return parts.writer.put(key, request);
+    Stored stored = parts.writer.put(key, request);
+    parts.uploads.stored(key);
+    return stored;
+  }
+
+  /**
+   * Stages a value that shares the files of other values, to be passed to {@link #put}.
+   *
+   * @param checkSize may refuse the size of the whole
+   * @return empty if the values must be copied: they are small, or their files cannot be linked
+   * @throws KittenException UNAVAILABLE when one has changed or is gone
+   */
+  public Optional<StagedValue> join(List<ValuePart> values, LongConsumer checkSize)
+      throws IOException {
+    return new PartJoiner(parts.reader, parts.values, parts.uploads).join(values, checkSize);
   }
 
   /** Removes a staged value that will not be put. */

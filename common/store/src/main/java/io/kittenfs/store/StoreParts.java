@@ -67,6 +67,7 @@ final class StoreParts implements Closeable {
   final Submitter submitter;
   final StoreReader reader;
   final StoreWriter writer;
+  final UploadDigests uploads;
   final SlotReader slotReader;
   final Slots slots;
   final CommandLog log;
@@ -148,6 +149,7 @@ final class StoreParts implements Closeable {
     this.submitter = new Submitter(log, clock, janitor::wake);
     this.reader = new StoreReader(options.slots(), database, view, keeper, log, clock, damage);
     this.blobs = new SharedBlobs(database, files, values, reaper, reader);
+    this.uploads = new UploadDigests(reader, scheduler);
     this.writer = new StoreWriter(options, view, reader, values, submitter, space, reclaimer);
 
     this.slots =
@@ -265,7 +267,8 @@ final class StoreParts implements Closeable {
         keeper;
         verification;
         reclaimer;
-        reserve) {
+        reserve;
+        uploads) {
       janitor.close();
     }
   }

@@ -10,6 +10,7 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobKeeper;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.blob.OpenBlob;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
@@ -22,7 +23,6 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.StoreClock;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -90,7 +90,7 @@ final class StoreReader {
       }
       try {
         BlobContent blob = BlobContent.of(record.get()).orElseThrow();
-        FileChannel file = blobs.open(blob);
+        BlobReader file = blobs.open(blob);
         StoredRecord found = record.get();
         return Optional.of(new OpenBlob(found.metadata(), file, () -> blobs.damaged(found)));
       } catch (IOException e) {

@@ -307,7 +307,7 @@ final class StoreWriter {
   Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
     KeyHash hash = key.hash();
     if (held(hash).isPresent()) {
-      // Whoever replaced it may have filled the disk, too.
+      // A stolen token can fill the disk; restoring a held value must still work.
       space.checkUrgent();
     } else {
       // Making room could remove the very value that is wanted.

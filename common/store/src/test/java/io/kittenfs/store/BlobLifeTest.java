@@ -214,7 +214,9 @@ class BlobLifeTest {
     Path stuck = blobs().get(0);
     // Stands for a file that another program has open on Windows.
     Files.delete(stuck);
-    Path holder = Files.createFile(Files.createDirectory(stuck).resolve("holder"));
+    Files.createDirectory(stuck);
+    Path obstacle = directory.resolve("store/blobs/staging/" + stuck.getFileName() + ".removed");
+    Path holder = Files.createFile(Files.createDirectory(obstacle).resolve("holder"));
     for (int i = 0; i < 9; i++) {
       TestStores.put(store, "other" + i, large(i), new Precondition.None());
     }
@@ -240,7 +242,10 @@ class BlobLifeTest {
     FileTime twoDaysAgo = FileTime.from(now.get().minus(Duration.ofDays(2)));
     Files.setLastModifiedTime(stuck, twoDaysAgo);
     Files.setLastModifiedTime(orphan, twoDaysAgo);
+    Instant today = now.getAndSet(twoDaysAgo.toInstant());
     open();
+    Files.createFile(half.resolveSibling(stuck.getFileName() + ".removed"));
+    now.set(today);
     put(1);
     put(2);
 

@@ -2,14 +2,13 @@ package io.kittenfs.store;
 
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.SnapshotInstall;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,8 +42,8 @@ final class FollowingStores {
   }
 
   static byte[] bytes(Store source, BlobContent blob) throws IOException {
-    try (FileChannel file = source.blobs().open(blob.id()).orElseThrow()) {
-      return Channels.newInputStream(file).readAllBytes();
+    try (BlobReader file = source.blobs().open(blob.id()).orElseThrow()) {
+      return file.stream().readAllBytes();
     }
   }
 

@@ -11,13 +11,13 @@ import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -81,7 +81,7 @@ class ReceivedFileTest {
   void itIsThereForOthers() throws IOException {
     assertThat(store.blobs().open(BLOB.id())).isEmpty();
     receive(BLOB, LARGE);
-    try (FileChannel file = store.blobs().open(BLOB.id()).orElseThrow()) {
+    try (BlobReader file = store.blobs().open(BLOB.id()).orElseThrow()) {
       ByteBuffer bytes = ByteBuffer.allocate(LARGE.length + 1);
       while (file.read(bytes) > 0) {}
       assertThat(bytes.flip()).isEqualTo(ByteBuffer.wrap(LARGE));
@@ -102,7 +102,7 @@ class ReceivedFileTest {
     Path file = directory.resolve("store/blobs").resolve(id.substring(0, 2)).resolve(id);
     Files.write(file, new byte[3]);
     receive(BLOB, LARGE);
-    assertThat(file).hasBinaryContent(LARGE);
+    assertThat(file).binaryContent().startsWith(LARGE);
   }
 
   @Test

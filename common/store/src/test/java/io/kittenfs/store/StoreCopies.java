@@ -13,6 +13,7 @@ import io.kittenfs.log.LogPosition;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreClock;
@@ -22,8 +23,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -225,10 +224,12 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
-    public void replicate(BlobContent blob, Source file) {
+    public void replicate(BlobContent blob, List<BlobId> parts, Source file) {
       replications.computeIfAbsent(blob.id(), unused -> new AtomicInteger()).incrementAndGet();
       beforeReplication.run();
-      others().forEach(copy -> give(copy, blob, file));
+      others()
+          .filter(copy -> parts.isEmpty() || !stores[copy].blobs().join(blob, parts))
+          .forEach(copy -> give(copy, blob, file));
       if (others().findAny().isEmpty()) {
         throw new KittenException(ErrorCode.UNAVAILABLE, "Nothing was stored.");
       }
@@ -257,12 +258,12 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     private boolean fetch(int copy, BlobId id, Receiver receiver) {
-      try (FileChannel file = stores[copy].blobs().open(id).orElse(null)) {
+      try (BlobReader file = stores[copy].blobs().open(id).orElse(null)) {
         if (file == null) {
           return false;
         }
         whileFetched.run();
-        receiver.receive(damaged.contains(copy) ? otherBytes(file) : Channels.newInputStream(file));
+        receiver.receive(damaged.contains(copy) ? otherBytes(file) : file.stream());
         return true;
       } catch (KittenException e) {
         if (e.code() != ErrorCode.BAD_GATEWAY) {
@@ -284,8 +285,8 @@ public final class StoreCopies implements AutoCloseable {
       throw new IOException("these copies never lack rows");
     }
 
-    private InputStream otherBytes(FileChannel file) throws IOException {
-      byte[] bytes = Channels.newInputStream(file).readAllBytes();
+    private InputStream otherBytes(BlobReader file) throws IOException {
+      byte[] bytes = file.stream().readAllBytes();
       bytes[0]++;
       return new ByteArrayInputStream(bytes);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.FilesBelow;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,11 @@ class LargeValuesOnCopiesTest {
             assertThat(FilesBelow.blobs(worker.disk().data()))
                 .as("the files of %s", worker)
                 .singleElement()
-                .satisfies(file -> assertThat(file).hasContent(Scenario.LARGE));
+                .satisfies(
+                    file ->
+                        assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .startsWith(Scenario.LARGE));
           }
         });
   }

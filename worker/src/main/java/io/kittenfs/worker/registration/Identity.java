@@ -41,7 +41,7 @@ record Identity(
    * Rises whenever earlier releases would misread something in the directory. Formats 2 and 3 only
    * add fields and commands, so a start migrates by writing the number, before any store opens.
    */
-  static final int FORMAT_VERSION = 3;
+  static final int FORMAT_VERSION = 4;
 
   /** Checks what is read. */
   Identity {

@@ -84,7 +84,7 @@ public final class BodyRules {
       throws IOException {
     RepresentationFields fields = head.options().fields();
     String contentType = fields.contentType().orElse("");
-    try (DigestCheck digests = new DigestCheck(head, cores)) {
+    try (DigestCheck digests = new DigestCheck(head, writer, Optional.empty(), cores)) {
       GuessedType guess = new GuessedType(writer);
       OutputStream out = digests.value(new LimitedOutput(guess, maximumBytes));
       BodySource checked = () -> digests.body(body.open());
@@ -107,7 +107,8 @@ public final class BodyRules {
       throws IOException {
     refuseTooLarge(body.contentLength(), writer);
     RepresentationFields fields = head.options().fields();
-    try (DigestCheck digests = new DigestCheck(head, cores)) {
+    body.checkedSha256().ifPresent(writer::useCheckedDigest);
+    try (DigestCheck digests = new DigestCheck(head, writer, body.checkedMd5(), cores)) {
       GuessedType guess = new GuessedType(writer);
       body.writeTo(digests.value(new LimitedOutput(guess, maximumBytes)));
       return digests.verify(
@@ -160,10 +161,15 @@ public final class BodyRules {
   }
 
   private void refuseTooLarge(long length, ValueWriter writer) {
+    checkSize(length);
+    writer.expect(length);
+  }
+
+  /** Refuses a value that is too large. */
+  void checkSize(long length) {
     if (length > maximumBytes) {
       throw LimitedOutput.tooLarge(maximumBytes);
     }
-    writer.expect(length);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.kittenfs.kv.DigestClaims;
 import io.kittenfs.kv.PutHead;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.blob.ValueWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestInputStream;
@@ -17,7 +18,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /**
  * Checks one body, and the value in it, against the digests in the request's header fields. Used by
@@ -25,15 +28,23 @@ import java.util.concurrent.Semaphore;
  */
 final class DigestCheck implements AutoCloseable {
   private final DigestClaims claims;
-  private final Map<DigestClaims.Claim, MessageDigest> digests = new LinkedHashMap<>();
+  private final Map<DigestClaims.Claim, Supplier<byte[]>> digests = new LinkedHashMap<>();
 
+  private final ValueWriter writer;
+  private final Optional<HashCode> knownMd5;
   private final boolean wantsMd5;
   private final Semaphore cores;
 
   /** Null unless the request wants it. */
   private ParallelDigest md5;
 
-  DigestCheck(PutHead head, Semaphore cores) {
+  /**
+   * @param writer of the value, which computes its SHA-256
+   * @param knownMd5 that of the value, if the source of the body checks it
+   */
+  DigestCheck(PutHead head, ValueWriter writer, Optional<HashCode> knownMd5, Semaphore cores) {
+    this.writer = writer;
+    this.knownMd5 = knownMd5;
     this.cores = cores;
     this.claims = head.digests();
     this.wantsMd5 = head.options().wantsMd5();
@@ -52,9 +63,13 @@ final class DigestCheck implements AutoCloseable {
   OutputStream value(OutputStream value) {
     OutputStream watched = value;
     for (DigestClaims.Claim claim : claims.ofValue()) {
-      watched = new DigestOutputStream(watched, begin(claim));
+      if (claim.algorithm().equals("SHA-256")) {
+        digests.put(claim, writer::sha256);
+      } else {
+        watched = new DigestOutputStream(watched, begin(claim));
+      }
     }
-    if (!wantsMd5) {
+    if (!wantsMd5 || knownMd5.isPresent()) {
       return watched;
     }
     md5 = new ParallelDigest(watched, Digests.of("MD5"), cores);
@@ -63,7 +78,7 @@ final class DigestCheck implements AutoCloseable {
 
   private MessageDigest begin(DigestClaims.Claim claim) {
     MessageDigest digest = Digests.of(claim.algorithm());
-    digests.put(claim, digest);
+    digests.put(claim, digest::digest);
     return digest;
   }
 
@@ -76,7 +91,7 @@ final class DigestCheck implements AutoCloseable {
   RepresentationFields verify(RepresentationFields fields) {
     digests.forEach(
         (claim, digest) -> {
-          byte[] found = digest.digest();
+          byte[] found = digest.get();
           if (!Arrays.equals(found, claim.digest().asBytes())) {
             throw invalid(
                 "The received bytes do not match the "
@@ -88,7 +103,9 @@ final class DigestCheck implements AutoCloseable {
                     + ". Nothing was stored; send them again.");
           }
         });
-    return md5 == null ? fields : fields.withMd5(HashCode.fromBytes(md5.digest()));
+    return wantsMd5
+        ? fields.withMd5(knownMd5.orElseGet(() -> HashCode.fromBytes(md5.digest())))
+        : fields;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.kittenfs.worker.values;
 
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
@@ -11,7 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
-/** Values of a store that become one, in their order. */
+/** Values of a store that are copied into one, in their order, because they cannot be linked. */
 final class JoinedParts extends ReplayableBody {
   private final Store store;
   private final List<ValuePart> parts;
@@ -34,18 +33,10 @@ final class JoinedParts extends ReplayableBody {
   @Override
   public void writeTo(OutputStream out) throws IOException {
     for (ValuePart part : parts) {
-      try (OpenValue value = store.get(Key.of(part.key())).orElseThrow(() -> changed(part))) {
-        if (!value.metadata().etag().equals(part.etag())) {
-          throw changed(part);
-        }
+      try (OpenValue value = store.get(Key.of(part.key())).orElseThrow(part::changed)) {
+        part.require(value.metadata());
         value.writeTo(out, 0, value.metadata().size());
       }
     }
-  }
-
-  private static KittenException changed(ValuePart part) {
-    return new KittenException(
-        ErrorCode.UNAVAILABLE,
-        "The part " + part.key() + " has changed or is gone. Nothing was stored; begin again.");
   }
 }

@@ -111,10 +111,30 @@ final class StoreKeys implements KeyOperations {
   }
 
   WriteResult join(Key key, PutHead head, List<ValuePart> parts) {
-    return store(
-        key,
-        head.options(),
-        (store, writer) -> bodies.write(key, head, new JoinedParts(store, parts), writer));
+    PutOptions options = head.options();
+    boolean needsBytes =
+        options.wantsMd5()
+            || !head.digests().ofValue().isEmpty()
+            || options.fields().contentType().isEmpty();
+    Optional<Stored> linked =
+        needsBytes
+            ? Optional.empty()
+            : call(
+                store -> {
+                  checkPut(store, key, options.change());
+                  return store
+                      .join(parts, bodies::checkSize)
+                      .map(value -> commit(store, key, request(value, options.fields(), options)));
+                });
+    return linked
+        .map(StoreKeys::result)
+        .orElseGet(
+            () ->
+                store(
+                    key,
+                    options,
+                    (store, writer) ->
+                        bodies.write(key, head, new JoinedParts(store, parts), writer)));
   }
 
   /** As {@link #put}, from any source. */
@@ -124,20 +144,27 @@ final class StoreKeys implements KeyOperations {
 
   private Stored store(Store store, Key key, PutOptions options, ValueSource source)
       throws IOException {
-    ChangeOptions change = options.change();
     // Before the body is requested: it may be large, and after a refusal it can go to another
-    // worker. A repeated request may have met its condition the first time.
-    store.checkPut(
-        key, change.idempotencyKey().isPresent() ? new Precondition.None() : change.condition());
+    // worker.
+    checkPut(store, key, options.change());
     try (ValueWriter writer = store.newValue()) {
       RepresentationFields fields = source.writeTo(store, writer);
-      StagedValue value = writer.finish();
-      try {
-        return frozen.write(store.slots(), () -> store.put(key, request(value, fields, options)));
-      } catch (SlotFrozenException e) {
-        store.discard(value);
-        throw e;
-      }
+      return commit(store, key, request(writer.finish(), fields, options));
+    }
+  }
+
+  /** A repeated request may have met its condition the first time. */
+  private static void checkPut(Store store, Key key, ChangeOptions change) {
+    store.checkPut(
+        key, change.idempotencyKey().isPresent() ? new Precondition.None() : change.condition());
+  }
+
+  private Stored commit(Store store, Key key, PutRequest request) {
+    try {
+      return frozen.write(store.slots(), () -> store.put(key, request));
+    } catch (SlotFrozenException e) {
+      store.discard(request.value());
+      throw e;
     }
   }
 

@@ -128,7 +128,7 @@ class WorkerIdentityTest {
 
     assertThat(Files.readString(directory.resolve("identity.json")))
         .contains("\"engine\":\"java\"")
-        .contains("\"format_version\":3");
+        .contains("\"format_version\":4");
   }
 
   @Test
@@ -191,7 +191,7 @@ class WorkerIdentityTest {
   void aDirectoryOfALaterFormatIsLeftAlone() throws IOException {
     start();
     Path file = directory.resolve("identity.json");
-    String later = Files.readString(file).replace("\"format_version\":3", "\"format_version\":4");
+    String later = Files.readString(file).replace("\"format_version\":4", "\"format_version\":5");
     Files.writeString(file, later);
 
     assertThatThrownBy(this::start).hasMessageContaining("format 4");
@@ -219,7 +219,7 @@ class WorkerIdentityTest {
         .isEqualTo(
             before
                 .replace("\"incarnation\":6", "\"incarnation\":7")
-                .replace("\"format_version\":1", "\"format_version\":3"));
+                .replace("\"format_version\":1", "\"format_version\":4"));
   }
 
   private static ClusterView viewWith(UUID worker, int index) {

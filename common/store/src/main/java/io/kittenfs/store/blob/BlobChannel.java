@@ -2,80 +2,68 @@ package io.kittenfs.store.blob;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ReadableByteChannel;
 
 /** Reads a part of a large value, see {@link OpenBlob}. Used by one thread at a time. */
 final class BlobChannel implements ReadableByteChannel {
   private final OpenBlob blob;
-  private final long end;
 
-  /** Null unless the whole value is read. */
+  /** Null unless all of a file without checksums is read. */
   private final Hasher digest;
 
-  private long position;
+  private long left;
+  private volatile boolean isOpen = true;
 
   BlobChannel(OpenBlob blob, long offset, long length) {
     this.blob = blob;
-    this.position = offset;
-    this.end = offset + length;
-    this.digest = length == blob.metadata().size() ? Hashing.sha256().newHasher() : null;
+    this.left = length;
+    this.digest =
+        length == blob.metadata().size() && !blob.reader().hasChecksums()
+            ? Hashing.sha256().newHasher()
+            : null;
+    blob.reader().select(offset, length);
   }
 
   @Override
   public int read(ByteBuffer target) throws IOException {
-    if (position == end) {
+    if (left == 0) {
       return -1;
     }
-    ByteBuffer bytes = target.duplicate();
-    bytes.limit((int) Math.min(target.limit(), target.position() + end - position));
-    int read = readFile(bytes);
-    position += read;
-    if (digest != null) {
-      digest.putBytes(bytes.flip().position(target.position()));
-      if (position == end) {
-        check();
-      }
-    }
-    target.position(target.position() + read);
-    return read;
-  }
-
-  private int readFile(ByteBuffer bytes) throws IOException {
     try {
-      int read = blob.channel().read(bytes, position);
-      if (read < 0) {
-        throw new EOFException("the blob is shorter than its record says");
+      ByteBuffer bytes = target.slice();
+      int read = blob.reader().read(bytes);
+      if (digest != null) {
+        digest.putBytes(bytes.flip());
+        if (read == left && !digest.hash().equals(blob.metadata().digest())) {
+          throw new IOException("it does not match its SHA-256");
+        }
       }
+      left -= read;
+      target.position(target.position() + read);
       return read;
-    } catch (ClosedChannelException e) {
-      throw e;
     } catch (IOException e) {
-      blob.damaged().run();
-      throw e;
-    }
-  }
-
-  private void check() throws IOException {
-    if (!digest.hash().equals(blob.metadata().digest())) {
+      if (!BlobReader.isDamage(e)) {
+        throw e;
+      }
       blob.damaged().run();
       throw new IOException(
           "the file of the key "
               + blob.metadata().key()
-              + " is damaged; reading it stops before the end");
+              + " is damaged; reading it stops before the end",
+          e);
     }
   }
 
   @Override
   public boolean isOpen() {
-    return blob.channel().isOpen();
+    return isOpen;
   }
 
   @Override
   public void close() {
+    isOpen = false;
     blob.close();
   }
 }

@@ -1,5 +1,9 @@
 package io.kittenfs.store.blob;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.Directories;
 import io.kittenfs.store.record.BlobId;
 import java.io.IOException;
@@ -20,13 +24,17 @@ import java.util.Set;
 /**
  * The files of a store's large values: {@code staging/<id>} while one is written, {@code ab/<id>}
  * from then on, where {@code ab} are the id's first digits, and {@code damaged/<id>} when it turned
- * out to be damaged. A file is complete and synced before it gets its final name. Thread-safe.
+ * out to be damaged. A file is complete and synced before it gets its final name. A value that was
+ * uploaded in parts may be a directory instead, see {@link JoinedBlob}. Thread-safe.
  */
 public final class BlobFiles {
   private final Path directory;
   private final Path staging;
   private final Path damaged;
   private final Set<Path> durable = new HashSet<>();
+
+  /** The joined blobs that are open. Their readers open each part when they reach it. */
+  private final Multiset<BlobId> reading = HashMultiset.create();
 
   /**
    * @param directory used only for these files; its parent exists
@@ -70,6 +78,10 @@ public final class BlobFiles {
   void complete(BlobId id) throws IOException {
     Path target = path(id);
     makeDurable(target.getParent());
+    if (Files.isDirectory(target)) {
+      // It has lost its index, and a rename cannot replace a directory.
+      delete(id);
+    }
     Directories.moveInto(staging.resolve(id.hex()), target);
   }
 
@@ -97,6 +109,7 @@ public final class BlobFiles {
   public void setAside(BlobId id) throws IOException {
     try {
       Files.createDirectories(damaged);
+      discard(damaged.resolve(id.hex()));
       Files.move(path(id), damaged.resolve(id.hex()), StandardCopyOption.REPLACE_EXISTING);
       Directories.sync(path(id).getParent());
     } catch (NoSuchFileException e) {
@@ -110,7 +123,7 @@ public final class BlobFiles {
 
   private static void discard(Path staged) {
     try {
-      Files.deleteIfExists(staged);
+      MoreFiles.deleteRecursively(staged, RecursiveDeleteOption.ALLOW_INSECURE);
     } catch (IOException e) {
       // The file does no harm.
     }
@@ -118,12 +131,13 @@ public final class BlobFiles {
 
   /** Whether a blob exists here. An existing blob is complete. */
   public boolean has(BlobId id) {
-    return Files.exists(path(id));
+    return Files.isRegularFile(path(id)) || JoinedBlob.isAt(path(id));
   }
 
   /** Whether a blob exists here and has this size in bytes, according to its directory entry. */
   public boolean has(BlobId id, long size) {
-    return path(id).toFile().length() == size;
+    long length = path(id).toFile().length();
+    return length == BlobTrailer.fileLength(size) || length == size || JoinedBlob.isAt(path(id));
   }
 
   /**
@@ -131,8 +145,45 @@ public final class BlobFiles {
    *
    * @throws IOException when the blob does not exist here, or the disk fails
    */
-  public FileChannel read(BlobId id) throws IOException {
-    return FileChannel.open(path(id), StandardOpenOption.READ);
+  public BlobReader read(BlobId id) throws IOException {
+    Path path = path(id);
+    if (!Files.isDirectory(path)) {
+      return BlobFile.open(path, id);
+    }
+    synchronized (reading) {
+      JoinedBlob blob = JoinedBlob.open(path, () -> release(id));
+      reading.add(id);
+      return blob;
+    }
+  }
+
+  private void release(BlobId id) {
+    synchronized (reading) {
+      reading.remove(id);
+    }
+  }
+
+  /** Whether a blob cannot be removed yet, because a reader needs its name. */
+  boolean isInUse(BlobId id) {
+    synchronized (reading) {
+      return reading.contains(id);
+    }
+  }
+
+  /**
+   * Creates a blob from others, durably and without copying them. They can be removed afterwards.
+   *
+   * @throws IOException as {@link JoinedBlob#create}, or when they have another size together
+   */
+  void join(BlobContent blob, List<BlobId> parts) throws IOException {
+    try {
+      if (JoinedBlob.create(staging.resolve(blob.id().hex()), parts, this::path) != blob.size()) {
+        throw new IOException("the parts do not have " + blob.size() + " bytes");
+      }
+      complete(blob.id());
+    } finally {
+      discardStaged(blob.id());
+    }
   }
 
   /**
@@ -142,7 +193,19 @@ public final class BlobFiles {
    *     has it open
    */
   public void delete(BlobId id) throws IOException {
-    Files.deleteIfExists(path(id));
+    if (!Files.isDirectory(path(id))) {
+      Files.deleteIfExists(path(id));
+      return;
+    }
+    // In one step, because an existing blob must be complete.
+    Path removed = staging.resolve(id.hex() + ".removed");
+    synchronized (reading) {
+      if (reading.contains(id)) {
+        throw new IOException("blob " + id.hex() + " is being read");
+      }
+      Files.move(path(id), removed, StandardCopyOption.ATOMIC_MOVE);
+    }
+    discard(removed);
   }
 
   /** An action on a blob. */

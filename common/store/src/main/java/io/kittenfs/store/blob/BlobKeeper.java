@@ -10,7 +10,6 @@ import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -141,7 +140,7 @@ public final class BlobKeeper implements AutoCloseable {
    *
    * @throws KittenException UNAVAILABLE when it cannot be fetched in time
    */
-  public FileChannel open(BlobContent blob) throws IOException {
+  public BlobReader open(BlobContent blob) throws IOException {
     try {
       return files.read(blob.id());
     } catch (IOException e) {
@@ -182,12 +181,14 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /**
-   * Reports the value as damaged if this is the only copy and its file is really missing. Opening
-   * an existing file can fail, too.
+   * Fetches a file that is really missing, or reports the value as damaged if this is the only
+   * copy. Opening an existing file can fail, too.
    */
   public void missing(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
-    if (!peers.hasOthers() && !files.has(blob.id(), blob.size())) {
+    if (peers.hasOthers()) {
+      committed(blob);
+    } else if (!files.has(blob.id(), blob.size())) {
       damaged(record);
     }
   }

@@ -7,6 +7,7 @@ import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.SnapshotInstall;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -27,11 +28,12 @@ public interface BlobPeers {
    * Sends a file to the other copies, and waits until a majority of all copies, including this one,
    * has it durably. Copies that are still receiving it then get a moment more.
    *
+   * @param parts the blobs that it was joined from, if any; a copy that has them joins them, too
    * @param file complete and durable here
    * @throws KittenException UNAVAILABLE when no majority has the file in time, DISK_FULL when too
    *     many disks are full for a majority; some copies may have it then: {@link #discard} it
    */
-  void replicate(BlobContent blob, Source file);
+  void replicate(BlobContent blob, List<BlobId> parts, Source file);
 
   /** Asks the other copies to remove a file that no record names. Does not wait for them. */
   void discard(BlobId id);

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,11 +108,15 @@ public final class BlobReaper implements AutoCloseable {
     }
   }
 
-  /** The number of files that are still to be removed. */
+  /** The number of files that will be removed soon: without those that wait for a reader. */
   public int pending() {
     synchronized (dropped) {
-      return dropped.size();
+      return (int) removable().count();
     }
+  }
+
+  private Stream<BlobId> removable() {
+    return dropped.stream().filter(id -> !files.isInUse(id));
   }
 
   /** Stops after the current step. Files that are left become orphans, which are removed later. */
@@ -141,7 +146,7 @@ public final class BlobReaper implements AutoCloseable {
   private void removeDropped() {
     List<BlobId> ids;
     synchronized (dropped) {
-      ids = List.copyOf(dropped);
+      ids = removable().toList();
     }
     if (ids.isEmpty()) {
       return;

@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.store.record.BlobId;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import okio.Source;
 
@@ -21,7 +22,7 @@ final class NoBlobPeers implements BlobPeers {
   }
 
   @Override
-  public void replicate(BlobContent blob, Source file) {}
+  public void replicate(BlobContent blob, List<BlobId> parts, Source file) {}
 
   @Override
   public void discard(BlobId id) {}

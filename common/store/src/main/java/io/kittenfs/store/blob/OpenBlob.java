@@ -4,18 +4,17 @@ import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
 
 /**
- * A large value: an open file, which stays readable if the blob is deleted. When the whole value is
- * read, its bytes are compared with its digest. If they differ, the last bytes are withheld, so
- * that no reader mistakes it for complete. A part of a value cannot be checked.
+ * A large value: an open file, which stays readable if the blob is deleted. Its bytes are checked
+ * as they are read. If they are damaged, the last ones are withheld, so that no reader mistakes
+ * them for complete.
  *
- * @param channel of the file; closed together with this
+ * @param reader of the file; closed together with this
  * @param damaged called when the file is damaged
  */
-public record OpenBlob(Metadata metadata, FileChannel channel, Runnable damaged)
+public record OpenBlob(Metadata metadata, BlobReader reader, Runnable damaged)
     implements OpenValue {
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -37,7 +36,7 @@ public record OpenBlob(Metadata metadata, FileChannel channel, Runnable damaged)
   @Override
   public void close() {
     try {
-      channel.close();
+      reader.close();
     } catch (IOException e) {
       // Nothing was written, so nothing is lost.
     }

@@ -2,6 +2,7 @@ package io.kittenfs.store.blob;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.IoAction;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.StagedValue;
@@ -9,15 +10,20 @@ import io.kittenfs.store.record.TransferFormat;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Complete values that no record of the store names yet. Thread-safe. */
 public final class StagedValues {
+  private static final Logger LOGGER = LoggerFactory.getLogger(StagedValues.class);
+
   /**
    * A record may only name a blob that was staged less than this long ago. Older ones may be
    * removed as orphans.
@@ -68,6 +74,11 @@ public final class StagedValues {
     return new ValueWriter(inlineMax, files, () -> BlobId.random(random), clock, room);
   }
 
+  /** Starts a value that gets a file even if it is small. */
+  public ValueWriter newBlob() {
+    return new ValueWriter(0, files, () -> BlobId.random(random), clock, room);
+  }
+
   /**
    * Stores a file that another copy sends, durably, unless it is already here.
    *
@@ -77,14 +88,61 @@ public final class StagedValues {
    * @throws IOException when the transfer breaks off
    */
   public void receive(BlobContent blob, BlobPeers.Source sent) throws IOException {
+    create(
+        blob,
+        () -> {
+          room.require(blob.size());
+          copy(blob, sent);
+        });
+  }
+
+  /**
+   * Joins blobs of this copy, as another copy has, unless the result is already here.
+   *
+   * @return false if that is impossible here, see {@link BlobFiles#join}
+   * @throws KittenException CONFLICT while another thread receives the same file
+   */
+  public boolean join(BlobContent blob, List<BlobId> parts) {
+    try {
+      create(blob, () -> files.join(blob, parts));
+      return true;
+    } catch (IOException | UnsupportedOperationException e) {
+      LOGGER.info(
+          "The parts of blob {} cannot be linked, so they are copied: {}",
+          blob.id().hex(),
+          e.toString());
+      return false;
+    }
+  }
+
+  /**
+   * Stages a value that consists of blobs, on a majority of the copies.
+   *
+   * @return empty if they cannot be joined here
+   * @throws KittenException as {@link #replicate}
+   */
+  public Optional<StagedValue> join(List<BlobId> parts, long size, byte[] digest) {
+    BlobValue whole = new BlobValue(BlobId.random(random), size, digest, clock.millis());
+    if (!join(BlobContent.of(whole), parts)) {
+      return Optional.empty();
+    }
+    try {
+      replicate(whole, parts);
+      return Optional.of(whole);
+    } catch (KittenException e) {
+      discard(whole);
+      throw e;
+    }
+  }
+
+  private void create(BlobContent blob, IoAction creation) throws IOException {
     if (!receiving.add(blob.id())) {
       throw new KittenException(
           ErrorCode.CONFLICT, "The file " + blob.id().hex() + " is already being received.");
     }
     try {
       if (!files.has(blob.id(), blob.size())) {
-        room.require(blob.size());
-        copy(blob, sent);
+        creation.run();
       }
     } finally {
       receiving.remove(blob.id());
@@ -144,11 +202,15 @@ public final class StagedValues {
    *     many disks are full for a majority
    */
   public void replicate(StagedValue value) {
+    replicate(value, List.of());
+  }
+
+  private void replicate(StagedValue value, List<BlobId> parts) {
     if (peers.hasOthers()
         && value instanceof BlobValue blob
         // First, because some copies may have the value even if this fails.
         && replicated.add(blob.id())) {
-      peers.replicate(BlobContent.of(blob), () -> Channels.newInputStream(files.read(blob.id())));
+      peers.replicate(BlobContent.of(blob), parts, () -> files.read(blob.id()).stream());
     }
   }
 

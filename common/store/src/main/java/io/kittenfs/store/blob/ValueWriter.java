@@ -43,6 +43,11 @@ public final class ValueWriter extends OutputStream {
   private int buffered;
   private BlobId blob;
   private FileChannel channel;
+  private BlobTrailer trailer;
+
+  /** Null while it is computed. */
+  private byte[] knownDigest;
+
   private long size;
   private long nextSpaceCheck;
   private boolean finished;
@@ -75,7 +80,9 @@ public final class ValueWriter extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) {
-    digest.update(bytes, offset, length);
+    if (knownDigest == null) {
+      digest.update(bytes, offset, length);
+    }
     size += length;
     if (channel == null && size <= inlineMax) {
       keep(bytes, offset, length);
@@ -101,6 +108,22 @@ public final class ValueWriter extends OutputStream {
     }
   }
 
+  /**
+   * Takes the SHA-256 from a caller that checks the bytes against it, instead of computing it
+   * again.
+   */
+  public void useCheckedDigest(HashCode sha256) {
+    knownDigest = sha256.asBytes();
+  }
+
+  /** The SHA-256 of the value, after its last bytes. */
+  public byte[] sha256() {
+    if (knownDigest == null) {
+      knownDigest = digest.digest();
+    }
+    return knownDigest;
+  }
+
   private void keep(byte[] bytes, int offset, int length) {
     if (size > buffer.length) {
       buffer = Arrays.copyOf(buffer, (int) Math.min(inlineMax, Math.max(size, 2L * buffer.length)));
@@ -118,13 +141,19 @@ public final class ValueWriter extends OutputStream {
       if (channel == null) {
         blob = ids.get();
         channel = files.stage(blob);
-        writeFully(ByteBuffer.wrap(buffer, 0, buffered));
+        trailer = new BlobTrailer();
+        append(buffer, 0, buffered);
         buffer = new byte[0];
       }
-      writeFully(ByteBuffer.wrap(bytes, offset, length));
+      append(bytes, offset, length);
     } catch (IOException e) {
       throw failed(e);
     }
+  }
+
+  private void append(byte[] bytes, int offset, int length) throws IOException {
+    trailer.update(bytes, offset, length);
+    writeFully(ByteBuffer.wrap(bytes, offset, length));
   }
 
   private void writeFully(ByteBuffer bytes) throws IOException {
@@ -140,7 +169,7 @@ public final class ValueWriter extends OutputStream {
    * @throws KittenException DISK_FULL or INTERNAL when the disk fails
    */
   public StagedValue finish() {
-    return finish(digest.digest());
+    return finish(sha256());
   }
 
   /**
@@ -149,7 +178,7 @@ public final class ValueWriter extends OutputStream {
    * @throws KittenException BAD_GATEWAY when it has a different one; nothing is stored then
    */
   public StagedValue finish(HashCode expected) {
-    byte[] sha256 = digest.digest();
+    byte[] sha256 = sha256();
     if (!expected.equals(HashCode.fromBytes(sha256))) {
       throw TransferFormat.damaged();
     }
@@ -162,6 +191,7 @@ public final class ValueWriter extends OutputStream {
       return new InlineValue(buffer, 0, buffered, sha256);
     }
     try {
+      writeFully(trailer.finish(blob));
       channel.force(true);
       channel.close();
       files.complete(blob);

@@ -11,6 +11,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobKeeper;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.Counters;
@@ -164,7 +165,7 @@ public final class Verification implements AutoCloseable {
     try {
       for (Path table : tables.list()) {
         try (FileChannel file = FileChannel.open(table)) {
-          read(file, bytes -> {});
+          read(file::read, bytes -> {});
         } catch (NoSuchFileException e) {
           // Its content is in a newer file.
         }
@@ -176,8 +177,12 @@ public final class Verification implements AutoCloseable {
     }
   }
 
+  private interface Source {
+    int read(ByteBuffer target) throws IOException;
+  }
+
   /** Reads a file to its end, or until this is closed. */
-  private void read(FileChannel file, Consumer<ByteBuffer> piece) throws IOException {
+  private void read(Source file, Consumer<ByteBuffer> piece) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     while (!task.isClosed() && file.read(buffer) >= 0) {
       double unused = limiter.acquire(Math.max(1, buffer.position()));
@@ -336,7 +341,7 @@ public final class Verification implements AutoCloseable {
 
   private void largeValue(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
-    FileChannel opened;
+    BlobReader opened;
     try {
       opened = files.read(blob.id());
     } catch (NoSuchFileException e) {
@@ -347,15 +352,17 @@ public final class Verification implements AutoCloseable {
       LOGGER.error("Blob {} cannot be opened; the next check will try again", blob.id().hex(), e);
       return;
     }
-    try (FileChannel file = opened) {
+    try (BlobReader file = opened) {
       Hasher digest = Hashing.sha256().newHasher();
-      read(file, digest::putBytes);
+      read(file::read, digest::putBytes);
       if (!task.isClosed() && !Arrays.equals(digest.hash().asBytes(), blob.digest().asBytes())) {
         blobs.damaged(record);
       }
     } catch (IOException e) {
       LOGGER.error("Blob {} cannot be read", blob.id().hex(), e);
-      blobs.damaged(record);
+      if (BlobReader.isDamage(e)) {
+        blobs.damaged(record);
+      }
     }
   }
 

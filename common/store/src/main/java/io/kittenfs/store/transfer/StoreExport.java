@@ -6,6 +6,7 @@ import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobKeeper;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.blob.OpenBlob;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
@@ -23,7 +24,6 @@ import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -167,9 +167,9 @@ public final class StoreExport implements Closeable {
       return new OpenInlineValue(record.metadata(), inline);
     }
     BlobContent blob = BlobContent.of(record).orElseThrow();
-    FileChannel channel;
+    BlobReader reader;
     try {
-      channel = blobs.open(blob);
+      reader = blobs.open(blob);
     } catch (IOException e) {
       // The receiver only sees the stream break off. Its operator may not be allowed to know the
       // keys, so only the log names the key.
@@ -182,7 +182,7 @@ public final class StoreExport implements Closeable {
               + ", which this worker's log names.",
           e);
     }
-    return new OpenBlob(record.metadata(), channel, () -> blobs.damaged(record));
+    return new OpenBlob(record.metadata(), reader, () -> blobs.damaged(record));
   }
 
   /** Idempotent. */

@@ -12,6 +12,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.tasks.SystemScheduler;
@@ -19,10 +20,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -163,7 +163,7 @@ class SnapshotDownloadTest {
     }
 
     @Override
-    public void replicate(BlobContent blob, Source file) {}
+    public void replicate(BlobContent blob, List<BlobId> parts, Source file) {}
 
     @Override
     public void discard(BlobId id) {}
@@ -173,12 +173,12 @@ class SnapshotDownloadTest {
       if (filesUntilItBreaks.getAndDecrement() <= 0) {
         return false;
       }
-      try (FileChannel file = leader.blobs().open(id).orElse(null)) {
+      try (BlobReader file = leader.blobs().open(id).orElse(null)) {
         if (file == null) {
           return false;
         }
         files.incrementAndGet();
-        receiver.receive(Channels.newInputStream(file));
+        receiver.receive(file.stream());
         return true;
       } catch (IOException e) {
         throw new UncheckedIOException(e);

@@ -1,0 +1,44 @@
+package io.kittenfs.model;
+
+import com.google.common.base.Strings;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The key of a part of an upload: {@code .s3/ID/00001-N} for the first one. N puts it into the slot
+ * of the target.
+ *
+ * @param upload the prefix of all its parts, {@code .s3/ID/}
+ * @param number from 1
+ */
+public record PartKey(String upload, int number) {
+  /** The prefix of all keys of uploads. */
+  public static final String PREFIX = ".s3/";
+
+  private static final Pattern FORM = Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
+
+  /** The part that has this key, if it is one. Earlier releases gave parts no N. */
+  public static Optional<PartKey> of(Key key) {
+    Matcher form = FORM.matcher(key.text());
+    return form.matches()
+        ? Optional.of(new PartKey(form.group(1), Integer.parseInt(form.group(2))))
+        : Optional.empty();
+  }
+
+  /** The key without its N. */
+  public String prefix() {
+    return upload + Strings.padStart(Integer.toString(number), 5, '0') + "-";
+  }
+
+  /** The key in a slot. Takes about a thousand attempts, or a millisecond. */
+  public Key in(int slot) {
+    String prefix = prefix();
+    return IntStream.iterate(0, i -> i + 1)
+        .mapToObj(i -> Key.of(prefix + i))
+        .filter(key -> key.slot() == slot)
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,137 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.store.record.BlobId;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.zip.CRC32C;
+
+/** Reads a blob that is one file, and checks each block against the {@link BlobTrailer}. */
+final class BlobFile implements BlobReader {
+  private static final int SKIP_BYTES = 32 << 10;
+
+  private final FileChannel file;
+  private final long size;
+  private final boolean hasChecksums;
+  private final CRC32C block = new CRC32C();
+  private long position;
+  private long end;
+
+  /** The position up to which {@link #block} has the bytes of the current block. */
+  private long summed;
+
+  private BlobFile(FileChannel file, BlobId id) throws IOException {
+    long length = file.size();
+    OptionalLong stated =
+        length < BlobTrailer.END_BYTES
+            ? OptionalLong.empty()
+            : BlobTrailer.size(
+                id, length, readFully(file, length - BlobTrailer.END_BYTES, BlobTrailer.END_BYTES));
+    this.file = file;
+    this.size = stated.orElse(length);
+    this.hasChecksums = stated.isPresent();
+    this.end = size;
+  }
+
+  /** Opens the file of the blob with this id. */
+  static BlobFile open(Path path, BlobId id) throws IOException {
+    FileChannel file = FileChannel.open(path);
+    try {
+      return new BlobFile(file, id);
+    } catch (IOException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public long size() {
+    return size;
+  }
+
+  @Override
+  public boolean hasChecksums() {
+    return hasChecksums;
+  }
+
+  @Override
+  public void select(long offset, long length) {
+    position = offset;
+    end = offset + length;
+    summed = offset - offset % BlobTrailer.BLOCK_BYTES;
+    block.reset();
+  }
+
+  @Override
+  public int read(ByteBuffer target) throws IOException {
+    if (position == end) {
+      return -1;
+    }
+    if (end > size) {
+      throw tooShort();
+    }
+    long number = position / BlobTrailer.BLOCK_BYTES;
+    long blockEnd = Math.min(size, (number + 1) * BlobTrailer.BLOCK_BYTES);
+    int count = (int) Math.min(target.remaining(), Math.min(end, blockEnd) - position);
+    ByteBuffer bytes = fill(file, position, target.slice(target.position(), count));
+    if (hasChecksums) {
+      sumUpTo(position);
+      block.update(bytes);
+      summed += count;
+      if (summed == end || summed == blockEnd) {
+        sumUpTo(blockEnd);
+        check(number);
+      }
+    }
+    position += count;
+    target.position(target.position() + count);
+    return count;
+  }
+
+  /** Reads the bytes of a block that are outside the range. */
+  private void sumUpTo(long limit) throws IOException {
+    if (summed < limit) {
+      ByteBuffer skipped = ByteBuffer.allocate(SKIP_BYTES);
+      while (summed < limit) {
+        int count = (int) Math.min(SKIP_BYTES, limit - summed);
+        block.update(fill(file, summed, skipped.clear().limit(count)));
+        summed += count;
+      }
+    }
+  }
+
+  private void check(long number) throws IOException {
+    if (readFully(file, size + number * Integer.BYTES, Integer.BYTES).getInt()
+        != (int) block.getValue()) {
+      throw new IOException("block " + number + " does not match its checksum");
+    }
+    block.reset();
+  }
+
+  /** Reads exactly so many bytes of a file. */
+  static ByteBuffer readFully(FileChannel file, long position, int count) throws IOException {
+    return fill(file, position, ByteBuffer.allocate(count));
+  }
+
+  private static ByteBuffer fill(FileChannel file, long position, ByteBuffer bytes)
+      throws IOException {
+    while (bytes.hasRemaining()) {
+      if (file.read(bytes, position + bytes.position()) < 0) {
+        throw tooShort();
+      }
+    }
+    return bytes.flip();
+  }
+
+  private static EOFException tooShort() {
+    return new EOFException("the blob is shorter than its record says");
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

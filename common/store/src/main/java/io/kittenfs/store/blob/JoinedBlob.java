@@ -1,0 +1,179 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.store.record.BlobId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A blob that is a directory: hard links to the files of its parts, named by their ids, and an
+ * index. For each part, the index has the offset of its end in the value (8) and its id (32). Only
+ * one part is open at a time.
+ */
+final class JoinedBlob implements BlobReader {
+  private static final String INDEX = "index";
+  private static final int ENTRY_BYTES = Long.BYTES + BlobId.BYTES;
+
+  private final Path directory;
+  private final FileChannel index;
+  private final Runnable onClose;
+  private final long parts;
+  private final long size;
+  private long position;
+  private long end;
+  private boolean isClosed;
+
+  /** Null between parts. */
+  private BlobFile part;
+
+  private JoinedBlob(Path directory, FileChannel index, Runnable onClose) throws IOException {
+    this.directory = directory;
+    this.index = index;
+    this.onClose = onClose;
+    this.parts = index.size() / ENTRY_BYTES;
+    this.size = startOf(parts);
+    this.end = size;
+  }
+
+  /** Opens a directory, which must stay until {@code onClose} runs. */
+  static JoinedBlob open(Path directory, Runnable onClose) throws IOException {
+    FileChannel index = FileChannel.open(directory.resolve(INDEX));
+    try {
+      return new JoinedBlob(directory, index, onClose);
+    } catch (IOException e) {
+      index.close();
+      throw e;
+    }
+  }
+
+  /** Whether there is such a blob at a path. */
+  static boolean isAt(Path path) {
+    return path.resolve(INDEX).toFile().isFile();
+  }
+
+  /**
+   * Creates such a directory with durable content, and returns the size of its value.
+   *
+   * @param paths returns the file of a part
+   * @throws IOException also when a part is missing or has no checksums, or the file system has no
+   *     hard links
+   */
+  static long create(Path directory, List<BlobId> parts, Function<BlobId, Path> paths)
+      throws IOException {
+    Files.createDirectory(directory);
+    for (BlobId id : new LinkedHashSet<>(parts)) {
+      Files.createLink(directory.resolve(id.hex()), paths.apply(id));
+    }
+    ByteBuffer entries = ByteBuffer.allocate(parts.size() * ENTRY_BYTES);
+    long size = 0;
+    for (BlobId id : parts) {
+      try (BlobFile part = openPart(directory, id)) {
+        size += part.size();
+        entries.putLong(size).put(id.bytes());
+      }
+    }
+    SyncedFile.replace(directory.resolve(INDEX), entries.array());
+    return size;
+  }
+
+  private static BlobFile openPart(Path directory, BlobId id) throws IOException {
+    BlobFile part = BlobFile.open(directory.resolve(id.hex()), id);
+    if (!part.hasChecksums()) {
+      part.close();
+      throw new IOException("the part " + id.hex() + " has no checksums");
+    }
+    return part;
+  }
+
+  @Override
+  public long size() {
+    return size;
+  }
+
+  @Override
+  public boolean hasChecksums() {
+    return true;
+  }
+
+  @Override
+  public synchronized void select(long offset, long length) {
+    position = offset;
+    end = offset + length;
+    if (part != null) {
+      part.select(0, 0);
+    }
+  }
+
+  /** Synchronized, because a client that disconnects closes this from another thread. */
+  @Override
+  public synchronized int read(ByteBuffer target) throws IOException {
+    if (position == end) {
+      return -1;
+    }
+    int read = part == null ? -1 : part.read(target);
+    if (read < 0) {
+      closePart();
+      openAtPosition();
+      read = part.read(target);
+    }
+    position += read;
+    return read;
+  }
+
+  private void openAtPosition() throws IOException {
+    long number = 0;
+    for (long last = parts - 1; number < last; ) {
+      long middle = (number + last + 1) / 2;
+      if (startOf(middle) <= position) {
+        number = middle;
+      } else {
+        last = middle - 1;
+      }
+    }
+    long start = startOf(number);
+    ByteBuffer entry = BlobFile.readFully(index, number * ENTRY_BYTES, ENTRY_BYTES);
+    long partEnd = entry.getLong();
+    String id = StandardCharsets.US_ASCII.decode(entry).toString();
+    if (!BlobId.isHex(id) || partEnd <= position) {
+      throw new IOException("the index of the parts is damaged");
+    }
+    part = openPart(directory, new BlobId(id));
+    if (part.size() != partEnd - start) {
+      closePart();
+      throw new IOException("the part " + id + " has another size than the index says");
+    }
+    part.select(position - start, Math.min(end, partEnd) - position);
+  }
+
+  private long startOf(long number) throws IOException {
+    return number == 0
+        ? 0
+        : BlobFile.readFully(index, (number - 1) * ENTRY_BYTES, Long.BYTES).getLong();
+  }
+
+  private void closePart() throws IOException {
+    if (part != null) {
+      part.close();
+      part = null;
+    }
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    if (!isClosed) {
+      isClosed = true;
+      try (index) {
+        closePart();
+      } finally {
+        onClose.run();
+      }
+    }
+  }
+}
