@@ -1,11 +1,14 @@
 package io.kittenfs.s3;
 
+import com.google.common.hash.HashCode;
 import com.google.common.primitives.Longs;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ReplayableBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The value in the body of a request. The owner of the key gets its end only after all signatures
@@ -98,6 +101,21 @@ final class CheckedBody extends ReplayableBody {
   @Override
   public long contentLength() {
     return length;
+  }
+
+  /** As {@link Checks#verified}. */
+  Map<String, HashCode> checksums() {
+    return checks.verified();
+  }
+
+  @Override
+  public Optional<HashCode> checkedSha256() {
+    return checks.expected("sha256");
+  }
+
+  @Override
+  public Optional<HashCode> checkedMd5() {
+    return checks.expected("md5");
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.kittenfs.s3;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
+import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.http.Exchange;
 import java.util.Arrays;
@@ -131,5 +133,19 @@ final class Checks {
           }
         });
     repeated.forEach(exchange::header);
+  }
+
+  /** The checksum that the body must have, if the request has named it so far. */
+  Optional<HashCode> expected(String algorithm) {
+    return Optional.ofNullable(expected.get(algorithm))
+        .filter(sum -> sum.length > 0)
+        .map(HashCode::fromBytes);
+  }
+
+  /** Those of the fields {@code x-amz-checksum-…} by algorithm, once they are verified. */
+  Map<String, HashCode> verified() {
+    return Maps.transformValues(
+        Maps.filterKeys(expected, algorithm -> repeated.containsKey(PREFIX + algorithm)),
+        HashCode::fromBytes);
   }
 }

@@ -51,7 +51,7 @@ record Checksum(Sink sink, Supplier<byte[]> result) {
 
   /** CRC-64/NVME, which Java lacks. */
   private static final class Crc64 implements Sink {
-    private static final long REVERSED_POLYNOMIAL = 0x9a6c9329ac4bc9b5L;
+
     private static final long[] TABLE = table();
 
     private long state = -1;
@@ -61,7 +61,7 @@ record Checksum(Sink sink, Supplier<byte[]> result) {
       for (int octet = 0; octet < table.length; octet++) {
         long rest = octet;
         for (int bit = 0; bit < 8; bit++) {
-          rest = (rest & 1) == 0 ? rest >>> 1 : rest >>> 1 ^ REVERSED_POLYNOMIAL;
+          rest = Crc.NVME.timesX(rest);
         }
         table[octet] = rest;
       }

@@ -21,6 +21,7 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
@@ -35,8 +36,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +50,7 @@ import org.slf4j.LoggerFactory;
 final class MultipartUploads {
   private static final Logger LOG = LoggerFactory.getLogger(MultipartUploads.class);
 
-  private static final String PLACE = ".s3/";
+  private static final String PLACE = PartKey.PREFIX;
   private static final String COMPLETED = PLACE + "done/";
 
   /** Follows the id in the mark of an upload that an earlier release completed. */
@@ -68,12 +69,13 @@ final class MultipartUploads {
   private final ObjectRoutes objects;
   private final RandomGenerator random;
   private final InstantSource clock;
+  private final Executor cleanup;
+  private final PartChecksums partChecksums;
 
   /** A part that was stored. */
   private record Part(Key key, ListingEntry entry) {
     int number() {
-      int start = key.text().indexOf('/', PLACE.length()) + 1;
-      return Integer.parseInt(key.text().substring(start, start + 5));
+      return PartKey.of(key).orElseThrow().number();
     }
 
     String etag() {
@@ -87,9 +89,16 @@ final class MultipartUploads {
 
   /**
    * @param random a secure source: anyone who knows the id of an upload can add parts
+   * @param cleanup deletes the parts of complete uploads
    */
   MultipartUploads(
-      ClusterKeys keys, ObjectRoutes objects, RandomGenerator random, InstantSource clock) {
+      ClusterKeys keys,
+      ObjectRoutes objects,
+      RandomGenerator random,
+      InstantSource clock,
+      Executor cleanup) {
+    this.cleanup = cleanup;
+    this.partChecksums = new PartChecksums(keys);
     this.keys = keys;
     this.objects = objects;
     this.random = random;
@@ -97,14 +106,7 @@ final class MultipartUploads {
   }
 
   private static Key part(String id, int number, Target target) {
-    int slot = target.key().slot();
-    String start = PLACE + id + "/%05d-".formatted(number);
-    // About a thousand attempts, which take a millisecond.
-    return IntStream.iterate(0, i -> i + 1)
-        .mapToObj(i -> Key.of(start + i))
-        .filter(key -> key.slot() == slot)
-        .findFirst()
-        .orElseThrow();
+    return new PartKey(PLACE + id + "/", number).in(target.key().slot());
   }
 
   /** Begins an upload. */
@@ -145,7 +147,11 @@ final class MultipartUploads {
     var unused = fields(id, target);
     PutOptions options = TEMPORARY.withMd5(true);
     if (!ObjectRoutes.isCopy(exchange)) {
-      objects.put(exchange, signer, part(id, number, target), options);
+      Key part = part(id, number, target);
+      CheckedBody body = CheckedBody.of(exchange, signer);
+      WriteResult stored = keys.forRequest(exchange.requestId()).put(part, options, body);
+      partChecksums.save(part, stored.tags().etag(), body.checksums());
+      ObjectRoutes.answerStored(exchange, stored.tags());
       return;
     }
     Target source = objects.source(exchange, signer);
@@ -212,7 +218,7 @@ final class MultipartUploads {
           answer.await(
               () -> {
                 for (ObjectChecksum checksum : checksums) {
-                  checksum.verify(parts.stream().map(part -> read(List.of(part))).toList());
+                  checksum.verify(parts.stream().map(Part::entry).toList(), partChecksums);
                 }
                 String stored =
                     ObjectFields.etag(join(cluster, parts, bytes, target.key(), options));
@@ -321,8 +327,14 @@ final class MultipartUploads {
     } catch (KittenException e) {
       LOG.info("The completion of the upload {} cannot be repeated: {}", id, e.getMessage());
     }
+    tryDelete(id, List.of(Key.of(PLACE + id)));
+    List<Key> left = parts.stream().map(Part::key).toList();
+    cleanup.execute(() -> tryDelete(id, left));
+  }
+
+  private void tryDelete(String id, List<Key> left) {
     try {
-      delete(id, parts);
+      left.forEach(key -> keys.delete(key, ChangeOptions.NONE, true));
     } catch (KittenException e) {
       LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());
     }
@@ -351,7 +363,7 @@ final class MultipartUploads {
     List<Part> parts = new ArrayList<>();
     KeyListing listing = keys.list(ListScope.of(PLACE + id + "/"), Optional.empty(), MAX_PARTS);
     for (Optional<ListedKey> part = listing.next(); part.isPresent(); part = listing.next()) {
-      if (!part.get().key().text().endsWith(DONE)) {
+      if (PartKey.of(part.get().key()).isPresent()) {
         parts.add(new Part(part.get().key(), part.get().entry()));
       }
     }

@@ -2,10 +2,10 @@ package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The checksum with which a client completes an upload. It covers either all bytes, or the
@@ -29,45 +29,33 @@ record ObjectChecksum(String algorithm, String expected, String type) {
   }
 
   /**
-   * Reads the parts, because their checksums are not stored.
+   * Compares it with that of these parts.
    *
    * @throws S3Error when they have another checksum
    */
-  void verify(List<? extends ReplayableBody> parts) throws IOException {
-    Checksum whole = Checksum.of(algorithm);
+  void verify(List<ListingEntry> parts, PartChecksums checksums) throws IOException {
     Checksum composite = Checksum.of(algorithm);
-    for (ReplayableBody part : parts) {
-      Checksum one = Checksum.of(algorithm);
-      part.writeTo(into(List.of(whole, one)));
-      byte[] sum = one.result().get();
+    Optional<Crc> crc = Crc.of(algorithm);
+    Optional<byte[]> whole = crc.map(Crc::empty);
+    for (ListingEntry part : parts) {
+      byte[] sum = checksums.of(part, algorithm);
       composite.sink().update(sum, 0, sum.length);
+      whole = whole.map(before -> crc.orElseThrow().concat(before, sum, part.size()));
     }
-    String ofParts = base64(composite);
-    boolean isWhole = !type.equals("COMPOSITE") && expected.equals(base64(whole));
-    boolean isComposite =
-        !type.equals("FULL_OBJECT")
-            && (expected.equals(ofParts) || expected.equals(ofParts + "-" + parts.size()));
-    if (!isWhole && !isComposite) {
+    String ofParts = base64(composite.result().get());
+    if (!type.equals("FULL_OBJECT")
+        && (expected.equals(ofParts) || expected.equals(ofParts + "-" + parts.size()))) {
+      return;
+    }
+    if (type.equals("COMPOSITE")
+        || !expected.equals(
+            base64(whole.isPresent() ? whole.get() : checksums.read(parts, algorithm)))) {
       throw new S3Error(
           400, "BadDigest", "The parts do not match their " + algorithm + ". Nothing was stored.");
     }
   }
 
-  private static String base64(Checksum sum) {
-    return BaseEncoding.base64().encode(sum.result().get());
-  }
-
-  private static OutputStream into(List<Checksum> sums) {
-    return new OutputStream() {
-      @Override
-      public void write(int value) {
-        write(new byte[] {(byte) value}, 0, 1);
-      }
-
-      @Override
-      public void write(byte[] bytes, int offset, int length) {
-        sums.forEach(sum -> sum.sink().update(bytes, offset, length));
-      }
-    };
+  private static String base64(byte[] sum) {
+    return BaseEncoding.base64().encode(sum);
   }
 }

@@ -63,7 +63,7 @@ final class ObjectRoutes {
             });
   }
 
-  private static void answerStored(Exchange exchange, ValueTags stored) {
+  static void answerStored(Exchange exchange, ValueTags stored) {
     exchange.header("ETag", ObjectFields.etag(stored));
     exchange.status(200);
   }

@@ -56,7 +56,7 @@ public final class S3Routes {
     this.objects = new ObjectRoutes(keys, control, clock);
 
     this.listings = new Listings(keys);
-    this.uploads = new MultipartUploads(keys, objects, random, clock);
+    this.uploads = new MultipartUploads(keys, objects, random, clock, limits.cleanup());
     this.forms = new FormUploads(objects, buckets, signatures, control, clock);
     this.descriptions = new Descriptions(keys);
     this.forwarding = limits.forwarding();
@@ -168,7 +168,14 @@ public final class S3Routes {
     Signer signer = request.signer();
     Target target = request.target();
     Operation operation = request.operation();
-    if (!target.bucket().isEmpty()
+    // Any token gets this far with an unsupported request, and must not learn of other buckets.
+    boolean mayKnow =
+        signer
+            .token()
+            .map(token -> Permissions.isVisible(token, target.bucket() + "/"))
+            .orElse(true);
+    if ((mayKnow || operation != Operation.UNSUPPORTED)
+        && !target.bucket().isEmpty()
         && operation != Operation.CREATE_BUCKET
         && operation != Operation.GET_OBJECT) {
       buckets.require(exchange, target);

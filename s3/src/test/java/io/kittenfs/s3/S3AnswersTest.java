@@ -1,9 +1,9 @@
 package io.kittenfs.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.http.Reply;
-import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.GivenTimes;
@@ -251,9 +251,16 @@ class S3AnswersTest {
         send("POST", upload, first, typed, "x-amz-checksum-crc32: AAAAAA=="), 400, "BadDigest");
     assertThat(send("POST", upload, first, typed, "x-amz-checksum-crc32: " + crc32).text())
         .containsPattern("<Location>http://[^/]+/answers/in%20parts</Location>");
-    KeyListing left = SERVER.keys().list(ListScope.of(".s3/" + id), Optional.empty(), 9);
+
     assertThat(SERVER.text(".s3/done/" + id)).isPresent();
-    assertThat(left.next()).isEmpty();
+    await()
+        .until(
+            () ->
+                SERVER
+                    .keys()
+                    .list(ListScope.of(".s3/" + id), Optional.empty(), 9)
+                    .next()
+                    .isEmpty());
   }
 
   @Test

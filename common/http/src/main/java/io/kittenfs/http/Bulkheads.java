@@ -1,6 +1,8 @@
 package io.kittenfs.http;
 
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.ThreadShare;
+import java.util.concurrent.Executor;
 
 /**
  * The limits that all protocols of a node share.
@@ -8,11 +10,15 @@ import io.kittenfs.tasks.Scheduler;
  * @param forwarding for requests that other nodes may have to answer
  * @param lists for lists over all workers
  * @param batches for batches
+ * @param cleanup for deletions that no client waits for
  */
-public record Bulkheads(Bulkhead forwarding, Bulkhead lists, Bulkhead batches) {
+public record Bulkheads(Bulkhead forwarding, Bulkhead lists, Bulkhead batches, Executor cleanup) {
   /** Those of a node whose process may use this many bytes of heap. */
   public static Bulkheads forHeap(long bytes, Scheduler scheduler) {
     return new Bulkheads(
-        Bulkhead.forForwarding(), Bulkhead.forLists(bytes, scheduler), Bulkhead.forBatches(bytes));
+        Bulkhead.forForwarding(),
+        Bulkhead.forLists(bytes, scheduler),
+        Bulkhead.forBatches(bytes),
+        new ThreadShare(scheduler.threads("cleanup"), 4));
   }
 }
