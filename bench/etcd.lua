@@ -1,10 +1,5 @@
 -- Reads or writes one of 2,000 random keys through etcd's HTTP gateway. Argument: put (100 bytes) or range.
-local threads = 0
-
-function setup(thread)
-  thread:set("number", threads)
-  threads = threads + 1
-end
+dofile("nodes.lua")
 
 local alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
 

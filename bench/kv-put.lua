@@ -1,13 +1,12 @@
--- PUTs values of 100 bytes under paths of a file at random. Arguments: the file, one path per line, or several:
--- then each thread takes one of them in turn, as it does with NODES.
--- NODES in the environment, ports of this machine: each thread asks one of them.
+-- PUTs values under paths of a file at random. Arguments: the file, one path per line, and a file with the value;
+-- without one, it has 100 bytes.
 dofile("nodes.lua")
 
 function init(arguments)
   requests = {}
   wrk.headers["Content-Type"] = "application/octet-stream"
-  local body = string.rep("x", 100)
-  for path in io.lines(arguments[number % #arguments + 1]) do
+  local body = arguments[2] and io.open(arguments[2], "rb"):read("*a") or string.rep("x", 100)
+  for path in io.lines(arguments[1]) do
     requests[#requests + 1] = wrk.format("PUT", path, nil, body)
   end
   math.randomseed(number + 1)

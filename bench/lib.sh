@@ -14,6 +14,8 @@ end_nodes() {
   local pid
   for pid in $pids; do
     kill "$pid" 2>/dev/null || true
+  done
+  for pid in $pids; do
     wait "$pid" 2>/dev/null || true
   done
   pids=""
@@ -57,7 +59,7 @@ free_port() {
 # Starts a jar and waits until it is healthy; sets pid. Polls often, for precise start times.
 start_node() { # JAR PORT NAME ARGUMENTS...
   # shellcheck disable=SC2086
-  "$java" ${JAVA_OPTS-"@$root/scripts/java.options"} -jar "$1" --port "$2" --data "${KEPT:-$scratch}/$3" "${@:4}" >>"$scratch/$3.log" 2>&1 &
+  "$java" ${JAVA_OPTS-"@$root/scripts/java.options"} -jar "$1" --port "$2" --data "$scratch/$3" "${@:4}" >>"$scratch/$3.log" 2>&1 &
   pid=$!
   pids="$pids $pid"
   until curl -fs -o /dev/null "http://127.0.0.1:$2/health"; do
@@ -84,62 +86,6 @@ start_worker_of() { # MASTER_PORT NAME
   until curl -fs "http://127.0.0.1:$port/getindex" | grep -q '[0-9]'; do sleep 0.05; done
 }
 
-await_ready() { # PORT
-  curl -fs --retry 120 --retry-delay 1 "http://127.0.0.1:$1/ready" >/dev/null ||
-    { echo "error: the node at port $1 is not ready after two minutes" >&2; exit 1; }
-}
-
-owners() { # PORT: the owner of each slot, one per line
-  curl -fs "http://127.0.0.1:$1/map" | sed 's/.*"slots":\[\([^]]*\)\].*/\1/' | tr ',' '\n'
-}
-
-is_spread() { # PORT WORKERS: whether each of so many has the ideal number of slots or one off
-  owners "$1" | awk -v n="$2" '
-    /^[0-9]+$/ { count[$1]++ }
-    END {
-      for (i in count) { owners++; all += count[i]; if (count[i] < int(1024 / n) || count[i] > 1024 / n + 1) bad = 1 }
-      exit !(owners == n && all == 1024 && !bad)
-    }'
-}
-
-# Repeats a command until the slots are spread, for an hour at most.
-until_spread() { # PORT WORKERS COMMAND...
-  local end=$((SECONDS + 3600))
-  until is_spread "$1" "$2"; do
-    [ "$SECONDS" -lt "$end" ] || { echo "error: the slots are not spread over $2 workers after an hour" >&2; exit 1; }
-    "${@:3}"
-  done
-}
-
-await_spread() { # PORT WORKERS [PAUSE]
-  until_spread "$1" "$2" sleep "${3:-0.1}"
-}
-
-fill() { # PORTS PREFIX COUNT BYTES
-  # shellcheck disable=SC2086
-  "$java" "$bench/Fill.java" "$2" "$3" "$4" $1
-}
-
-# Makes the cluster hold KEYS (2000) values of 100 bytes below /kv/many/. If KEPT names a directory, the nodes keep their
-# data there, so that the next run finds them.
-hold_keys() { # PORT
-  held=${KEYS:-2000}
-  local last=http://127.0.0.1:$1/kv/many/$((held - 1)) status
-  # A node that cannot answer yet must not make a full cluster look empty.
-  status=$(curl -sSI --retry 600 --retry-delay 1 --retry-connrefused "$last" | awk '/^HTTP/ { last = $2 } END { print last }')
-  [ "$status" -lt 500 ] || { echo "error: $last still answers $status after ten minutes" >&2; exit 1; }
-  [ "$status" = 200 ] || wrk -t1 -c64 -d24h --timeout 5m -s "$bench/fill.lua" "http://127.0.0.1:$1" -- "$held" >&2
-}
-
-# Prints up to 20,000 of those keys, evenly spread. Of many keys, readers and writers get different ones: what was just
-# written is read from memory.
-some_keys() { # get|put
-  local step first=0
-  step=$(((held + 19999) / 20000))
-  [ "$1" = get ] || first=$((step / 2))
-  seq -f many/%.0f "$first" "$step" $((held - 1))
-}
-
 # Hundredths of a second of processor time, for itself and in the system, since a process began.
 used() { # PID
   sed 's/.*) //' "/proc/$1/stat" | awk '{ print $12 + $13 }'
@@ -154,16 +100,6 @@ measured() { # CASE WRK_ARGUMENTS...
     *" 0") echo "$line" ;;
     *) echo "error: requests failed in $1: $line" >&2; return 1 ;;
   esac
-}
-
-# Transfers 100 MB once, and records MB/s unless round is 0. The time includes a sync of the file SYNCED, if that is set.
-transfer() { # CASE CURL_ARGUMENTS...
-  local begin
-  begin=$(now)
-  curl -fsS -o /dev/null "${@:2}"
-  [ -z "${SYNCED:-}" ] || sync "$SYNCED"
-  [ "$round" -eq 0 ] ||
-    awk -v begin="$begin" -v end="$(now)" 'BEGIN { print 100 / (end - begin) }' >>"$scratch/result.$1"
 }
 
 # Prints the median of a column.
@@ -196,7 +132,6 @@ circumstances() {
   echo "- machine: $(nproc) cores of $(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | sed -n 1p)," \
     "$(awk '/^MemTotal/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB of memory," \
     "$(uname -s) $(uname -r | cut -d. -f1,2), $(df -T "$scratch" | awk 'NR == 2 { print $2 }')"
-  [ -z "${held:-}" ] || echo "- KittenFS holds $held keys"
   local options=${JAVA_OPTS-those of the scripts}
   echo "- $("$java" -version 2>&1 | sed -n 's/.*version "\([^"]*\)".*/Java \1/p')," \
     "options: ${options//"@$root/scripts/java.options"/those of the scripts,}; wrk and the nodes share the machine, over loopback"

@@ -1,4 +1,4 @@
--- One line for run.sh: requests per second, p50 and p99 in microseconds, failed requests.
+-- One line: requests per second, p50 and p99 in microseconds, failed requests.
 return function(summary, latency, requests)
   local errors = summary.errors
   local failed = errors.connect + errors.read + errors.write + errors.status + errors.timeout

@@ -2,7 +2,7 @@
 # Measures the throughput of a worker for usual clients while thousands of slow or idle clients are connected, and prints
 # a table.
 # usage: bench/slow-clients.sh     (with the jars built; nothing else should run on the machine)
-# ROUNDS (5) and SECONDS_EACH (4) are as in run.sh. IDLE (10000) clients do nothing, READERS (1000) read a value of
+# ROUNDS (5) and SECONDS_EACH (4) are as in table.sh. IDLE (10000) clients do nothing, READERS (1000) read a value of
 # 100 MB at 1 kB/s, and WRITERS (500) send a value of 1 MB at 1 kB/s. HEAP (128m) is the heap of the worker.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)

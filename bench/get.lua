@@ -1,2 +1,0 @@
--- GETs the url of the command line.
-done = dofile("report.lua")

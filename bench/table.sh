@@ -1,0 +1,174 @@
+#!/usr/bin/env bash
+# Measures kittenfs serve beside other programs, in turn, and prints the table of docs/performance.md.
+# usage: bench/table.sh [keys] [s3] [copies]     (all by default, in 15 minutes; nothing else should run on the machine)
+# ROUNDS (3) is the number of repetitions, SECONDS_EACH (2) the duration of one, WARM (20) that of the load before.
+# Needs wrk, rclone, nginx, webdis, redis-server, minio, weed and etcd.
+set -euo pipefail
+bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
+root=$(cd "$bench/.." && pwd -P)
+rounds=${ROUNDS:-3}
+seconds=${SECONDS_EACH:-2}
+warm=${WARM:-20}
+# shellcheck source=bench/lib.sh
+. "$bench/lib.sh"
+# shellcheck source=bench/servers.sh
+. "$bench/servers.sh"
+need wrk curl rclone nginx webdis redis-server minio weed etcd "$java"
+cd "$bench" # the Lua files load each other from here
+seq -f /kv/many/%g 2000 >"$scratch/keys"
+
+# Divides the connections among the addresses of a program.
+run() { # CASE PROGRAM CONNECTIONS SCRIPT ARGUMENT...
+  local ports threads token=()
+  read -r -a ports <<<"${!2}"
+  threads=$((${#ports[@]} == 1 ? 2 : ${#ports[@]}))
+  [ "$5" != "$scratch/keys" ] || token=(-H "Authorization: Bearer $secret")
+  sync
+  NODES=${!2} measured "$1 of $2" -t$(($3 < threads ? $3 : threads)) -c"$3" -d"${seconds}s" --timeout 10s "${token[@]}" \
+    -s "$4" "http://127.0.0.1:${ports[0]}" -- "${@:5}" >>"$scratch/result.$1-$2"
+}
+
+store() { # PORT PATHS FILE [CURL_ARGUMENT...]
+  sed "s|.*|url = \"http://127.0.0.1:$1&\"|" "$2" |
+    curl -fsS --fail-early --retry 9 -X PUT -H 'Content-Type: application/octet-stream' --data-binary "@$3" "${@:4}" -K - >/dev/null
+}
+
+row() { # TITLE CASE PROGRAM...
+  local name others="" ratios=""
+  for name in "${@:3}"; do
+    others+="${others:+; }$name $(median "$2-${name,,}" 1 1 %.0f)"
+    ratios+="${ratios:+; }$(ratio "$2-kittenfs" "$2-${name,,}")"
+  done
+  echo "| $1 | $(median "$2-kittenfs" 1 1 %.0f) | $others | $ratios |"
+}
+
+# Readers get the keys that were stored before.
+small_values() { # CASE
+  run "$1-put" kittenfs 32 kv-put.lua "$scratch/keys"
+  seconds=2 run "$1-put" webdis 32 kv-put.lua "$scratch/sets"
+  store "$kittenfs" "$scratch/keys" "$scratch/100" -H "Authorization: Bearer $secret" -Z --no-progress-meter
+  run "$1-get" kittenfs 32 kv-get.lua "$scratch/keys"
+  seconds=2 run "$1-get" nginx 32 kv-get.lua "$scratch/files"
+}
+
+keys() {
+  start_nginx
+  start_webdis
+  head -c 100 /dev/urandom >"$scratch/100"
+  seq -f /files/%g 2000 >"$scratch/files"
+  seq -f /SET/%g 2000 >"$scratch/sets"
+  store "$nginx" "$scratch/files" "$scratch/100"
+  for round in $(seq "$rounds"); do
+    [ "$round" = 1 ] || kill $!
+    start_kittenfs 1
+    seconds=5 small_values cold
+  done
+  seconds=$warm small_values warming
+  for _ in $(seq "$rounds"); do small_values warm; done
+  row "GET, the first five seconds" cold-get nginx
+  row "GET" warm-get nginx
+  row "durable PUT, the first five seconds" cold-put webdis
+  row "durable PUT" warm-put webdis
+}
+
+declare -A objects=([4K]=400 [256K]=100 [4M]=16) connections=([4K]=32 [256K]=16 [4M]=8)
+
+prepare_bucket() { # PROGRAM
+  local size method
+  {
+    echo "PUT 127.0.0.1:${!1} /bench"
+    for size in "${!objects[@]}"; do
+      for method in PUT GET; do seq -f "$method 127.0.0.1:${!1} /bench/$size/%g" "${objects[$size]}"; done
+    done
+  } | presign >"$scratch/signed"
+  store "${!1}" <(sed -n '1s/.* //p' "$scratch/signed") /dev/null
+  for size in "${!objects[@]}"; do
+    for method in PUT GET; do sed -n "\|^$method .*/$size/|s/.* //p" "$scratch/signed" >"$scratch/$1.$method.$size"; done
+    store "${!1}" "$scratch/$1.PUT.$size" "$scratch/$size"
+  done
+}
+
+put_and_get() { # CASE PROGRAM SIZE
+  run "$1-PUT-$3" "$2" "${connections[$3]}" kv-put.lua "$scratch/$2.PUT.$3" "$scratch/$3"
+  run "$1-GET-$3" "$2" "${connections[$3]}" kv-get.lua "$scratch/$2.GET.$3"
+}
+
+in_parts() { # PROGRAM
+  local begin
+  sync
+  begin=$(now)
+  env -u AWS_CA_BUNDLE AWS_EC2_METADATA_DISABLED=true rclone --config=/dev/null --s3-provider=Other --s3-region=us-east-1 \
+    --s3-endpoint="http://127.0.0.1:${!1}" --s3-access-key-id=$access_key --s3-secret-access-key="$secret" --retries=1 \
+    --s3-no-check-bucket --s3-disable-checksum --s3-chunk-size=16M copyto "$scratch/400MB" ":s3:bench/large$round"
+  since "$begin" | awk '{ print 400 / $1 }' >>"$scratch/result.parts-$1"
+}
+
+s3() {
+  local size program method programs=(kittenfs minio seaweedfs)
+  start_kittenfs 1
+  start_minio
+  start_seaweedfs
+  for size in 4K 256K 4M 400MB; do head -c $size /dev/urandom >"$scratch/$size"; done
+  for program in "${programs[@]}"; do prepare_bucket "$program"; done
+  for size in 4M 256K; do seconds=$((warm / 4)) put_and_get warming kittenfs $size; done
+  seconds=$warm put_and_get warming kittenfs 4K
+  for round in $(seq "$rounds"); do
+    for size in 4K 256K 4M; do
+      for program in "${programs[@]}"; do put_and_get s3 "$program" $size; done
+    done
+    for program in "${programs[@]}"; do in_parts "$program"; done
+  done
+  for method in GET PUT; do
+    for size in 4K 256K 4M; do row "S3 $method of ${size%?} ${size: -1}iB" "s3-$method-$size" MinIO SeaweedFS; done
+  done
+  row "400 MB in parts by rclone, MB/s" parts MinIO SeaweedFS
+}
+
+replicated_puts() { # CASE CONNECTIONS
+  run "$1" kittenfs "$2" kv-put.lua "$scratch/keys"
+  run "$1" etcd "$2" etcd.lua put
+}
+
+# A single client gets another address in each round, since one of them is the leader's.
+rotate() { kittenfs="${kittenfs#* } ${kittenfs%% *}" etcd="${etcd#* } ${etcd%% *}"; }
+
+copies() {
+  for _ in $(seq "$rounds"); do
+    end_nodes
+    start_etcd
+    start_kittenfs 3
+    seconds=10 replicated_puts first 33
+  done
+  for _ in $(seq "$rounds"); do rotate && replicated_puts alone-cold 1; done
+  seconds=50 run warming kittenfs 33 kv-put.lua "$scratch/keys"
+  for _ in $(seq "$rounds"); do replicated_puts second 33; done
+  seconds=170 run warming kittenfs 33 kv-put.lua "$scratch/keys"
+  for _ in $(seq "$rounds"); do
+    replicated_puts later 33
+    rotate && replicated_puts alone 1
+  done
+  seconds=$warm run warming kittenfs 33 kv-get.lua "$scratch/keys"
+  for _ in $(seq "$rounds"); do
+    run reads kittenfs 33 kv-get.lua "$scratch/keys"
+    run reads etcd 33 etcd.lua range
+  done
+  row "three copies: PUT, the first ten seconds" first etcd
+  row "three copies: PUT, in the second minute" second etcd
+  row "three copies: PUT, after four minutes" later etcd
+  row "three copies: PUT by one client, after ten seconds" alone-cold etcd
+  row "three copies: PUT by one client, after four minutes" alone etcd
+  row "three copies: linearizable GET" reads etcd
+}
+
+[ $# -gt 0 ] || set -- keys s3 copies
+circumstances
+printf '\n| requests a second | KittenFS | others | ratio (least–most) |\n|---|---|---|---|\n'
+for part in "$@"; do
+  case $part in
+    keys) keys ;;
+    s3) s3 ;;
+    copies) copies ;;
+    *) echo "error: the parts are keys, s3 and copies" >&2 && exit 2 ;;
+  esac
+  end_nodes
+done
