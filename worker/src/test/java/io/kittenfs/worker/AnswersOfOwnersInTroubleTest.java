@@ -40,7 +40,7 @@ class AnswersOfOwnersInTroubleTest {
     String path = "/kv/" + TwoWorkers.keyOfSecond(0);
     assertThat(client.sendBody("PUT", path, new byte[300_000]).status()).isEqualTo(201);
     for (Path file : FilesBelow.list(directory)) {
-      if (file.toFile().length() == 300_000) {
+      if (file.toFile().length() >= 300_000 && file.toString().contains("blobs")) {
         try (FileChannel blob = FileChannel.open(file, StandardOpenOption.WRITE)) {
           blob.truncate(100);
         }

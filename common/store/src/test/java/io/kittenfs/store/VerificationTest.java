@@ -119,12 +119,13 @@ class VerificationTest {
   @Test
   void aLargeValueIsFetchedAgain() throws IOException {
     Path file = copies.files(FOLLOWER).get(0);
+    byte[] intact = Files.readAllBytes(file);
     flipOneBit(file);
     copies.leader().newCheckpoint(true);
     // The damaged file is set aside before the right one arrives.
     await()
         .ignoreException(NoSuchFileException.class)
-        .until(() -> Arrays.equals(Files.readAllBytes(file), large));
+        .until(() -> Arrays.equals(Files.readAllBytes(file), intact));
     assertThat(copies.store(FOLLOWER).damage()).isEmpty();
   }
 
