@@ -66,13 +66,14 @@ class DamagedCopyTest {
           Path file = FilesBelow.blobs(copy).get(0);
           String error = "Blob " + file.getFileName() + " is damaged";
           test.journal().allowErrors(error);
+          byte[] intact = Files.readAllBytes(file);
           BitRot.flip(file);
 
           scrub(test);
 
           test.await("the error", () -> test.journal().count(error) > 0);
           test.await("another file", () -> Files.exists(file));
-          assertThat(file).hasContent(Scenario.LARGE);
+          assertThat(file).hasBinaryContent(intact);
         });
   }
 
