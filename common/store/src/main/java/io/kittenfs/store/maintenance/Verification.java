@@ -359,9 +359,11 @@ public final class Verification implements AutoCloseable {
         blobs.damaged(record);
       }
     } catch (IOException e) {
-      LOGGER.error("Blob {} cannot be read", blob.id().hex(), e);
       if (BlobReader.isDamage(e)) {
+        LOGGER.warn("The check of blob {} failed: {}", blob.id().hex(), e.toString());
         blobs.damaged(record);
+      } else {
+        LOGGER.error("Blob {} cannot be read; the next check will try again", blob.id().hex(), e);
       }
     }
   }
