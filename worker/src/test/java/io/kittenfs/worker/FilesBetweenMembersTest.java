@@ -93,7 +93,7 @@ class FilesBetweenMembersTest {
   }
 
   private void replicate(HttpBlobPeers peers) {
-    peers.replicate(blob, () -> new ByteArrayInputStream(LARGE));
+    peers.replicate(blob, List.of(), () -> new ByteArrayInputStream(LARGE));
   }
 
   private void assertRefused(HttpBlobPeers peers, ErrorCode code) {
@@ -157,7 +157,7 @@ class FilesBetweenMembersTest {
     // Another file: the one before may still be on its way to a member, which refuses a second
     // upload.
     peers(one.address(), nobody(), nobody(), other.address())
-        .replicate(GroupMember.blob(LARGE), () -> new ByteArrayInputStream(LARGE));
+        .replicate(GroupMember.blob(LARGE), List.of(), () -> new ByteArrayInputStream(LARGE));
   }
 
   @Test

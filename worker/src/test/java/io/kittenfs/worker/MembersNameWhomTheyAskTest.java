@@ -51,7 +51,8 @@ class MembersNameWhomTheyAskTest {
   /** All calls, by the name of their method. */
   private static Map<String, Consumer<BlobPeers>> calls() {
     Map<String, Consumer<BlobPeers>> calls = new TreeMap<>();
-    calls.put("replicate", to -> to.replicate(BLOB, () -> new ByteArrayInputStream(BYTES)));
+    calls.put(
+        "replicate", to -> to.replicate(BLOB, List.of(), () -> new ByteArrayInputStream(BYTES)));
     calls.put("discard", to -> to.discard(BLOB.id()));
     calls.put("fetch", to -> to.fetch(BLOB.id(), bytes -> {}));
     calls.put("isDropped", to -> to.isDropped(BLOB.id(), LogPosition.NONE));

@@ -38,8 +38,9 @@ record Identity(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
   /**
-   * Rises whenever earlier releases would misread something in the directory. Formats 2 and 3 only
-   * add fields and commands, so a start migrates by writing the number, before any store opens.
+   * Rises whenever earlier releases would misread something in the directory. Formats 2 to 4 only
+   * add fields, commands and kinds of files, so a start migrates by writing the number, before any
+   * store opens.
    */
   static final int FORMAT_VERSION = 4;
 
