@@ -194,7 +194,7 @@ class WorkerIdentityTest {
     String later = Files.readString(file).replace("\"format_version\":4", "\"format_version\":5");
     Files.writeString(file, later);
 
-    assertThatThrownBy(this::start).hasMessageContaining("format 4");
+    assertThatThrownBy(this::start).hasMessageContaining("format 5");
     assertThat(Files.readString(file)).isEqualTo(later);
   }
 
