@@ -126,7 +126,8 @@ class HealthSentenceIT {
       assertThat(sentence(cluster, "values-damaged"))
           .contains("on the disk of worker 0", "Delete them and store them again");
 
-      assertThat(cluster.worker(0).send("GET", "/kv/cat").whole()).isFalse();
+      // The damage is in the first block, so it is found before the answer begins.
+      assertThat(cluster.worker(0).send("GET", "/kv/cat").status()).isEqualTo(500);
       assertThat(cluster.master().send("DELETE", "/kv/cat").status()).isEqualTo(204);
       awaitNoProblem(cluster);
     }
