@@ -154,12 +154,16 @@ class LinkedPartsTest {
 
   @Test
   void partsOfAnEarlierFormatMustBeCopied() throws IOException {
+    // An open store may read the file while it is half written, and repair it.
+    copies.close(0);
     Files.write(
         copies.files(0).stream()
             .filter(file -> file.toFile().length() > 300_000)
             .findAny()
             .orElseThrow(),
         contents.get(1));
+    copies.open(0);
+    store = copies.leader();
     assertThat(join()).isEmpty();
     assertThat(copies.files(0)).hasSize(2);
   }
