@@ -131,6 +131,11 @@ final class BlobFile implements BlobReader {
   }
 
   @Override
+  public boolean isOpen() {
+    return file.isOpen();
+  }
+
+  @Override
   public void close() throws IOException {
     file.close();
   }

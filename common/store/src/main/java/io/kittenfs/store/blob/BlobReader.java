@@ -1,15 +1,16 @@
 package io.kittenfs.store.blob;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /** An open blob, which stays readable if it is deleted. Used by one thread at a time. */
-public interface BlobReader extends Closeable {
+public interface BlobReader extends ReadableByteChannel {
   /** The size of the value in bytes. */
   long size();
 
@@ -20,31 +21,16 @@ public interface BlobReader extends Closeable {
   void select(long offset, long length);
 
   /**
-   * As {@link java.nio.channels.ReadableByteChannel#read}.
+   * Reads the next of the selected bytes.
    *
    * @throws IOException before the last of the selected bytes, if any of them is damaged
    */
+  @Override
   int read(ByteBuffer target) throws IOException;
 
   /** The selected bytes. Closing the stream closes this reader. */
   default InputStream stream() {
-    return new InputStream() {
-      @Override
-      public int read() throws IOException {
-        byte[] one = readNBytes(1);
-        return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
-      }
-
-      @Override
-      public int read(byte[] bytes, int offset, int length) throws IOException {
-        return length == 0 ? 0 : BlobReader.this.read(ByteBuffer.wrap(bytes, offset, length));
-      }
-
-      @Override
-      public void close() throws IOException {
-        BlobReader.this.close();
-      }
-    };
+    return Channels.newInputStream(this);
   }
 
   /** Whether a failure to read shows damage, unlike a closed reader or too many open files. */

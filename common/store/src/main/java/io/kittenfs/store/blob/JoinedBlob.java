@@ -166,6 +166,11 @@ final class JoinedBlob implements BlobReader {
   }
 
   @Override
+  public boolean isOpen() {
+    return index.isOpen();
+  }
+
+  @Override
   public synchronized void close() throws IOException {
     if (!isClosed) {
       isClosed = true;

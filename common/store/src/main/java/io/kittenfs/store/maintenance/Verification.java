@@ -28,6 +28,7 @@ import io.kittenfs.tasks.Job;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,7 +166,7 @@ public final class Verification implements AutoCloseable {
     try {
       for (Path table : tables.list()) {
         try (FileChannel file = FileChannel.open(table)) {
-          read(file::read, bytes -> {});
+          read(file, bytes -> {});
         } catch (NoSuchFileException e) {
           // Its content is in a newer file.
         }
@@ -177,12 +178,8 @@ public final class Verification implements AutoCloseable {
     }
   }
 
-  private interface Source {
-    int read(ByteBuffer target) throws IOException;
-  }
-
   /** Reads a file to its end, or until this is closed. */
-  private void read(Source file, Consumer<ByteBuffer> piece) throws IOException {
+  private void read(ReadableByteChannel file, Consumer<ByteBuffer> piece) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     while (!task.isClosed() && file.read(buffer) >= 0) {
       double unused = limiter.acquire(Math.max(1, buffer.position()));
@@ -354,7 +351,7 @@ public final class Verification implements AutoCloseable {
     }
     try (BlobReader file = opened) {
       Hasher digest = Hashing.sha256().newHasher();
-      read(file::read, digest::putBytes);
+      read(file, digest::putBytes);
       if (!task.isClosed() && !Arrays.equals(digest.hash().asBytes(), blob.digest().asBytes())) {
         blobs.damaged(record);
       }
