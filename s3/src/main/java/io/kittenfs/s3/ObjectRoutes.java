@@ -70,11 +70,7 @@ final class ObjectRoutes {
 
   /** PUT with a body. */
   void put(Exchange exchange, Signer signer, Key key) throws IOException {
-    put(exchange, signer, key, options(exchange, signer));
-  }
-
-  /** Stores the body of a request with these options, and answers with its ETag. */
-  void put(Exchange exchange, Signer signer, Key key, PutOptions options) throws IOException {
+    PutOptions options = options(exchange, signer);
     CheckedBody body = CheckedBody.of(exchange, signer);
     answerStored(exchange, keys.forRequest(exchange.requestId()).put(key, options, body).tags());
   }
