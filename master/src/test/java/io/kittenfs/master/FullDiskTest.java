@@ -9,6 +9,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,7 +42,7 @@ class FullDiskTest {
             true,
             MasterServer.Settings.REPLACE_AFTER,
             OptionalInt.empty(),
-            MasterServer.Settings.MAX_GROUPS,
+            SlotTable.SLOTS,
             MasterServer.Settings.KEEP_DELETED,
             JoinSettings.NONE),
         InstantSource.system());

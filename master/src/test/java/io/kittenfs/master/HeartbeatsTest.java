@@ -19,6 +19,7 @@ import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.ProcessProbe;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.master.standby.Seeds;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
@@ -76,7 +77,7 @@ class HeartbeatsTest {
                     true,
                     MasterServer.Settings.REPLACE_AFTER,
                     OptionalInt.empty(),
-                    MasterServer.Settings.MAX_GROUPS,
+                    SlotTable.SLOTS,
                     MasterServer.Settings.KEEP_DELETED,
                     JoinSettings.NONE),
                 Engine.choose(TestEngine.choice(), data.resolve("native")),

@@ -10,6 +10,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -131,7 +132,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
               autoRebalance,
               replaceAfter,
               replicas,
-              MasterServer.Settings.MAX_GROUPS,
+              SlotTable.SLOTS,
               MasterServer.Settings.KEEP_DELETED,
               JoinSettings.NONE),
           clock);

@@ -8,6 +8,7 @@ import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.JoinSettings;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class StopOfAMasterTest {
             true,
             MasterServer.Settings.REPLACE_AFTER,
             OptionalInt.empty(),
-            MasterServer.Settings.MAX_GROUPS,
+            SlotTable.SLOTS,
             MasterServer.Settings.KEEP_DELETED,
             JoinSettings.NONE),
         InstantSource.system());

@@ -19,6 +19,7 @@ import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.worker.WorkerInProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -298,7 +299,7 @@ public final class DevCluster implements AutoCloseable {
             true,
             replaceAfter,
             replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
-            MasterServer.Settings.MAX_GROUPS,
+            SlotTable.SLOTS,
             KEEP_DELETED,
             JoinSettings.NONE);
     return new DevNode(

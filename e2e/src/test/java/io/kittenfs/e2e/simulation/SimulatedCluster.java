@@ -41,6 +41,7 @@ final class SimulatedCluster {
   private final Path directory;
   private final Path secret;
   private final int copies;
+  private final int maxGroups;
   private final SimulatedNetwork network;
   private final FakeLibrary consensus;
   private final Host users;
@@ -62,8 +63,10 @@ final class SimulatedCluster {
    * @param hasStandbys whether there are three masters instead, on the machines of the first
    *     workers
    */
-  SimulatedCluster(Simulator simulator, Path directory, int copies, boolean hasStandbys)
+  SimulatedCluster(
+      Simulator simulator, Path directory, int copies, int maxGroups, boolean hasStandbys)
       throws IOException {
+    this.maxGroups = maxGroups;
     this.hasStandbys = hasStandbys;
     this.simulator = simulator;
     this.directory = directory;
@@ -123,7 +126,7 @@ final class SimulatedCluster {
             true,
             REPLACE_AFTER,
             OptionalInt.of(copies),
-            MasterServer.Settings.MAX_GROUPS,
+            maxGroups,
             MasterServer.Settings.KEEP_DELETED,
             hasStandbys ? new JoinSettings(Optional.empty(), urlsOfMasters()) : JoinSettings.NONE),
         host.clock(),

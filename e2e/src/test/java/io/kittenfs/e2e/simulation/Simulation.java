@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +13,16 @@ import java.util.function.Consumer;
 /** Runs a script on a simulated cluster, once. No node may log an unexpected error. */
 final class Simulation {
   private final long seed;
+  private final int maxGroups;
   private final Simulator simulator;
 
+  /** Each worker gets a group. */
   Simulation(long seed) {
+    this(seed, SlotTable.SLOTS);
+  }
+
+  Simulation(long seed, int maxGroups) {
+    this.maxGroups = maxGroups;
     this.seed = seed;
     this.simulator = new Simulator(seed);
   }
@@ -34,7 +42,8 @@ final class Simulation {
       throws IOException {
     Path directory = Files.createTempDirectory(parent, "seed");
     try {
-      SimulatedCluster cluster = new SimulatedCluster(simulator, directory, copies, hasStandbys);
+      SimulatedCluster cluster =
+          new SimulatedCluster(simulator, directory, copies, maxGroups, hasStandbys);
       simulator.run(cluster.test(), () -> script.accept(cluster));
       assertThat(simulator.journal().unexpectedErrors()).as("errors in the logs").isEmpty();
     } catch (AssertionError | RuntimeException e) {
