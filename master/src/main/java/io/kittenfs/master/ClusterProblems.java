@@ -1,5 +1,6 @@
 package io.kittenfs.master;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Joiner;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeUnreachableException;
@@ -31,7 +32,7 @@ final class ClusterProblems {
   static final List<Found> CLOSED_MASTER_PROBLEMS =
       List.of(
           new Found(
-              "master-closed", "The master's store is closed.", "POST / on the master opens it."));
+              "master-closed", "The master's store is closed.", "Restart the master to open it."));
 
   private final ClusterFacts facts;
   private final ConnectionFaults connections;
@@ -47,9 +48,18 @@ final class ClusterProblems {
    *
    * @param type machine-readable, such as {@code worker-down}
    * @param text what is wrong
-   * @param remedy what to do
+   * @param remedy what to do, with commands in backticks
+   * @param planned whether it is work that an operator has started; not written when false
    */
-  record Found(String type, String text, String remedy) {}
+  record Found(
+      String type,
+      String text,
+      String remedy,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean planned) {
+    Found(String type, String text, String remedy) {
+      this(type, text, remedy, false);
+    }
+  }
 
   /** All current problems, the worst first; empty when there are none. */
   static List<Found> of(ClusterFacts facts, ConnectionFaults connections) {
@@ -67,17 +77,7 @@ final class ClusterProblems {
     Readiness.problem(facts)
         .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
     facts.statuses().forEach(problems::check);
-    MissingReplicas.of(facts)
-        .ifPresent(
-            missing ->
-                problems.add(
-                    "copies-missing",
-                    missing,
-                    "GET /rebalance shows the progress."
-                        + (facts.members().values().stream().anyMatch(ClusterProblems::isDown)
-                            ? " A lost worker is replaced after --replace-after, or at once if you"
-                                + " drain it."
-                            : "")));
+    MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
     facts.snapshot().view().groups().forEach(problems::compare);
     connections
         .certificateEnd()
@@ -89,6 +89,24 @@ final class ClusterProblems {
 
   private void add(String type, String text, String remedy) {
     found.add(new Found(type, text, remedy));
+  }
+
+  private void addMissingCopies(String text) {
+    boolean isAnyDown = facts.members().values().stream().anyMatch(ClusterProblems::isDown);
+    boolean isPlanned =
+        !isAnyDown
+            && facts.snapshot().rebalance().isRunning()
+            && facts.present() >= facts.snapshot().view().copies()
+            && facts.replicatedGroups().stream()
+                .allMatch(group -> group.members().size() >= group.copies());
+    found.add(
+        new Found(
+            "copies-missing",
+            text,
+            isAnyDown
+                ? "A lost worker is replaced after the time in `--replace-after`, or at once if you drain it."
+                : "`kittenfs status --watch` shows the progress.",
+            isPlanned));
   }
 
   private String remedyOfUnready() {
@@ -131,24 +149,20 @@ final class ClusterProblems {
             group ->
                 group.members().stream()
                     .filter(worker -> !facts.isDown(worker))
-                    .map(worker -> "/groups/" + group.id() + "/recover?worker=" + worker))
+                    .map(worker -> "`kittenfs cluster recover " + group.id() + " " + worker + "`"))
         .findFirst()
         .map(
             target ->
-                " If their disks are lost, POST "
+                " If their disks are lost, "
                     + target
-                    + " shows what is left, and continues with it if you add &accept_loss=true."
+                    + " shows what is left, and continues with it if you add --accept-loss."
                     + " Repeat that for each group.")
         .orElse("");
   }
 
   private String remedyOfLoss(int worker) {
-    return facts.groupsWith(worker).isEmpty()
-        ? "start a new worker, and give up its keys with DELETE /workers/%d?discard=true."
-            .formatted(worker)
-        : ("start a new worker, POST /workers/%d/drain, and when its copies are replaced,"
-                + " DELETE /workers/%1$d?discard=true.")
-            .formatted(worker);
+    return "start a new worker, and %s with `kittenfs cluster rm %d --discard`."
+        .formatted(facts.groupsWith(worker).isEmpty() ? "give up its keys" : "replace it", worker);
   }
 
   private boolean isStray(MemberFacts worker) {
@@ -178,7 +192,7 @@ final class ClusterProblems {
       add(
           "worker-down",
           "A new worker has taken the place of worker %d at %s.".formatted(index, worker.url()),
-          "It gets the copies by itself; with --auto-rebalance=false, POST /workers/%d/drain."
+          "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
               .formatted(index));
     } else if (isStray(known)) {
       add(
@@ -221,7 +235,7 @@ final class ClusterProblems {
       add(
           "store-closed",
           "Worker " + index + " has closed its store.",
-          "POST " + worker.url() + "/worker/" + index + " opens it.");
+          "Restart the worker to open it.");
     }
     List<GroupReport> stopped = known.stoppedCopies();
     if (!stopped.isEmpty()) {
@@ -307,9 +321,9 @@ final class ClusterProblems {
                       + disk.use().reclaiming() / MEBIBYTE
                       + " MiB of deleted values are being freed. If that is not enough: ")
               + "Delete keys or other files until three times --min-free is free, or start a worker on"
-              + " another disk and POST /workers/"
+              + " another disk and run `kittenfs cluster drain "
               + index
-              + "/drain.");
+              + "`.");
     }
     if (disk.corrupt() > 0) {
       add(
@@ -329,7 +343,7 @@ final class ClusterProblems {
       add(
           "copies-differ",
           "The copies of group " + group.id() + " differ in " + slots + " slots.",
-          "A copy that differs from the majority is replaced automatically. GET /groups shows it.");
+          "A copy that differs from the majority is replaced automatically.");
     }
   }
 

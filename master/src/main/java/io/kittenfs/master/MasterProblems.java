@@ -30,7 +30,7 @@ final class MasterProblems {
                   + Objects.requireNonNullElse(election.role().reason(), "One is taking over."),
               now.registryGroup().isPresent()
                   ? "One takes over as soon as most of that group's workers run."
-                  : "Start it again. If it is gone for good, POST /takeover?accept_loss=true."));
+                  : "Start it again. If it is gone for good, run `kittenfs cluster takeover --accept-loss`."));
       return found;
     }
     MasterPeers peers = election.peers();

@@ -39,7 +39,7 @@ final class MasterProxy implements Closeable {
   private static final String HOPS = "Kitten-Hops";
 
   private static final List<String> REQUEST_FIELDS =
-      List.of("Authorization", "Accept", "Content-Type", "Last-Event-ID");
+      List.of("Authorization", "Accept", "Content-Type", "Last-Event-ID", "Kitten-Console");
   private static final List<String> RESPONSE_FIELDS =
       List.of(
           "Content-Type",

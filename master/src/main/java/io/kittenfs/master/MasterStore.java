@@ -74,6 +74,7 @@ final class MasterStore implements Closeable {
   private final AdaptiveInterval interval;
   private final Election election;
   private final String flags;
+  private final Duration keepDeleted;
 
   /** Keeps a new session from looking like a clear in the events. */
   private final Mutex observing;
@@ -92,6 +93,7 @@ final class MasterStore implements Closeable {
     this.steps = queue.job(interval.active(), this::step);
     this.observing = new Mutex(parts.scheduler());
     this.flags = settings.sharedFlags();
+    this.keepDeleted = settings.keepDeleted();
     RegistryGroup group = new RegistryGroup(parts.seeds(), parts.client().http());
     registry =
         new Registry(
@@ -353,7 +355,7 @@ final class MasterStore implements Closeable {
   /** A short status of the open store. */
   MasterStatus status() {
     ClusterFacts now = directory.consistentFacts();
-    return MasterStatus.of(now, problems(now), election);
+    return MasterStatus.of(now, problems(now), election, keepDeleted);
   }
 
   private ClusterOverview overview() {

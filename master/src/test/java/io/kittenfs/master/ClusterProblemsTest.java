@@ -102,8 +102,7 @@ class ClusterProblemsTest {
     one.owned = null;
     cluster.heartbeat(0);
     assertThat(sentences("store-closed"))
-        .containsExactly(
-            "Worker 1 has closed its store. POST " + one.url() + "/worker/1 opens it.");
+        .containsExactly("Worker 1 has closed its store. Restart the worker to open it.");
   }
 
   @Test
@@ -122,7 +121,7 @@ class ClusterProblemsTest {
     assertThat(sentences("master-closed"))
         .singleElement()
         .asString()
-        .endsWith("POST / on the master opens it.");
+        .endsWith("Restart the master to open it.");
   }
 
   @Test

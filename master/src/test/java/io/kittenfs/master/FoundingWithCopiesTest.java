@@ -145,7 +145,8 @@ class FoundingWithCopiesTest {
       workers.heartbeat(0);
 
       assertThat(single.get("/rebalance").body().path("waiting_for").asText())
-          .contains("2 workers can have copies so far", "The logs of the others", "/replicas?n=1");
+          .contains(
+              "2 workers can have copies so far", "The logs of the others", "cluster copies 1");
       assertThat(single.client().send("PUT", "/replicas?n=1").status()).isEqualTo(200);
       assertThat(single.get("/rebalance").body().path("waiting_for").isNull()).isTrue();
     }

@@ -193,7 +193,7 @@ class MembershipTest {
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.detail())
         .contains(
-            "down since", "Start it again", "/workers/1?discard=true", "512 slots", "512 keys");
+            "down since", "Start it again", "cluster rm 1 --discard", "512 slots", "512 keys");
     assertThat(master.get("/workers/1").body().path("draining").asBoolean()).isFalse();
 
     one.register(master.server());
@@ -242,7 +242,7 @@ class MembershipTest {
 
     assertThat(master.get("/rebalance").body().path("waiting_for").asText())
         .contains(
-            "Worker 1", "being drained", "is down since", "discard=true removes it", "512 slots");
+            "Worker 1", "being drained", "is down since", "--discard` removes it", "512 slots");
     one.register(master.server());
     assertThat(master.get("/rebalance").body().path("waiting_for").isNull()).isTrue();
   }

@@ -72,7 +72,7 @@ final class Signatures {
                         "InvalidAccessKeyId",
                         "No valid token has the access key \""
                             + signature.accessKey()
-                            + "\". POST /tokens on the master creates one, with its keys for S3."));
+                            + "\". `kittenfs token create` makes one, with its keys for S3."));
     return signature
         .signer(token)
         .orElseThrow(

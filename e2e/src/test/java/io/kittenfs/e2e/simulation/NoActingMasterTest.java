@@ -37,7 +37,7 @@ class NoActingMasterTest {
           Host survivor = cluster.masters().get(2);
           assertThat(test.ask("POST", "/takeover?accept_loss=true").status()).isEqualTo(409);
           cluster.crash(cluster.master(), true);
-          assertNoneActs(test, survivor, "POST /takeover?accept_loss=true");
+          assertNoneActs(test, survivor, "kittenfs cluster takeover --accept-loss");
           assertThat(test.client().ask(survivor, "POST", "/takeover").status()).isEqualTo(400);
           assertThat(test.client().ask(survivor, "POST", "/takeover?accept_loss=true").status())
               .isEqualTo(200);
@@ -63,7 +63,7 @@ class NoActingMasterTest {
                   .filter(node -> !cluster.machineOf(survivor).contains(node))
                   .toList();
           lost.forEach(node -> cluster.crash(node, true));
-          assertNoneActs(test, survivor, "/groups/65536/recover?worker=2");
+          assertNoneActs(test, survivor, "kittenfs cluster recover 65536 2");
           assertThat(test.client().ask(cluster.workers().get(2), "GET", "/ready").text())
               .contains("No master acts");
           for (Host node : lost) {

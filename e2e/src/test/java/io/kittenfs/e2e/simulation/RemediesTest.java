@@ -12,24 +12,33 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The requests that a remedy names, sent as they are written, end the problem. */
+/** The requests of the command that a remedy names end the problem. */
 class RemediesTest {
-  private static final Pattern REQUEST = Pattern.compile("(POST|DELETE) (/[^ ,.]+)");
+  private static final Pattern COMMAND =
+      Pattern.compile("`kittenfs cluster ([a-z]+) ([0-9]+) ?([^`]*)`");
 
   @TempDir private Path directory;
 
-  /** The requests in the remedy of the first problem of a type. */
-  private static List<MatchResult> requests(Scenario test, String type) {
+  /** The commands in the remedy of the first problem of a type. */
+  private static List<MatchResult> commands(Scenario test, String type) {
     return test.ask("GET", "/problems").json().findParents("type").stream()
         .filter(problem -> problem.path("type").asText().equals(type))
         .limit(1)
-        .flatMap(problem -> REQUEST.matcher(problem.path("remedy").asText()).results())
+        .flatMap(problem -> COMMAND.matcher(problem.path("remedy").asText()).results())
         .toList();
   }
 
   private static void follow(Scenario test, String type) {
-    test.await(type, () -> !requests(test, type).isEmpty());
-    requests(test, type).forEach(request -> test.order(request.group(1), request.group(2)));
+    test.await(type, () -> !commands(test, type).isEmpty());
+    MatchResult command = commands(test, type).get(0);
+    String worker = "/workers/" + command.group(2);
+    if (command.group(1).equals("drain")
+        || test.ask("GET", "/groups").text().contains("replicated")) {
+      test.order("POST", worker + "/drain");
+    }
+    if (command.group(3).equals("--discard")) {
+      test.order("DELETE", worker + "?discard=true");
+    }
   }
 
   private static void awaitNoProblem(Scenario test) {
@@ -82,8 +91,15 @@ class RemediesTest {
           test.kill(1);
           test.awaitDown(0);
           test.awaitDown(1);
-          while (!requests(test, "not-ready").isEmpty()) {
-            test.order("POST", requests(test, "not-ready").get(0).group(2) + "&accept_loss=true");
+          while (!commands(test, "not-ready").isEmpty()) {
+            MatchResult command = commands(test, "not-ready").get(0);
+            test.order(
+                "POST",
+                "/groups/"
+                    + command.group(2)
+                    + "/recover?worker="
+                    + command.group(3)
+                    + "&accept_loss=true");
           }
           test.addWorker();
           test.addWorker();
@@ -104,11 +120,9 @@ class RemediesTest {
           assertThat(client.ask(test.worker(0), "POST", "/close").status()).isEqualTo(200);
           test.await(
               "the remedy",
-              () ->
-                  test.ask("GET", "/problems")
-                      .text()
-                      .contains("POST " + test.worker(0).url() + "/worker/0 "));
-          assertThat(client.ask(test.worker(0), "POST", "/worker/0").status()).isEqualTo(200);
+              () -> test.ask("GET", "/problems").text().contains("Restart the worker"));
+          test.kill(0);
+          test.start(0);
           awaitNoProblem(test);
         });
   }

@@ -114,7 +114,7 @@ public final class Obstacles {
                 + facts.voters().size()
                 + " workers can have copies so far, and "
                 + facts.snapshot().view().copies()
-                + " are needed. The logs of the others show why they cannot; PUT /replicas?n=1"
+                + " are needed. The logs of the others show why they cannot; `kittenfs cluster copies 1`"
                 + " cancels the change. No slot moves meanwhile.")
         : Optional.empty();
   }
@@ -137,7 +137,7 @@ public final class Obstacles {
                     ? "They replace a worker that is down after --replace-after, or at once if"
                         + " you drain it."
                     : "They join one within seconds when they can vote; with"
-                        + " --auto-rebalance=false, send POST /rebalance."));
+                        + " --auto-rebalance=false, run `kittenfs cluster rebalance`."));
   }
 
   /** The leaders of the groups that should claim slots and do not. */
@@ -246,9 +246,9 @@ public final class Obstacles {
         who
             + " is down"
             + since
-            + ", so its slots cannot move. Start it again; if it is lost for good, DELETE /workers/"
+            + ", so its slots cannot move. Start it again; if it is lost for good, `kittenfs cluster rm "
             + index
-            + "?discard=true removes it with what only it has: "
+            + " --discard` removes it with what only it has: "
             + Discarded.of(worker)
             + ".");
   }

@@ -31,7 +31,7 @@ public record Drain(int index, boolean draining, SortedSet<Integer> available, I
           ErrorCode.CONFLICT,
           "No other worker is up to take the slots of worker "
               + index
-              + ". Start one, or cancel the draining of another with DELETE /workers/INDEX/drain.");
+              + ". Start one, or cancel the draining of another with `kittenfs cluster drain INDEX --cancel`.");
     }
     return before.with(member.withDraining(draining)).replanned(now).answer(null);
   }
