@@ -2,7 +2,7 @@ package io.kittenfs.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.fixture.Samples;
+import io.kittenfs.wire.DiskSpace;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class DiskWatchTest {
   void itIsNearlyFullBelowTwiceMinFreeUntilThreeTimesThatIsFree() {
     DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 200)).isFalse();
-    assertThat(disk.poll()).isEqualTo(Samples.diskSpace(200, 9000, false));
+    assertThat(disk.poll()).isEqualTo(new DiskSpace(200, 9000, false, 0, false, false, null, 100));
     assertThat(isNearlyFull(disk, 199)).isTrue();
     assertThat(isNearlyFull(disk, 299)).isTrue();
     assertThat(isNearlyFull(disk, 300)).isFalse();

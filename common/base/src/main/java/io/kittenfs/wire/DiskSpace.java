@@ -17,6 +17,7 @@ import io.kittenfs.model.SpaceUse;
  * @param failed whether a store refuses writes until the worker restarts, because an earlier one
  *     failed; not written when false
  * @param use what takes the space; null, and not written, if the worker does not report it
+ * @param minFree the free bytes that values never get; not written when it is 0
  */
 public record DiskSpace(
     long free,
@@ -27,19 +28,21 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean full,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean failed,
-    @JsonInclude(JsonInclude.Include.NON_NULL) SpaceUse use) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) SpaceUse use,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long minFree) {
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false, null);
+    this(free, total, nearlyFull, 0, full, false, null, 0);
   }
 
   /** This state with these faults. */
   public DiskSpace with(long damagedValues, boolean hasFailed) {
-    return new DiskSpace(free, total, nearlyFull, damagedValues, full, hasFailed, use);
+    return new DiskSpace(free, total, nearlyFull, damagedValues, full, hasFailed, use, minFree);
   }
 
   /** This state with these figures. */
   public DiskSpace with(SpaceUse figures) {
-    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, figures);
+    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, figures, minFree);
   }
 }

@@ -1,0 +1,27 @@
+package io.kittenfs.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.wire.DiskSpace;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The room for values is that of the disk that fills first. */
+class UsableSpaceTest {
+  @ParameterizedTest
+  @CsvSource({"9000, 500, 400", "8000, 5000, 800", "8000, 50, 0"})
+  void besideADiskWithRoomFor400(long total, long free, long usable, @TempDir Path data) {
+    FakeClock clock = new FakeClock();
+    try (MasterFixture master = new MasterFixture(data, clock, Duration.ZERO);
+        FakeCluster cluster = new FakeCluster(master)) {
+      cluster.awaitFirstMap(clock, 2);
+      cluster.workers.get(0).disk = new DiskSpace(500, 9000, false, 0, false, false, null, 100);
+      cluster.workers.get(1).disk = new DiskSpace(free, total, false, 0, false, false, null, 100);
+      cluster.heartbeat(0);
+      assertThat(master.get("/").body().path("usable_bytes").asLong(-1)).isEqualTo(usable);
+    }
+  }
+}
