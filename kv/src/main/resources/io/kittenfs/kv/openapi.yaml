@@ -523,6 +523,7 @@ paths:
                     type: {type: string, example: worker-down}
                     text: {type: string}
                     remedy: {type: string}
+                    planned: {type: boolean, description: work that an operator has started}
         default: {$ref: "#/components/responses/Problem"}
   /events:
     get:
@@ -562,6 +563,9 @@ paths:
       tags: [cluster]
       x-node: master
       summary: Make a token
+      parameters:
+        - {name: endpoint, in: query, description: adds configurations with this URL, schema: {type: string}}
+        - {name: ca_file, in: query, description: the path of ca.pem in them, schema: {type: string}}
       requestBody:
         required: true
         content:
@@ -571,6 +575,26 @@ paths:
           description: the token, this once
           content:
             application/json: {schema: {$ref: "#/components/schemas/Token"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /whoami:
+    get:
+      tags: [cluster]
+      x-node: master
+      summary: Return the name, rights and prefixes of the request's token
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
+  /ca.pem:
+    get:
+      tags: [cluster]
+      x-node: master
+      summary: Return the certificates of the authorities in --tls-ca
+      security: []
+      responses:
+        "200":
+          description: the certificates
+          content:
+            application/x-pem-file: {schema: {type: string}}
         default: {$ref: "#/components/responses/Problem"}
   /tokens/{id}:
     delete:
@@ -890,6 +914,7 @@ components:
         token: {type: string, description: shown once}
         access_key: {type: string, description: "for S3; listed only if it was chosen"}
         secret_key: {type: string, description: "for S3, shown once"}
+        configurations: {type: object, description: "lines for a shell, by program", additionalProperties: {type: string}}
     Explanation:
       type: object
       required: [key, hash, slot, epoch, owner, copies]

@@ -7,7 +7,6 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
-import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.rebalance.MissingReplicas;
@@ -72,7 +71,8 @@ final class AdminRoutes {
         .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
     routes
         .openTo(Access.READERS)
-        .get("/", this::status)
+        .getOrPage(
+            "/", proxy.toActing(here -> Json.write(here, 200, statusNow())), () -> Console.PATH)
         .getMetrics("/metrics", this::clusterFigures);
     Routes forwarded = routes.wrappedBy(proxy::toActing);
     forwarded
@@ -120,17 +120,6 @@ final class AdminRoutes {
         });
   }
 
-  /** A browser gets the console. */
-  private void status(Exchange exchange) throws IOException {
-    if (Accept.of(exchange).asksFor("text/html")) {
-      exchange.header("Location", Console.PATH);
-      exchange.header("Vary", "Accept");
-      exchange.status(302);
-      return;
-    }
-    proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
-  }
-
   private MasterStatus statusNow() {
     return node.find(MasterStore::status).orElse(MasterStatus.CLOSED);
   }
@@ -146,7 +135,7 @@ final class AdminRoutes {
               + " POST / again.",
           e);
     }
-    status(exchange);
+    proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
   }
 
   private void close(Exchange exchange) throws IOException {

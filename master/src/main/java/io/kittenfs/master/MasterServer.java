@@ -32,7 +32,6 @@ import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.master.standby.Role;
-import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.model.WireName;
 import io.kittenfs.s3.S3Routes;
@@ -111,9 +110,6 @@ public final class MasterServer implements Closeable {
       JoinSettings join) {
     /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
     public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
-
-    /** The {@code maxGroups} that gives each worker a group: further groups would get no slot. */
-    public static final int MAX_GROUPS = SlotTable.SLOTS;
 
     /** The default of {@code keepDeleted}. */
     public static final Duration KEEP_DELETED = Duration.ofDays(1);
@@ -267,6 +263,7 @@ public final class MasterServer implements Closeable {
                       exchange -> connections.misdirected(exchange, routes.control()));
                   ApiDescription.addTo(routes);
                   Console.addTo(routes);
+                  new CredentialRoutes(routes.control(), tls).addTo(routes);
                   new StandbyRoutes(node, figures).addTo(routes, forwarded);
                   new AdminRoutes(node, proxy, figures, clock, engine.name(), fsync).addTo(routes);
                   new WorkerListRoutes(node, heartbeats, figures, client)

@@ -9,6 +9,7 @@ import io.kittenfs.model.MemberState;
 import io.kittenfs.model.WireName;
 import io.kittenfs.wire.Masters;
 import io.kittenfs.wire.WorkerStatus;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ import java.util.UUID;
  * @param problems what is wrong in the cluster, the worst first
  * @param masters the role of each master, or {@code down}, by URL; omitted for a single master
  * @param takeover whether another master takes over when the acting one fails; likewise
+ * @param usableBytes see {@link UsableSpace}; omitted while it is unknown
+ * @param keepDeletedSeconds for how long deletions can be undone
  */
 record MasterStatus(
     String node,
@@ -39,7 +42,9 @@ record MasterStatus(
     List<Reservation> reserved,
     List<ClusterProblems.Found> problems,
     @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, String> masters,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean takeover) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean takeover,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long usableBytes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedSeconds) {
   static final MasterStatus CLOSED =
       new MasterStatus(
           "master",
@@ -51,6 +56,8 @@ record MasterStatus(
           null,
           ClusterProblems.CLOSED_MASTER_PROBLEMS,
           null,
+          null,
+          null,
           null);
 
   /** An index that is reserved for the worker at an address. */
@@ -58,7 +65,10 @@ record MasterStatus(
 
   /** The status of an open store. */
   static MasterStatus of(
-      ClusterFacts facts, List<ClusterProblems.Found> problems, Election election) {
+      ClusterFacts facts,
+      List<ClusterProblems.Found> problems,
+      Election election,
+      Duration keepDeleted) {
     RegistrySnapshot snapshot = facts.snapshot();
     return new MasterStatus(
         "master",
@@ -73,7 +83,9 @@ record MasterStatus(
         snapshot
             .masters()
             .map(masters -> masters.group() != null && masters.urls().size() > 1)
-            .orElse(null));
+            .orElse(null),
+        UsableSpace.of(facts).orElse(null),
+        keepDeleted.toSeconds());
   }
 
   private static Map<String, String> roles(Masters masters, Election election) {

@@ -1,10 +1,12 @@
 package io.kittenfs.master;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.Maps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.registry.CreateToken;
 import io.kittenfs.master.registry.DeleteToken;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 
 /** The routes with which admins list, create and delete access tokens. */
 final class TokenRoutes {
@@ -42,7 +45,7 @@ final class TokenRoutes {
 
   void addTo(Routes routes) {
     routes.get("/tokens", this::list);
-    routes.post("/tokens", this::create);
+    routes.post("/tokens", this::create, "endpoint", "ca_file");
     routes.delete("/tokens/{id}", this::delete);
   }
 
@@ -53,6 +56,7 @@ final class TokenRoutes {
    * @param expiresAt omitted when it never expires
    * @param token the secret text; only in the answer that creates the token, as the next two
    * @param accessKey with {@code secretKey} for S3 clients; a chosen one is also listed
+   * @param configurations by program, if the request names an endpoint
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record TokenDocument(
@@ -64,8 +68,9 @@ final class TokenRoutes {
       Instant expiresAt,
       String token,
       String accessKey,
-      String secretKey) {
-    static TokenDocument of(AccessToken known, String token) {
+      String secretKey,
+      Map<String, String> configurations) {
+    static TokenDocument of(AccessToken known, String token, Map<String, String> configurations) {
       return new TokenDocument(
           known.id(),
           known.name(),
@@ -75,7 +80,8 @@ final class TokenRoutes {
           known.expiresAt(),
           token,
           token == null && known.keys() == null ? null : known.accessKey(),
-          token == null ? null : known.secretKey());
+          token == null ? null : known.secretKey(),
+          configurations);
     }
   }
 
@@ -86,7 +92,7 @@ final class TokenRoutes {
         200,
         now.view().tokens().stream()
             .filter(token -> !token.wasDeleted())
-            .map(token -> TokenDocument.of(token, null))
+            .map(token -> TokenDocument.of(token, null, null))
             .toList());
   }
 
@@ -94,13 +100,33 @@ final class TokenRoutes {
     if (settings.http().secret().isEmpty()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "This cluster has no secret, so tokens are not checked. Start all nodes with"
-              + " --cluster-secret-file first.");
+          "This cluster has no secret, so tokens are not checked. Restart it with"
+              + " `kittenfs serve --host ADDRESS`, or all nodes with --cluster-secret-file.");
     }
     NewTokens.Made made = newTokens.read(exchange, clock.instant());
     requireUsable(made.known());
     workers.change(node, new CreateToken(made.known()));
-    Json.write(exchange, 201, TokenDocument.of(made.known(), made.token()));
+    Json.write(
+        exchange,
+        201,
+        TokenDocument.of(made.known(), made.token(), configurations(exchange.query(), made)));
+  }
+
+  private static Map<String, String> configurations(Query query, NewTokens.Made made) {
+    AccessToken known = made.known();
+    return query
+        .get("endpoint")
+        .map(
+            endpoint ->
+                new ClientSetup(
+                    endpoint,
+                    query.get("ca_file"),
+                    made.token(),
+                    known.accessKey(),
+                    known.secretKey(),
+                    known.prefixes()))
+        .map(setup -> Maps.toMap(ClientSetup.PROGRAMS, setup::of))
+        .orElse(null);
   }
 
   private void requireUsable(AccessToken token) {

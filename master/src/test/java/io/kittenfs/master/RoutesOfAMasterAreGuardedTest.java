@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RoutesOfAMasterAreGuardedTest {
   private static final String[] FOR_EVERYBODY = {
+    "GET /ca.pem",
     "GET /health",
     "GET /minio/health/cluster",
     "GET /minio/health/cluster/read",
@@ -28,7 +29,9 @@ class RoutesOfAMasterAreGuardedTest {
     "GET /openapi.yaml",
     "GET /ready",
     "GET /ui",
+    "GET /ui/",
     "GET /ui/{file}",
+    "HEAD /ca.pem",
     "HEAD /health",
     "HEAD /minio/health/cluster",
     "HEAD /minio/health/cluster/read",
@@ -37,6 +40,7 @@ class RoutesOfAMasterAreGuardedTest {
     "HEAD /openapi.yaml",
     "HEAD /ready",
     "HEAD /ui",
+    "HEAD /ui/",
     "HEAD /ui/{file}"
   };
 
@@ -75,8 +79,8 @@ class RoutesOfAMasterAreGuardedTest {
   void whoHasNoTokenLearnsOnlyWhetherItRuns() {
     JsonNode before = state();
 
-    assertThat(routes.openTo()).containsExactly(FOR_EVERYBODY);
-    assertThat(routes.openTo(bearer("kfs_unknown"))).containsExactly(FOR_EVERYBODY);
+    assertThat(routes.openTo()).containsExactlyInAnyOrder(FOR_EVERYBODY);
+    assertThat(routes.openTo(bearer("kfs_unknown"))).containsExactlyInAnyOrder(FOR_EVERYBODY);
 
     assertThat(state()).isEqualTo(before);
     assertThat(before.path("state").asText()).isEqualTo("open");
@@ -89,8 +93,11 @@ class RoutesOfAMasterAreGuardedTest {
     JsonNode before = state();
 
     assertThat(routes.openTo(bearer(another)))
-        .containsExactly(
-            ObjectArrays.concat(FOR_EVERYBODY, new String[] {BATCH, SIGN}, String.class));
+        .containsExactlyInAnyOrder(
+            ObjectArrays.concat(
+                FOR_EVERYBODY,
+                new String[] {BATCH, SIGN, "GET /whoami", "HEAD /whoami"},
+                String.class));
 
     assertThat(state()).isEqualTo(before);
   }
@@ -105,10 +112,11 @@ class RoutesOfAMasterAreGuardedTest {
     String reader = token("{\"name\": \"reader\", \"rights\": [\"read\"]}");
     assertThat(others.openTo(bearer(reader)))
         .filteredOn(route -> !route.startsWith("HEAD "))
-        .containsExactly(
+        .containsExactlyInAnyOrder(
             "GET /",
             "GET /events",
             "GET /groups",
+            "GET /ca.pem",
             "GET /health",
             "GET /history",
             "GET /map",
@@ -123,12 +131,16 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /rebalance",
             "GET /stats",
             "GET /ui",
+            "GET /ui/",
             "GET /ui/{file}",
+            "GET /whoami",
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats");
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");
-    assertThat(others.openTo(bearer(writer))).containsExactly(FOR_EVERYBODY);
+    assertThat(others.openTo(bearer(writer)))
+        .filteredOn(route -> !route.endsWith(" /whoami"))
+        .containsExactlyInAnyOrder(FOR_EVERYBODY);
   }
 
   /** Whether a route is about keys. Such requests wait for seconds when no worker has the keys. */
@@ -143,11 +155,12 @@ class RoutesOfAMasterAreGuardedTest {
 
     assertThat(routes.openTo(bearer(reader)))
         .filteredOn(route -> !route.startsWith("HEAD "))
-        .containsExactly(
+        .containsExactlyInAnyOrder(
             "GET /",
             "GET /events",
             "GET /explain/{key}",
             "GET /groups",
+            "GET /ca.pem",
             "GET /health",
             "GET /history",
             "GET /kv",
@@ -164,7 +177,9 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /rebalance",
             "GET /stats",
             "GET /ui",
+            "GET /ui/",
             "GET /ui/{file}",
+            "GET /whoami",
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
@@ -178,10 +193,11 @@ class RoutesOfAMasterAreGuardedTest {
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");
 
     assertThat(routes.openTo(bearer(writer)))
-        .containsExactly(
+        .containsExactlyInAnyOrder(
             "DELETE /delete/{key}",
             "DELETE /kv",
             "DELETE /kv/{key}",
+            "GET /ca.pem",
             "GET /health",
             "GET /minio/health/cluster",
             "GET /minio/health/cluster/read",
@@ -190,7 +206,9 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /openapi.yaml",
             "GET /ready",
             "GET /ui",
+            "GET /ui/",
             "GET /ui/{file}",
+            "HEAD /ca.pem",
             "HEAD /health",
             "HEAD /minio/health/cluster",
             "HEAD /minio/health/cluster/read",
@@ -199,7 +217,10 @@ class RoutesOfAMasterAreGuardedTest {
             "HEAD /openapi.yaml",
             "HEAD /ready",
             "HEAD /ui",
+            "HEAD /ui/",
             "HEAD /ui/{file}",
+            "GET /whoami",
+            "HEAD /whoami",
             "LOCK /kv/{key}",
             "PATCH /kv/{key}",
             BATCH,

@@ -8,7 +8,6 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
-import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.NodeAddress;
@@ -82,7 +81,7 @@ final class WorkerRoutes {
         .deleteKey("/delete", values::delete);
     routes
         .openTo(Access.READERS)
-        .get("/", this::self)
+        .getOrPage("/", this::self, () -> facts.master().map(url -> url + "/").orElse("/kv/"))
         .get("/getindex", exchange -> answer(exchange, identity.index().orElse(null)))
         .get("/map", exchange -> answer(exchange, ClusterMap.of(identity.view())))
         .get("/stats", exchange -> answer(exchange, facts.stats(own, cluster)))
@@ -161,17 +160,9 @@ final class WorkerRoutes {
         "This is a worker, not a master. Set --master to the URL of the master." + own);
   }
 
-  /**
-   * Describes this worker. Browsers are redirected to the master's console, or without a master to
-   * the keys.
-   */
+  /** Describes this worker. */
   private void self(Exchange exchange) throws IOException {
-    if (Accept.of(exchange).asksFor("text/html")) {
-      exchange.header("Location", facts.master().map(url -> url + "/").orElse("/kv/"));
-      exchange.header("Vary", "Accept");
-      exchange.status(302);
-      return;
-    }
+
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("node", "worker");
     document.put("index", identity.index().orElse(null));

@@ -108,6 +108,10 @@ public record Problem(
   /** Answers with this problem. */
   public void write(Exchange exchange) throws IOException {
     headers.forEach(exchange::header);
+    if (status == 401 && exchange.header("Kitten-Console").isPresent()) {
+      // The console has a login page; for Basic, the browser would open its password box.
+      exchange.header("WWW-Authenticate", "Bearer realm=\"KittenFS\"");
+    }
     Json.write(exchange, status, CONTENT_TYPE, document(exchange.requestId()));
   }
 

@@ -94,6 +94,9 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker POST /local/groups/{number}/scrub?verify=true
       master GET /problems
       master GET /ui
+      master GET /ui/
+      master GET /whoami
+      master GET /ca.pem
       master GET /ui/console.js
       master GET /workers
       master GET /workers/{number}

@@ -185,6 +185,11 @@ public final class AccessControl {
     require(Caller.of(token), right);
   }
 
+  /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
+  public Optional<AccessToken> tokenOf(Exchange exchange) {
+    return callers == null ? Optional.empty() : callers.of(exchange).token();
+  }
+
   /** Counts a request with an invalid signature. */
   public void countFailure(Exchange exchange) {
     failed.add(exchange.remoteAddress());

@@ -138,9 +138,7 @@ final class Callers {
     return changed;
   }
 
-  /**
-   * What may be a token in the credentials. Chosen keys are one as a user name with its password.
-   */
+  /** The candidates for a token: the password and, for chosen keys, "user:password". */
   private static List<String> passwords(String credentials) {
     int space = credentials.indexOf(' ');
     String scheme = credentials.substring(0, Math.max(0, space));

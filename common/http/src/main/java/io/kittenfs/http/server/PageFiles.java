@@ -24,27 +24,32 @@ public final class PageFiles {
           "svg", "image/svg+xml");
 
   private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:;"
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
           + " connect-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
   private final String path;
   private final String folder;
+  private final Map<String, String> libraries;
 
-  private PageFiles(String path, String folder) {
+  private PageFiles(String path, String folder, Map<String, String> libraries) {
     this.path = path;
     this.folder = folder;
+    this.libraries = libraries;
   }
 
   /**
    * Adds the files at a path, which itself is {@code index.html}.
    *
    * @param folder in the jar
+   * @param libraries the paths in the jar of further files, by their names
    */
-  public static void addTo(Routes routes, String path, String folder) {
-    PageFiles files = new PageFiles(path, folder);
+  public static void addTo(
+      Routes routes, String path, String folder, Map<String, String> libraries) {
+    PageFiles files = new PageFiles(path, folder, libraries);
     routes
         .openTo(Access.EVERYBODY)
         .get(path, exchange -> files.answer(exchange, INDEX))
+        .get(path + "/", exchange -> files.answer(exchange, INDEX))
         .get(path + "/{file}", exchange -> files.answer(exchange, exchange.pathParameter("file")));
   }
 
@@ -71,7 +76,8 @@ public final class PageFiles {
 
   private byte[] read(String name) throws IOException {
     try {
-      return Resources.toByteArray(Resources.getResource(folder + "/" + name));
+      return Resources.toByteArray(
+          Resources.getResource(libraries.getOrDefault(name, folder + "/" + name)));
     } catch (IllegalArgumentException e) {
       throw missing();
     }

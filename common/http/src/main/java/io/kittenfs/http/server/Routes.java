@@ -13,6 +13,7 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.access.UrlSignature;
+import io.kittenfs.http.request.Accept;
 import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
@@ -107,6 +108,23 @@ public final class Routes {
   public Routes get(String path, Route route) {
     add(HandlerType.HEAD, path, withoutBody(readable(route)));
     return add(HandlerType.GET, path, withoutBody(readable(route)));
+  }
+
+  /** The same, but sends browsers to a page. They need no token for that: the page has a login. */
+  public Routes getOrPage(String path, Route route, Supplier<String> page) {
+    openTo(Access.EVERYBODY)
+        .get(
+            path,
+            exchange -> {
+              if (Accept.of(exchange).asksFor("text/html")) {
+                exchange.header("Location", page.get());
+                exchange.header("Vary", "Accept");
+                exchange.status(302);
+              } else {
+                route.handle(control.require(exchange, access, ""));
+              }
+            });
+    return this;
   }
 
   /**
