@@ -2,6 +2,7 @@ package io.kittenfs.cli;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.OptionSpec;
@@ -30,6 +31,14 @@ final class UsageErrors implements IParameterExceptionHandler {
 
   private String sentence(ParameterException failure, String[] arguments) {
     if (failure instanceof UnmatchedArgumentException unmatched) {
+      String typed = unmatched.getUnmatched().get(0);
+      Set<String> commands = unmatched.getCommandLine().getSubcommands().keySet();
+      if (!commands.isEmpty() && !typed.startsWith("-")) {
+        return "There is no command '"
+            + typed
+            + "'."
+            + NearestName.of(typed, commands).map(name -> " Did you mean " + name + "?").orElse("");
+      }
       return failure.getMessage() + suggestion(unmatched);
     }
     if (failure.getArgSpec() instanceof OptionSpec option && !isGiven(option, arguments)) {
