@@ -6,13 +6,17 @@ import io.kittenfs.app.background.Up;
 import io.kittenfs.app.backup.Backup;
 import io.kittenfs.app.backup.Restore;
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.ClusterCommands;
+import io.kittenfs.app.client.Du;
 import io.kittenfs.app.client.Ls;
 import io.kittenfs.app.client.Public;
 import io.kittenfs.app.client.Rm;
 import io.kittenfs.app.client.Share;
 import io.kittenfs.app.client.Status;
+import io.kittenfs.app.client.TokenCommands;
 import io.kittenfs.app.client.Undo;
 import io.kittenfs.app.cp.Cp;
+import io.kittenfs.app.cp.Mv;
 import io.kittenfs.app.home.Certificate;
 import io.kittenfs.app.serve.Serve;
 import io.kittenfs.cli.EnvironmentDefaults;
@@ -69,27 +73,37 @@ public final class Main {
   private static CommandLine commandLine(Map<String, String> environment, String command) {
     CommandLine all = commandLine(environment);
     CommandLine named = all.getSubcommands().get(command);
-    return all.setExpandAtFiles(named == null || !(named.getCommand() instanceof ClientCommand));
+    return all.setExpandAtFiles(
+        named == null
+            || !(named.getCommand() instanceof ClientCommand
+                || named.getCommand() instanceof TokenCommands));
   }
 
   static CommandLine commandLine(Map<String, String> environment) {
     EnvironmentDefaults defaults = new EnvironmentDefaults(environment, Map.of());
-    return NodeOptions.commandLine(new Main(), defaults)
-        .addSubcommand(NodeOptions.commandLine(new Serve(environment), defaults))
-        .addSubcommand(NodeOptions.commandLine(new Up(environment), defaults))
-        .addSubcommand(NodeOptions.commandLine(new Start(environment), defaults))
-        .addSubcommand(NodeOptions.commandLine(new Down(environment), defaults))
-        .addSubcommand(new Demo(environment))
-        .addSubcommand(new Status(environment))
-        .addSubcommand(new Cp(environment))
-        .addSubcommand(new Ls(environment))
-        .addSubcommand(new Rm(environment))
-        .addSubcommand(new Undo(environment))
-        .addSubcommand(new Share(environment))
-        .addSubcommand(new Public(environment))
-        .addSubcommand(new Backup(environment))
-        .addSubcommand(new Restore(environment))
-        .addSubcommand(new Certificate(environment))
-        .addSubcommand(new AutoComplete.GenerateCompletion());
+    CommandLine all =
+        NodeOptions.commandLine(new Main(), defaults)
+            .addSubcommand(NodeOptions.commandLine(new Serve(environment), defaults))
+            .addSubcommand(NodeOptions.commandLine(new Up(environment), defaults))
+            .addSubcommand(NodeOptions.commandLine(new Start(environment), defaults))
+            .addSubcommand(NodeOptions.commandLine(new Down(environment), defaults))
+            .addSubcommand(new Demo(environment))
+            .addSubcommand(new Status(environment))
+            .addSubcommand(new Cp(environment))
+            .addSubcommand(new Mv(environment))
+            .addSubcommand(new Ls(environment))
+            .addSubcommand(new Du(environment))
+            .addSubcommand(new Rm(environment))
+            .addSubcommand(new Undo(environment))
+            .addSubcommand(new Share(environment))
+            .addSubcommand(new Public(environment))
+            .addSubcommand(new Backup(environment))
+            .addSubcommand(new Restore(environment))
+            .addSubcommand(TokenCommands.all(environment))
+            .addSubcommand(ClusterCommands.all(environment))
+            .addSubcommand(new Certificate(environment))
+            .addSubcommand(new AutoComplete.GenerateCompletion());
+    // Only subcommands that exist get a handler.
+    return all.setParameterExceptionHandler(all.getParameterExceptionHandler());
   }
 }

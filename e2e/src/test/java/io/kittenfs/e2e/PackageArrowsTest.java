@@ -327,6 +327,7 @@ class PackageArrowsTest {
         .from("app.home", "worker.registration", "cli", "files", "model")
         .from(
             "app.client",
+            "master",
             "app.home",
             "cli",
             "http.request",

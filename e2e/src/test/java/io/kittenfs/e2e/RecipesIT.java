@@ -7,6 +7,7 @@ import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -77,13 +78,19 @@ class RecipesIT {
 
   private int run(String commands) throws IOException, InterruptedException {
     Process process =
-        new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands)
+        new ProcessBuilder("bash", "-euo", "pipefail", "-c", functions() + commands)
             .directory(home.toFile())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("output").toFile())
             .start();
     assertThat(process.waitFor(5, TimeUnit.MINUTES)).as(commands).isTrue();
     return process.exitValue();
+  }
+
+  /** The command, and a stand-in for a database. */
+  private String functions() {
+    return "export KITTEN_URL=%s; kittenfs() { '%s' \"$@\"; }; pg_dump() { seq 200000; }\n"
+        .formatted(master.url(""), String.join("' '", AppJar.command(Map.of()).command()));
   }
 
   private String output() {

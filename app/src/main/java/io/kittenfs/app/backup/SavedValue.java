@@ -116,11 +116,8 @@ record SavedValue(
       // Large values are sent only if the cluster wants them.
       headers.put("Expect", "100-continue");
     }
-    Map<String, String> parameters = new HashMap<>();
-    times.modified().ifPresent(time -> parameters.put("modified_at", time.toString()));
-    times.expires().ifPresent(time -> parameters.put("expires_at", time.toString()));
     try {
-      keys.put(key, body, headers, parameters);
+      keys.put(key, body, headers, RemoteKeys.parameters(times));
       return Outcome.RESTORED;
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.GONE)) {

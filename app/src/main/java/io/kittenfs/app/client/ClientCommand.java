@@ -1,8 +1,13 @@
 package io.kittenfs.app.client;
 
+import com.google.common.base.CharMatcher;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,6 +41,8 @@ public abstract class ClientCommand implements Callable<Integer> {
   private static final String CLUSTER = "kv:";
 
   private final Map<String, String> environment;
+  private final BufferedReader answers =
+      new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
 
   public ClientCommand(Map<String, String> environment) {
     this.environment = environment;
@@ -90,5 +97,18 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   public ParameterException wrong(String message) {
     return new ParameterException(command.commandLine(), message);
+  }
+
+  /** Text of users that cannot control the terminal. */
+  static String printable(String text) {
+    return CharMatcher.javaIsoControl().replaceFrom(text, '?');
+  }
+
+  /** Asks a question; no answer is a no. */
+  final boolean isConfirmed(String question) throws IOException {
+    messages().print(question + " [y/N] ");
+    messages().flush();
+    String answer = answers.readLine();
+    return answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
   }
 }

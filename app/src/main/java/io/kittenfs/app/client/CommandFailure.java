@@ -49,6 +49,17 @@ public final class CommandFailure extends IOException {
     return new CommandFailure(message, exitCode(status), status);
   }
 
+  /** The failure to find a key or a folder. */
+  public static CommandFailure nothingUnder(String key) {
+    return new CommandFailure("There is nothing under kv:" + key + ".", NOT_FOUND);
+  }
+
+  /** The same failure, after what was done before it. */
+  public CommandFailure after(String done) {
+    return new CommandFailure(
+        done + " " + getMessage(), exitCode == UNAVAILABLE ? FAILED : exitCode, status);
+  }
+
   /** The failure to connect to a node. */
   static CommandFailure unreachable(String message) {
     return new CommandFailure(message, UNAVAILABLE, UNREACHABLE);

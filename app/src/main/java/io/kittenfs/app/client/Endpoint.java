@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.ProblemDocument;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -50,11 +52,11 @@ final class Endpoint {
   private final AtomicInteger current = new AtomicInteger();
 
   private final Optional<String> credentials;
+  private final Optional<Path> authorities;
 
   /** The nodes that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
   Endpoint(Map<String, String> environment) throws IOException {
-    Optional<Path> authorities =
-        EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of);
+    authorities = EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of);
     List<HttpUrl> urls =
         parse(
             EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(DEFAULT_URL),
@@ -124,6 +126,13 @@ final class Endpoint {
             // A write would be followed with a GET, and seem to have succeeded.
             .followRedirects(false)
             .connectTimeout(connectTimeout)
+            // A copy is answered when all of it is stored.
+            .addInterceptor(
+                chain ->
+                    (chain.request().header(KeyPath.COPY_FROM) == null
+                            ? chain
+                            : chain.withReadTimeout(6, TimeUnit.HOURS))
+                        .proceed(chain.request()))
             .addNetworkInterceptor(
                 chain -> {
                   chain.request().tag(AtomicBoolean.class).set(true);
@@ -140,6 +149,15 @@ final class Endpoint {
       }
     }
     return client.build();
+  }
+
+  Optional<Path> authorities() {
+    return authorities;
+  }
+
+  /** Whether the body of a request cannot be sent again. */
+  static boolean isSpent(Request request) {
+    return request.body() != null && request.body().isOneShot();
   }
 
   boolean hasSeveral() {
@@ -179,7 +197,7 @@ final class Endpoint {
         if (e.isTemporary() || e.exitCode() == CommandFailure.UNKNOWN) {
           current.compareAndSet(position, (position + 1) % nodes.size());
         }
-        if (!e.isTemporary()) {
+        if (!e.isTemporary() || isSpent(request)) {
           throw e;
         }
         failures.add(e);

@@ -1,6 +1,5 @@
 package io.kittenfs.app.client;
 
-import com.google.common.base.CharMatcher;
 import java.io.PrintWriter;
 import picocli.CommandLine.ExitCode;
 
@@ -29,8 +28,7 @@ public final class FailureLog {
         refusal.getMessage().startsWith(name + ": ")
             ? refusal.getMessage()
             : name + ": " + refusal.getMessage();
-    // A key must not control the terminal.
-    messages.println(CharMatcher.javaIsoControl().replaceFrom(line, '?'));
+    messages.println(ClientCommand.printable(line));
   }
 
   public synchronized long count() {

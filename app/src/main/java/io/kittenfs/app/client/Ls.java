@@ -1,7 +1,10 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.model.GivenTimes;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -24,6 +27,11 @@ public final class Ls extends ClientCommand {
       description = "List all levels.")
   private boolean isRecursive;
 
+  @Option(
+      names = {"-l", "--long"},
+      description = "Also show when each value was stored, and when it expires.")
+  private boolean isLong;
+
   public Ls(Map<String, String> environment) {
     super(environment);
   }
@@ -31,7 +39,7 @@ public final class Ls extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (isRecursive) {
-      keys.list(key(prefix), entry -> print(entry.size(), entry.key()));
+      keys.list(key(prefix), this::print);
       return ExitCode.OK;
     }
     String wanted = key(prefix);
@@ -42,9 +50,8 @@ public final class Ls extends ClientCommand {
         wanted += "/";
         page = keys.page(wanted, after, Map.of("delimiter", "/"));
       }
-      page.path("prefixes").forEach(folder -> out().printf("%15s  %s%n", "", folder.asText()));
-      page.path("keys")
-          .forEach(entry -> print(entry.path("size").asLong(), entry.path("key").asText()));
+      page.path("prefixes").forEach(folder -> print("", GivenTimes.NONE, folder.asText()));
+      page.path("keys").forEach(entry -> print(RemoteKeys.entry(entry)));
       after = Optional.ofNullable(page.path("next").asText(null));
     } while (after.isPresent());
     return ExitCode.OK;
@@ -57,7 +64,25 @@ public final class Ls extends ClientCommand {
         && page.path("prefixes").path(0).asText().equals(wanted + "/");
   }
 
-  private void print(long size, String key) {
-    out().printf("%,15d  %s%n", size, key);
+  private void print(RemoteKeys.Entry entry) {
+    print("%,d".formatted(entry.size()), entry.times(), entry.key());
+  }
+
+  private void print(String size, GivenTimes times, String key) {
+    if (isLong) {
+      out()
+          .printf(
+              "%15s  %20s  %s%s%n",
+              size,
+              times.modified().map(Ls::seconds).orElse(""),
+              printable(key),
+              times.expires().map(end -> "  (expires " + seconds(end) + ")").orElse(""));
+    } else {
+      out().printf("%15s  %s%n", size, key);
+    }
+  }
+
+  static String seconds(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

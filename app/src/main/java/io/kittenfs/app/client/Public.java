@@ -1,7 +1,6 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.CharMatcher;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.MultimapBuilder;
 import io.kittenfs.http.request.KeyPath;
@@ -46,11 +45,7 @@ public final class Public extends ClientCommand {
           .asMap()
           .forEach(
               (prefix, rights) ->
-                  out()
-                      .printf(
-                          "%-9s  kv:%s%n",
-                          String.join(",", rights),
-                          CharMatcher.javaIsoControl().replaceFrom(prefix, '?')));
+                  out().printf("%-9s  kv:%s%n", String.join(",", rights), printable(prefix)));
       return ExitCode.OK;
     }
     String folder = keyOrFolder(place);

@@ -8,13 +8,16 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
+import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,7 +38,7 @@ public final class RemoteKeys {
   private static final int ATTEMPTS = 10;
 
   private static final int PAGE = 1_000;
-  private static final int BUFFER_BYTES = 8 << 10;
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -87,6 +90,11 @@ public final class RemoteKeys {
     return HttpUrl.get(node.node() + target.substring(1));
   }
 
+  /** The file of the authorities that the user has named. */
+  Optional<Path> authorities() {
+    return node.authorities();
+  }
+
   boolean hasToken() {
     return node.hasCredentials();
   }
@@ -115,13 +123,7 @@ public final class RemoteKeys {
     do {
       JsonNode page = page(prefix, after, parameters);
       for (JsonNode entry : page.path("keys")) {
-        reader.read(
-            new Entry(
-                entry.path("key").asText(),
-                entry.path("size").asLong(),
-                entry.path("etag").asText(),
-                entry.path("digest").asText().replaceFirst("^sha-256:", ""),
-                times(entry)));
+        reader.read(entry(entry));
       }
       after = Optional.ofNullable(page.path("next").asText(null));
     } while (after.isPresent());
@@ -141,14 +143,12 @@ public final class RemoteKeys {
             .addQueryParameter("limit", Integer.toString(PAGE));
     after.ifPresent(key -> url.addQueryParameter("after", key));
     parameters.forEach(url::addQueryParameter);
-    try (Response answer = sendWithRetries(request("GET", url))) {
-      JsonNode page = JSON.readTree(answer.body().byteStream());
-      if (!page.path("keys").isArray()) {
-        throw new CommandFailure(
-            node.url("/") + " does not answer with a list of keys. Check KITTEN_URL.");
-      }
-      return page;
+    JsonNode page = read(url);
+    if (!page.path("keys").isArray()) {
+      throw new CommandFailure(
+          node.url("/") + " does not answer with a list of keys. Check KITTEN_URL.");
     }
+    return page;
   }
 
   /**
@@ -178,7 +178,7 @@ public final class RemoteKeys {
     try {
       sendWithRetries(request.build()).close();
     } catch (CommandFailure e) {
-      if (e.exitCode() != CommandFailure.UNKNOWN || !node.hasSeveral()) {
+      if (e.exitCode() != CommandFailure.UNKNOWN || !node.hasSeveral() || body.isOneShot()) {
         throw e;
       }
       repeat(request.build(), e);
@@ -195,6 +195,84 @@ public final class RemoteKeys {
       unknown.addSuppressed(e);
       throw unknown;
     }
+  }
+
+  /**
+   * Copies a version of a value within the cluster.
+   *
+   * @param times of the copy; where they are empty, it is new and never expires
+   */
+  public void copy(Entry source, String key, GivenTimes times) throws IOException {
+    put(
+        key,
+        RequestBody.EMPTY,
+        Map.of(
+            KeyPath.COPY_FROM,
+            PercentEncoding.encode(source.key()),
+            "Kitten-Copy-If-Match",
+            source.etag()),
+        parameters(times));
+  }
+
+  /** The parameters of a PUT that set these times. */
+  public static Map<String, String> parameters(GivenTimes times) {
+    Map<String, String> parameters = new HashMap<>();
+    times.modified().ifPresent(time -> parameters.put("modified_at", time.toString()));
+    times.expires().ifPresent(time -> parameters.put("expires_at", time.toString()));
+    return parameters;
+  }
+
+  /** Deletes a key if it still has this version. */
+  public void delete(Entry version) throws IOException {
+    sendWithRetries(
+            request("DELETE", url("/kv").addQueryParameter("key", version.key()))
+                .newBuilder()
+                .header("If-Match", version.etag())
+                .build())
+        .close();
+  }
+
+  /** Lists a key and all keys below it, but not those whose names only begin like it. */
+  public void walk(String key, Reader reader) throws IOException {
+    String folder = folder(key);
+    if (!folder.equals(key)) {
+      try {
+        JsonNode first =
+            read(url("/kv").addQueryParameter("prefix", key).addQueryParameter("limit", "1"))
+                .path("keys")
+                .path(0);
+        if (first.path("key").asText().equals(key)) {
+          reader.read(entry(first));
+        }
+      } catch (CommandFailure e) {
+        // A token may be for the folder alone.
+        if (!e.is(ErrorCode.FORBIDDEN)) {
+          throw e;
+        }
+      }
+    }
+    list(folder, reader);
+  }
+
+  /** The prefix of all keys below a folder. */
+  public static String folder(String key) {
+    return key.isEmpty() || key.endsWith("/") ? key : key + "/";
+  }
+
+  /** As {@link #ask(String)}, but waits for an election or a takeover. */
+  JsonNode read(HttpUrl.Builder url) throws IOException {
+    try (Response answer = sendWithRetries(request("GET", url))) {
+      return JSON.readTree(answer.body().byteStream());
+    }
+  }
+
+  static Entry entry(JsonNode listed) {
+    return new Entry(
+        listed.path("key").asText(),
+        listed.path("size").asLong(),
+        listed.path("etag").asText(),
+        listed.path("digest").asText().replaceFirst("^sha-256:", ""),
+        times(listed));
   }
 
   /** Sends a request about one key. The caller closes the response. */
@@ -303,7 +381,7 @@ public final class RemoteKeys {
       try {
         return node.send(request);
       } catch (CommandFailure e) {
-        if (!e.isTemporary()) {
+        if (!e.isTemporary() || Endpoint.isSpent(request)) {
           throw e;
         }
         if (hasGivenUp || attempt == ATTEMPTS) {

@@ -2,11 +2,8 @@ package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.wire.KvProtocol;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
@@ -14,15 +11,18 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Deletes a key, or all keys of a folder. */
+/** Deletes keys, or all keys of folders. */
 @Command(
     name = "rm",
     description =
-        "Deletes a key. If it ends in a slash, deletes all keys below it after confirmation."
+        "Deletes keys. If one ends in a slash, deletes all keys below it after confirmation."
             + " kittenfs undo brings them back for a day.")
 public final class Rm extends ClientCommand {
-  @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg, or kv:photos/.")
-  private String place;
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "kv:KEY",
+      description = "Such as kv:photos/cat.jpg, or kv:photos/.")
+  private List<String> places;
 
   @Option(
       names = {"-y", "--yes"},
@@ -53,11 +53,27 @@ public final class Rm extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    String key = keyOrFolder(place);
-    if (!key.endsWith("/")) {
-      if (since != null || isOnlyHeld) {
-        throw wrong("--since and --held are for folders, which end in a slash.");
+    List<String> wanted = places.stream().map(this::keyOrFolder).distinct().toList();
+    if ((since != null || isOnlyHeld) && !wanted.stream().allMatch(key -> key.endsWith("/"))) {
+      throw wrong("--since and --held are for folders, which end in a slash.");
+    }
+    if (wanted.size() == 1) {
+      remove(keys, wanted.get(0));
+      return ExitCode.OK;
+    }
+    FailureLog failures = new FailureLog(messages());
+    for (String key : wanted) {
+      try {
+        remove(keys, key);
+      } catch (CommandFailure e) {
+        failures.add("kv:" + key, e);
       }
+    }
+    return failures.exitCode();
+  }
+
+  private void remove(RemoteKeys keys, String key) throws IOException {
+    if (!key.endsWith("/")) {
       try {
         keys.send("DELETE", url(keys).addQueryParameter("key", key)).close();
       } catch (CommandFailure e) {
@@ -67,7 +83,7 @@ public final class Rm extends ClientCommand {
                 CommandFailure.NOT_FOUND)
             : e;
       }
-      return ExitCode.OK;
+      return;
     }
     HttpUrl below = url(keys).addQueryParameter("prefix", key).build();
 
@@ -75,14 +91,12 @@ public final class Rm extends ClientCommand {
     if (found.path("keys").asLong() == 0) {
       throw new CommandFailure("There is nothing below kv:" + key + ".", CommandFailure.NOT_FOUND);
     }
-    if (!isSure && !isConfirmed(found, key)) {
-      messages().println("Nothing was deleted.");
-      return CommandFailure.FAILED;
+    if (!isSure && !isConfirmed(question(found, key))) {
+      throw new CommandFailure("Nothing was deleted.");
     }
     if (keys.changeMany("DELETE", below.newBuilder(), "deleted") == 0 && isOnlyHeld) {
       throw new CommandFailure("Nothing is held below kv:" + key + ".", CommandFailure.NOT_FOUND);
     }
-    return ExitCode.OK;
   }
 
   private HttpUrl.Builder url(RemoteKeys keys) {
@@ -96,17 +110,12 @@ public final class Rm extends ClientCommand {
     return since == null ? url : url.addQueryParameter("since", since);
   }
 
-  private boolean isConfirmed(JsonNode found, String key) throws IOException {
-    messages()
-        .printf(
-            "Delete %s%,d keys with %,d bytes below kv:%s? [y/N] ",
+  private String question(JsonNode found, String key) {
+    return "Delete %s%,d keys with %,d bytes below kv:%s?"
+        .formatted(
             isOnlyHeld ? "the held values of up to " : "",
             found.path("keys").asLong(),
             found.path("bytes").asLong(),
             key);
-    messages().flush();
-    String answer =
-        new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
-    return answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -29,12 +30,21 @@ public final class Status extends ClientCommand {
   @Option(names = "--watch", description = "Show it again every two seconds, until Ctrl-C.")
   private boolean isWatched;
 
+  @Option(
+      names = "--check",
+      description =
+          "For cron: print only problems, and exit with other than 0 if there is one. Planned work is none.")
+  private boolean isCheck;
+
   public Status(Map<String, String> environment) {
     super(environment);
   }
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
+    if (isCheck) {
+      return check(keys);
+    }
     while (isWatched) {
       ObjectNode now = read(keys);
       out().print(isJson ? "" : CLEAR_SCREEN);
@@ -45,6 +55,31 @@ public final class Status extends ClientCommand {
     ObjectNode now = read(keys);
     print(keys, now);
     return isReady(now) ? ExitCode.OK : CommandFailure.UNAVAILABLE;
+  }
+
+  private int check(RemoteKeys keys) throws IOException {
+    if (isWatched) {
+      throw wrong("--check and --watch exclude each other.");
+    }
+    ObjectNode now = read(keys);
+    List<JsonNode> problems =
+        now.path("problems")
+            .valueStream()
+            .filter(problem -> !problem.path("planned").asBoolean())
+            .toList();
+    if (isJson) {
+      out().println(now);
+    } else {
+      problems.forEach(this::printProblem);
+    }
+    if (!isReady(now)) {
+      return CommandFailure.UNAVAILABLE;
+    }
+    return problems.isEmpty() ? ExitCode.OK : CommandFailure.FAILED;
+  }
+
+  private void printProblem(JsonNode problem) {
+    out().println(problem.path("text").asText() + " " + problem.path("remedy").asText());
   }
 
   private static ObjectNode read(RemoteKeys keys) throws IOException {
@@ -61,7 +96,7 @@ public final class Status extends ClientCommand {
     for (String part : List.of("problems", "workers", "rebalance")) {
       all.set(part, keys.ask("/" + part));
     }
-    Stream.of("replicas", "masters", "takeover")
+    Stream.of("replicas", "masters", "takeover", "usable_bytes")
         .filter(node::has)
         .forEach(part -> all.set(part, node.get(part)));
     return all;
@@ -82,42 +117,33 @@ public final class Status extends ClientCommand {
       out().println("All keys can be read and written.");
     }
     printCopies(now);
-    for (JsonNode problem : now.path("problems")) {
-      out().println(problem.path("text").asText() + " " + problem.path("remedy").asText());
-    }
+    now.path("problems").forEach(this::printProblem);
     out().println();
-    out()
-        .printf(
-            "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
-            "worker", "state", "slots", "keys", "data", "disk free", "address");
-    for (JsonNode worker : now.path("workers")) {
-      out()
-          .printf(
-              "%6d  %-8s  %5d  %,12d  %9s  %-20s  %s%n",
-              worker.path("index").asInt(),
-              worker.path("state").asText(),
-              worker.path("slots").asInt(),
-              worker.path("cluster_keys").asLong(),
-              size(worker.path("cluster_bytes").asLong()),
-              disk(worker),
-              worker.path("url").asText());
-    }
+    printWorkers(out(), now.path("workers"));
     printSpace(now.path("workers"));
-    JsonNode rebalance = now.path("rebalance");
-    if (rebalance.path("state").asText().equals("running")) {
-      out()
-          .printf(
-              "%n%d of %d slots have moved%s%n",
-              rebalance.path("slots_done").asInt(),
-              rebalance.path("slots_total").asInt(),
-              rebalance.path("eta_seconds").isNull()
-                  ? ""
-                  : ", about " + rebalance.path("eta_seconds").asLong() + " s left");
-    }
-    if (!rebalance.path("waiting_for").isNull()) {
-      out().println(rebalance.path("waiting_for").asText());
+    String progress = ClusterWork.describe(now.path("rebalance"));
+    if (!progress.isEmpty()) {
+      out().printf("%n%s%n", progress);
     }
     out().flush();
+  }
+
+  static void printWorkers(PrintWriter out, JsonNode workers) {
+    out.printf(
+        "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
+        "worker", "state", "slots", "keys", "data", "disk free", "address");
+    for (JsonNode worker : workers) {
+      out.printf(
+          "%6d  %-8s  %5d  %,12d  %9s  %-20s  %s%n",
+          worker.path("index").asInt(),
+          worker.path("state").asText(),
+          worker.path("slots").asInt(),
+          worker.path("cluster_keys").asLong(),
+          // Also the copies that it does not lead.
+          size(worker.at("/space/values").asLong(worker.path("cluster_bytes").asLong())),
+          disk(worker),
+          worker.path("url").asText());
+    }
   }
 
   private void printCopies(JsonNode now) {
@@ -127,6 +153,10 @@ public final class Status extends ClientCommand {
             "The cluster keeps "
                 + (copies == 1 ? "one copy" : copies + " copies")
                 + " of each value.");
+    if (now.has("usable_bytes")) {
+      out()
+          .println("There is room for about " + size(now.path("usable_bytes").asLong()) + " more.");
+    }
     if (now.has("masters")) {
       out()
           .println(

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Copies files and folders to the cluster, or from it. */
 @Command(
     name = "cp",
     description = {
-      "Copies a file or folder to the cluster, or back: kittenfs cp photos kv:photos",
+      "Copies a file or folder to the cluster, back, or within it: kittenfs cp photos kv:photos",
       "Skips files that are there already, so it can continue an interrupted copy.",
       "Leaves out empty folders, and does not keep the times of files."
     })
@@ -27,12 +28,17 @@ public final class Cp extends ClientCommand {
       paramLabel = "FROM... TO",
       hideParamSyntax = true,
       description = {
-        "FROM: files and folders, or one kv:KEY.",
-        "TO: kv:KEY if FROM is local, else a file or folder. A folder's files go below it. A file"
+        "FROM: files and folders, kv:KEY, or a dash for standard input.",
+        "TO: kv:KEY, a file or a folder. A folder's files go below it. A file"
             + " keeps its name if TO ends in a slash. Several files need that slash. A dash prints"
             + " the value."
       })
   private List<String> places;
+
+  @Option(
+      names = {"-r", "-R", "--recursive"},
+      description = "Has no effect: folders are always copied.")
+  private boolean unusedRecursive;
 
   public Cp(Map<String, String> environment) {
     super(environment);
@@ -45,14 +51,24 @@ public final class Cp extends ClientCommand {
     if (places.contains("")) {
       throw wrong("An argument is empty. Write . for the current folder.");
     }
+    if (places.stream().allMatch(ClientCommand::isRemote)) {
+      return RemoteCopy.run(this, keys, places, false);
+    }
     if (sources.stream().anyMatch(from -> isRemote(from) == isRemote(to))) {
       throw wrong(
           isRemote(to)
-              ? "FROM and TO are both in the cluster. cp copies between it and local files."
+              ? "Copy either files or keys, not both at once."
               : "Either FROM or TO must be in the cluster, such as kv:photos.");
     }
+    if (sources.contains(StandardOutput.NAME)) {
+      if (sources.size() > 1 || key(to).isEmpty() || to.endsWith("/")) {
+        throw wrong("Standard input goes to one key, as in: kittenfs cp - kv:dumps/monday");
+      }
+      PipeUpload.store(keys, System.in, key(to));
+      return ExitCode.OK;
+    }
     FailureLog failures = new FailureLog(messages());
-    Transfers transfers = new Transfers(messages(), failures);
+    Transfers transfers = new Transfers(messages(), failures, "copied");
     if (!isRemote(to)) {
       if (sources.size() > 1) {
         throw wrong("Copy one key or folder at a time from the cluster.");
@@ -78,10 +94,5 @@ public final class Cp extends ClientCommand {
   /** The name of a folder, also of {@code .}; a link keeps its own. */
   private static Path name(Path folder) throws IOException {
     return (Files.isSymbolicLink(folder) ? folder : folder.toRealPath()).getFileName();
-  }
-
-  /** The prefix of all keys below a folder. */
-  static String folder(String key) {
-    return key.isEmpty() || key.endsWith("/") ? key : key + "/";
   }
 }

@@ -4,7 +4,6 @@ import com.google.common.base.Splitter;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
-import io.kittenfs.error.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +22,7 @@ record DownloadPlan(RemoteKeys keys, FailureLog failures) {
    * @param to as the user wrote it, because a final slash means a folder
    */
   List<Download> of(String source, String to) throws IOException {
-    List<RemoteKeys.Entry> found = list(source);
-    if (found.isEmpty()) {
-      throw new CommandFailure(
-          "There is nothing under kv:" + source + ".", CommandFailure.NOT_FOUND);
-    }
+    List<RemoteKeys.Entry> found = find(keys, source);
     Path target = Path.of(to);
     // A key can have a value and also be the folder of other keys.
     boolean isFile =
@@ -52,26 +47,14 @@ record DownloadPlan(RemoteKeys keys, FailureLog failures) {
     return List.copyOf(downloads.values());
   }
 
-  /** The key itself, and all below it. */
-  private List<RemoteKeys.Entry> list(String source) throws IOException {
+  /** The key itself, and all below it; at least one. */
+  static List<RemoteKeys.Entry> find(RemoteKeys keys, String source) throws IOException {
     List<RemoteKeys.Entry> found = new ArrayList<>();
-    String folder = Cp.folder(source);
-    try {
-      keys.list(
-          source,
-          entry -> {
-            if (entry.key().equals(source) || entry.key().startsWith(folder)) {
-              found.add(entry);
-            }
-          });
-      return found;
-    } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.FORBIDDEN) || folder.equals(source)) {
-        throw e;
-      }
-      // A token may be for the folder alone.
-      return list(folder);
+    keys.walk(source, found::add);
+    if (found.isEmpty()) {
+      throw CommandFailure.nothingUnder(source);
     }
+    return found;
   }
 
   /** Null if the key cannot be a path. */
@@ -82,7 +65,7 @@ record DownloadPlan(RemoteKeys keys, FailureLog failures) {
             .substring(
                 entry.key().equals(source)
                     ? source.lastIndexOf('/') + 1
-                    : Cp.folder(source).length());
+                    : RemoteKeys.folder(source).length());
     if (Download.isFolder(entry)) {
       return name.isEmpty() ? target : place(target, name.substring(0, name.length() - 1));
     }

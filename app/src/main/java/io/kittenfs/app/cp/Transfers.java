@@ -22,8 +22,10 @@ final class Transfers {
   private final AtomicInteger copied = new AtomicInteger();
   private final AtomicInteger there = new AtomicInteger();
   private final FailureLog failures;
+  private final String verb;
 
-  Transfers(PrintWriter messages, FailureLog failures) {
+  Transfers(PrintWriter messages, FailureLog failures, String verb) {
+    this.verb = verb;
     this.failures = failures;
     this.messages = messages;
   }
@@ -52,7 +54,8 @@ final class Transfers {
       Uninterruptibles.awaitTerminationUninterruptibly(threads);
     }
     messages.printf(
-        "%,d copied, %,d there already, %,d failed%n", copied.get(), there.get(), failures.count());
+        "%,d %s, %,d there already, %,d failed%n",
+        copied.get(), verb, there.get(), failures.count());
     return failures.exitCode();
   }
 

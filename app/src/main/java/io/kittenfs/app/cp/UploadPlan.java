@@ -38,10 +38,11 @@ final class UploadPlan {
       throw new CommandFailure(source + " does not exist.", CommandFailure.NOT_FOUND);
     }
     if (Files.isDirectory(source)) {
-      list(Cp.folder(target));
-      addFolder(source, Cp.folder(target));
+      list(RemoteKeys.folder(target));
+      addFolder(source, RemoteKeys.folder(target));
     } else {
-      String key = target.equals(Cp.folder(target)) ? target + source.getFileName() : target;
+      String key =
+          target.equals(RemoteKeys.folder(target)) ? target + source.getFileName() : target;
       list(key);
       addFile(source, key);
     }

@@ -38,8 +38,10 @@ final class FirstSteps {
     out.println("Then store a file with one of these commands:");
     out.println("  kittenfs cp FILE kv:");
     out.printf(
-        "  %s --cacert '%s' -u 'me:%s' -T FILE %s/kv/%n%n",
+        "  %s --cacert '%s' -u 'me:%s' -T FILE %s/kv/%n",
         ThisProgram.curl(), authority, token, url);
+    out.println("For restic and other S3 programs, log in at " + url + "/ui, or run:");
+    out.printf("  kittenfs token create laptop --bucket backups --for restic%n%n");
   }
 
   /**
@@ -78,7 +80,7 @@ final class FirstSteps {
       out.printf(
           "With %d machines it can keep three copies, so that any machine may fail.%n", machines);
     }
-    out.printf("See %s/ui#/workers%n%n", console);
+    out.printf("See kittenfs cluster --help, or %s/ui#/workers%n%n", console);
   }
 
   /** Prints how the root user gets in. */

@@ -1,0 +1,234 @@
+package io.kittenfs.app.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for workers and copies. */
+@Command(
+    name = "cluster",
+    description = "Lists, drains and removes workers, and sets the number of copies.",
+    footer = "%nThe commands show their progress until they are done. Moves go on after Ctrl-C.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND")
+public final class ClusterCommands {
+  private ClusterCommands() {}
+
+  /** The command with its subcommands. */
+  public static CommandLine all(Map<String, String> environment) {
+    return new CommandLine(new ClusterCommands())
+        .addSubcommand(new Show(environment))
+        .addSubcommand(new Drain(environment))
+        .addSubcommand(new Remove(environment))
+        .addSubcommand(new Copies(environment))
+        .addSubcommand(new Rebalance(environment))
+        .addSubcommand(new Recover(environment))
+        .addSubcommand(new Takeover(environment));
+  }
+
+  @Command(name = "ls", description = "Lists the workers.")
+  private static final class Show extends ClientCommand {
+
+    Show(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Status.printWorkers(out(), keys.ask("/workers"));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "drain", description = "Moves the data of a worker to the others.")
+  private static final class Drain extends ClientCommand {
+    @Parameters(paramLabel = "WORKER", description = "Its number in kittenfs cluster ls.")
+    private int index;
+
+    @Option(names = "--cancel", description = "Let it take its share again.")
+    private boolean isCancelled;
+
+    Drain(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      if (isCancelled) {
+        keys.ask("DELETE", keys.url("/workers/" + index + "/drain"));
+      } else {
+        ClusterWork work = new ClusterWork(keys, messages());
+        long local = work.worker(index).path("keys").asLong();
+        work.drain(index, false);
+        messages()
+            .println(
+                "Worker "
+                    + index
+                    + " is drained"
+                    + (local == 0 ? "." : ", except for " + local + " node-local keys."));
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "rm", description = "Drains a worker, and removes it for good.")
+  private static final class Remove extends ClientCommand {
+    @Parameters(paramLabel = "WORKER", description = "Its number in kittenfs cluster ls.")
+    private int index;
+
+    @Option(
+        names = "--discard",
+        description = "For a lost worker: give up the keys that have no other copy.")
+    private boolean discards;
+
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask for confirmation.")
+    private boolean isSure;
+
+    Remove(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      ClusterWork work = new ClusterWork(keys, messages());
+      JsonNode worker = work.worker(index);
+      if (!discards && worker.path("keys").asLong() > 0) {
+        throw new CommandFailure(
+            "Worker "
+                + index
+                + " has node-local keys. Adopt them in the console, or give them up with --discard. Nothing was changed.");
+      }
+      if (!discards && worker.path("state").asText().equals("down")) {
+        throw new CommandFailure(
+            "Worker "
+                + index
+                + " is down. Start it or, if it is lost, add --discard. Nothing was changed.");
+      }
+      if (discards
+          && !isSure
+          && !isConfirmed(
+              "Remove worker "
+                  + index
+                  + " at "
+                  + worker.path("url").asText()
+                  + ", and lose all keys that have no other copy?")) {
+        throw new CommandFailure("Nothing was changed.");
+      }
+      work.remove(index, discards);
+      messages().println("Worker " + index + " is removed.");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "copies", description = "Sets the number of copies of each value.")
+  private static final class Copies extends ClientCommand {
+    @Parameters(paramLabel = "N", description = "1, or 3 with at least three workers.")
+    private int copies;
+
+    Copies(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      if (copies != 1 && copies != 3) {
+        throw wrong("A cluster keeps 1 copy, or 3.");
+      }
+      new ClusterWork(keys, messages()).setCopies(copies);
+      messages().println("Each value has " + (copies == 1 ? "one copy." : "three copies."));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "rebalance",
+      description = "Spreads the data evenly, where that is stopped or not automatic.")
+  private static final class Rebalance extends ClientCommand {
+
+    Rebalance(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      new ClusterWork(keys, messages()).rebalance();
+      messages().println("The data is spread evenly.");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "recover",
+      description = "Shows what is left of a group that has lost most of its workers for good.")
+  private static final class Recover extends ClientCommand {
+    @Parameters(index = "0", paramLabel = "GROUP", description = "As kittenfs status names it.")
+    private int group;
+
+    @Parameters(index = "1", paramLabel = "WORKER", description = "The one that is left.")
+    private int index;
+
+    @Option(
+        names = "--accept-loss",
+        description = "Continue with this copy. Changes that only the others had are lost.")
+    private boolean acceptsLoss;
+
+    Recover(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      out()
+          .println(
+              keys.ask(
+                      "POST",
+                      keys.url(
+                          "/groups/"
+                              + group
+                              + "/recover?worker="
+                              + index
+                              + "&accept_loss="
+                              + acceptsLoss))
+                  .toPrettyString());
+      messages()
+          .println(
+              acceptsLoss
+                  ? "The group continues with this copy."
+                  : "Nothing was changed. To continue with this copy, add --accept-loss.");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "takeover",
+      description = "Makes the standby at KITTEN_URL act, if the master is lost for good.")
+  private static final class Takeover extends ClientCommand {
+    @Option(
+        names = "--accept-loss",
+        required = true,
+        description = "The last changes of tokens and workers may be lost.")
+    private boolean acceptsLoss;
+
+    Takeover(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      keys.ask("POST", keys.url("/takeover?accept_loss=" + acceptsLoss));
+      messages().println("This master acts now.");
+      return ExitCode.OK;
+    }
+  }
+}

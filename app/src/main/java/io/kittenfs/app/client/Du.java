@@ -1,0 +1,85 @@
+package io.kittenfs.app.client;
+
+import java.io.IOException;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sums up the sizes of folders. */
+@Command(
+    name = "du",
+    description =
+        "Shows the size and the number of keys of each folder in a folder, and of all together.")
+public final class Du extends ClientCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "kv:FOLDER",
+      defaultValue = "kv:",
+      description = "Such as kv:photos/.")
+  private String place;
+
+  @Option(
+      names = {"-s", "--summarize"},
+      description = "Show only the total.")
+  private boolean isOnlyTotal;
+
+  @Option(
+      names = {"-b", "--bytes"},
+      description = "Show exact numbers, for programs.")
+  private boolean isExact;
+
+  /** The folder that the list is in; empty text for none. Its keys follow each other. */
+  private String current = "";
+
+  private LongSummaryStatistics ofCurrent = new LongSummaryStatistics();
+
+  public Du(Map<String, String> environment) {
+    super(environment);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    String top = key(place);
+    LongSummaryStatistics total = new LongSummaryStatistics();
+    keys.walk(
+        top,
+        entry -> {
+          enter(
+              entry
+                  .key()
+                  .substring(0, entry.key().indexOf('/', RemoteKeys.folder(top).length()) + 1));
+          ofCurrent.accept(entry.size());
+          total.accept(entry.size());
+        });
+    enter("");
+    if (total.getCount() == 0 && !top.isEmpty()) {
+      throw CommandFailure.nothingUnder(top);
+    }
+    print(total, top);
+    return ExitCode.OK;
+  }
+
+  private void enter(String folder) {
+    if (!folder.equals(current)) {
+      if (!current.isEmpty() && !isOnlyTotal) {
+        print(ofCurrent, current);
+      }
+      current = folder;
+      ofCurrent = new LongSummaryStatistics();
+    }
+  }
+
+  private void print(LongSummaryStatistics sizes, String folder) {
+    if (isExact) {
+      out().println(sizes.getSum() + "\t" + sizes.getCount() + "\tkv:" + printable(folder));
+    } else {
+      out()
+          .printf(
+              "%8s %,12d  kv:%s%n",
+              Status.size(sizes.getSum()), sizes.getCount(), printable(folder));
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package io.kittenfs.app.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import io.kittenfs.cli.TimeSpan;
+import io.kittenfs.master.ClientSetup;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.BucketName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for tokens. */
+@Command(
+    name = "token",
+    description = "Creates, lists and deletes tokens, with their keys for S3.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND")
+public final class TokenCommands {
+  private static final String PATH = "/tokens";
+
+  private TokenCommands() {}
+
+  /** The command with its subcommands. */
+  public static CommandLine all(Map<String, String> environment) {
+    return new CommandLine(new TokenCommands())
+        .addSubcommand(new Create(environment))
+        .addSubcommand(new Show(environment))
+        .addSubcommand(new Remove(environment));
+  }
+
+  @Command(
+      name = "create",
+      description = {
+        "Creates a token, and prints its configuration for a shell, once:",
+        "eval \"$(kittenfs token create laptop --bucket backups --for restic)\""
+      })
+  private static final class Create extends ClientCommand {
+    @Parameters(paramLabel = "NAME", description = "Who uses it, such as laptop.")
+    private String name;
+
+    @Option(
+        names = "--for",
+        paramLabel = "PROGRAM",
+        defaultValue = "kittenfs",
+        description = "restic, rclone, aws, mc, or by default kittenfs.")
+    private String program;
+
+    @Option(
+        names = {"--bucket", "--folder"},
+        paramLabel = "NAME",
+        description = "Limit it to this bucket or folder; may be repeated.")
+    private List<String> folders = new ArrayList<>();
+
+    @Option(
+        names = "--rights",
+        split = ",",
+        paramLabel = "RIGHT",
+        defaultValue = "read,write",
+        description = "Of read, write, safe_write and admin; read,write by default.")
+    private List<String> rights;
+
+    @Option(
+        names = "--ttl",
+        converter = TimeSpan.class,
+        paramLabel = "TIME",
+        description = "Let it expire after this time, such as 30d.")
+    private Duration ttl;
+
+    @Option(names = "--json", description = "Print the token and its keys for S3 as JSON instead.")
+    private boolean isJson;
+
+    Create(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      program = Ascii.toLowerCase(program);
+      rights = rights.stream().map(right -> Ascii.toLowerCase(right.strip())).toList();
+      List<String> prefixes =
+          folders.stream().map(folder -> RemoteKeys.folder(keyOrFolder(folder))).toList();
+      check(prefixes);
+      Map<String, Object> wanted = new HashMap<>(Map.of("name", name, "rights", rights));
+      if (!prefixes.isEmpty()) {
+        wanted.put("prefixes", prefixes);
+      }
+      if (ttl != null) {
+        wanted.put("ttl", ttl.toSeconds() + "s");
+      }
+      JsonNode made = keys.post(PATH, wanted);
+      messages()
+          .println(
+              "Created the token "
+                  + name
+                  + " ("
+                  + made.path("id").asText()
+                  + "). It is not shown again.");
+      ClientSetup setup =
+          new ClientSetup(
+              CharMatcher.is('/').trimTrailingFrom(keys.liveUrl("/").toString()),
+              keys.authorities().map(file -> file.toAbsolutePath().toString()),
+              made.path("token").asText(),
+              made.path("access_key").asText(),
+              made.path("secret_key").asText(),
+              prefixes);
+      out().print(isJson ? made + "\n" : setup.of(program));
+      return ExitCode.OK;
+    }
+
+    private void check(List<String> prefixes) {
+      if (!ClientSetup.PROGRAMS.contains(program)) {
+        throw wrong("--for takes one of " + String.join(", ", ClientSetup.PROGRAMS) + ".");
+      }
+      List<String> known =
+          Stream.of(AccessToken.Right.values()).map(AccessToken.Right::wireName).toList();
+      if (!known.containsAll(rights)) {
+        throw wrong("--rights takes some of " + String.join(", ", known) + ".");
+      }
+      if (!program.equals("kittenfs")
+          && !prefixes.stream()
+              .allMatch(prefix -> BucketName.isValid(prefix.substring(0, prefix.indexOf('/'))))) {
+        throw wrong(
+            "The name of a bucket has 3 to 63 lower-case letters, digits, dots and hyphens.");
+      }
+    }
+  }
+
+  @Command(name = "ls", description = "Lists the tokens.")
+  private static final class Show extends ClientCommand {
+    private static final String ROW = "%-12s  %-16s  %-15s  %-20s  %s%n";
+
+    Show(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      JsonNode tokens = keys.ask(PATH);
+      out().printf(ROW, "id", "name", "rights", "expires", "keys");
+      for (JsonNode token : tokens) {
+        out()
+            .printf(
+                ROW,
+                token.path("id").asText(),
+                token.path("name").asText(),
+                joined(token.path("rights")),
+                RemoteKeys.times(token).expires().map(Ls::seconds).orElse("never"),
+                token.has("prefixes") ? joined(token.path("prefixes")) : "all");
+      }
+      return ExitCode.OK;
+    }
+
+    private static String joined(JsonNode texts) {
+      return printable(texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(",")));
+    }
+  }
+
+  @Command(name = "rm", description = "Deletes a token. The URLs that it signed stop working.")
+  private static final class Remove extends ClientCommand {
+    @Parameters(paramLabel = "NAME", description = "Its name or id.")
+    private String name;
+
+    Remove(Map<String, String> environment) {
+      super(environment);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      List<String> ids =
+          keys.ask(PATH)
+              .valueStream()
+              .filter(
+                  token ->
+                      token.path("name").asText().equals(name)
+                          || token.path("id").asText().equals(name))
+              .map(token -> token.path("id").asText())
+              .toList();
+      if (ids.isEmpty()) {
+        throw new CommandFailure(
+            "There is no token " + name + ". kittenfs token ls lists all.",
+            CommandFailure.NOT_FOUND);
+      }
+      if (ids.size() > 1) {
+        throw new CommandFailure(
+            "Several tokens have this name. Give one of their ids: " + String.join(", ", ids));
+      }
+      keys.ask("DELETE", keys.url(PATH).addPathSegment(ids.get(0)));
+      return ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.kittenfs.app.cp;
+
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.RemoteKeys;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Moves keys and folders within the cluster. */
+@Command(
+    name = "mv",
+    description = {
+      "Moves a key or folder within the cluster: kittenfs mv kv:dump.part kv:dump",
+      "Copies each value with its times, and then deletes it, unless it has changed meanwhile."
+    })
+public final class Mv extends ClientCommand {
+  @Parameters(
+      arity = "2..*",
+      paramLabel = "kv:FROM... kv:TO",
+      hideParamSyntax = true,
+      description = "A folder's keys go below TO. A key keeps its name if TO ends in a slash.")
+  private List<String> places;
+
+  public Mv(Map<String, String> environment) {
+    super(environment);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (!places.stream().allMatch(ClientCommand::isRemote)) {
+      throw wrong("All arguments begin with kv:. For local files, use kittenfs cp.");
+    }
+    return RemoteCopy.run(this, keys, places, true);
+  }
+}

@@ -1,0 +1,131 @@
+package io.kittenfs.app.cp;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.RemoteKeys;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import okhttp3.MediaType;
+import okhttp3.RequestBody;
+import okio.BufferedSink;
+
+/**
+ * Stores a stream of any length without a temporary file. Nodes give up on a body that is silent
+ * for 30 seconds, so one block is held back, and sent a byte at a time while the producer pauses.
+ */
+final class PipeUpload extends RequestBody {
+  private static final int BLOCK_BYTES = 256 << 10;
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
+
+  /** Ctrl-C also ends the producer, and that may be noticed first. */
+  private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
+
+  private final InputStream input;
+  private final Duration maxSilence;
+  private final CountDownLatch interrupted;
+  private final byte[] first;
+  private volatile boolean isSpent;
+
+  /** Waits for the first block, so that no request is open before. */
+  PipeUpload(InputStream input, Duration maxSilence, CountDownLatch interrupted) {
+    this.input = input;
+    this.maxSilence = maxSilence;
+    this.interrupted = interrupted;
+    this.first = nextBlock();
+  }
+
+  /** Stores all of a stream, or nothing. */
+  static void store(RemoteKeys keys, InputStream input, String key) throws IOException {
+    CountDownLatch interrupted = new CountDownLatch(1);
+    Runtime.getRuntime().addShutdownHook(new Thread(interrupted::countDown));
+    // Until a node asks for the body, the request can go to another.
+    keys.put(
+        key,
+        new PipeUpload(input, MAX_SILENCE, interrupted),
+        Map.of("Expect", "100-continue"),
+        Map.of());
+  }
+
+  /**
+   * Only the last block is short. Failures are unchecked: after an IOException, OkHttp would wait
+   * for a response.
+   */
+  private byte[] nextBlock() {
+    try {
+      byte[] block = new byte[BLOCK_BYTES];
+      int length = input.readNBytes(block, 0, BLOCK_BYTES);
+      if (length == BLOCK_BYTES) {
+        return block;
+      }
+      if (Uninterruptibles.awaitUninterruptibly(interrupted, SIGNAL_DELAY)) {
+        throw new InterruptedIOException("interrupted");
+      }
+      return Arrays.copyOf(block, length);
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          new CommandFailure("Standard input: " + e.getMessage() + ". Nothing was stored."));
+    }
+  }
+
+  /** The cluster chooses one by the key and the content. */
+  @Override
+  public MediaType contentType() {
+    return null;
+  }
+
+  @Override
+  public long contentLength() {
+    return first.length < BLOCK_BYTES ? first.length : -1;
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return isSpent;
+  }
+
+  @Override
+  public void writeTo(BufferedSink sink) throws IOException {
+    ExecutorService reader =
+        Executors.newSingleThreadExecutor(new ThreadFactoryBuilder().setDaemon(true).build());
+    try {
+      byte[] held = first;
+      while (held.length == BLOCK_BYTES) {
+        isSpent = true;
+        held = send(ByteBuffer.wrap(held), reader.submit(this::nextBlock), sink);
+      }
+      sink.write(held);
+    } finally {
+      reader.shutdownNow();
+    }
+  }
+
+  /** Sends a block once the next one is there, and returns that. */
+  private byte[] send(ByteBuffer held, Future<byte[]> next, BufferedSink sink) throws IOException {
+    while (true) {
+      try {
+        byte[] block = Uninterruptibles.getUninterruptibly(next, maxSilence);
+        sink.write(held);
+        return block;
+      } catch (TimeoutException e) {
+        if (held.hasRemaining()) {
+          sink.writeByte(held.get()).flush();
+        }
+      } catch (ExecutionException e) {
+        throw new UncheckedIOException(CommandFailure.of(e.getCause()));
+      }
+    }
+  }
+}

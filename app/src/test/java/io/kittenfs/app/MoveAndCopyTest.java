@@ -1,0 +1,100 @@
+package io.kittenfs.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.http.Reply;
+import io.kittenfs.model.GivenTimes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code cp} and {@code mv} within the cluster lose no value. */
+class MoveAndCopyTest {
+  @AutoClose private static OneMachine machine;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws IOException {
+    machine = new OneMachine(data);
+  }
+
+  @BeforeEach
+  void fill() {
+    machine.clear();
+    List.of("a/1 +%", "a/b/2", "a2", "c").forEach(key -> machine.put(key, key));
+  }
+
+  private static List<String> keys() {
+    return machine.client().send("GET", "/kv").json().findValuesAsText("key");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mv kv:a kv:x, a2;c;x/1 +%;x/b/2",
+    "mv kv:c kv:a/, a/1 +%;a/b/2;a/c;a2",
+    "mv kv:a/b/ kv:c kv:x/, a/1 +%;a2;x/b/2;x/c",
+    "mv kv:a/ kv:, 1 +%;a2;b/2;c",
+    "mv kv:a kv:a/b, a/b/1 +%;a/b/b/2;a2;c",
+    "cp -r kv:a/b kv:x, a/1 +%;a/b/2;a2;c;x/2"
+  })
+  void keysGetTheseNames(String command, String result) {
+    assertThat(machine.run(command.split(" ", -1))).as(machine::messages).isZero();
+    assertThat(String.join(";", keys())).isEqualTo(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mv kv:c kv:c, 1",
+    "mv kv:a kv:a/, 1",
+    "mv kv:c kv:c kv:x/, 1",
+    "mv kv:none kv:x, 3",
+    "mv kv:c x, 2",
+    "mv kv:c kv:a2 kv:x, 2"
+  })
+  void theseChangeNothing(String command, int exitCode) {
+    List<String> before = keys();
+    assertThat(machine.run(command.split(" ", -1))).isEqualTo(exitCode);
+    assertThat(keys()).isEqualTo(before);
+  }
+
+  @Test
+  void aMoveKeepsFieldsAndTimes() {
+    machine
+        .client()
+        .sendText(
+            "PUT",
+            "/kv/old?ttl=1d&modified_at=2020-01-01T00:00:00Z",
+            "meow",
+            "Content-Type: text/kitten");
+    Reply before = machine.client().send("GET", "/kv/old");
+    assertThat(machine.run("mv", "kv:old", "kv:c")).isZero();
+    Reply after = machine.client().send("GET", "/kv/c");
+    for (String field : List.of("Content-Type", "Expires", "Last-Modified", "Repr-Digest")) {
+      assertThat(after.header(field)).isNotNull().isEqualTo(before.header(field));
+    }
+  }
+
+  @Test
+  void onlyTheListedVersionIsCopiedOrDeleted(@TempDir Path home) throws IOException {
+    RemoteKeys cluster =
+        RemoteKeys.withAllRights(new Home(home), "http://localhost:" + machine.client().port());
+    List<RemoteKeys.Entry> listed = new ArrayList<>();
+    cluster.walk("c", listed::add);
+    machine.put("c", "newer");
+    assertThatThrownBy(() -> cluster.copy(listed.get(0), "x", GivenTimes.NONE))
+        .isInstanceOf(CommandFailure.class);
+    assertThatThrownBy(() -> cluster.delete(listed.get(0))).isInstanceOf(CommandFailure.class);
+    assertThat(machine.get("c")).isEqualTo("newer");
+  }
+}
