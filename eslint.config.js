@@ -2,5 +2,7 @@ import js from "@eslint/js";
 
 export default [
   { ignores: ["**/target/"] },
-  { ...js.configs.recommended, files: ["eslint.config.js", "e2e/src/test/js/*.js"] },
+  js.configs.recommended,
+  // tsc knows the names of the browser.
+  { files: ["**/src/main/resources/**"], rules: { "no-undef": "off" } },
 ];

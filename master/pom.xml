@@ -23,6 +23,12 @@
 
   <dependencies>
     <dependency>
+      <!-- Console and package.json have the same version. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>1.6.30</version>
+    </dependency>
+    <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-cli</artifactId>
     </dependency>

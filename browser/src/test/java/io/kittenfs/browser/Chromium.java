@@ -32,7 +32,10 @@ final class Chromium extends ChromeDriver {
             // Containers run tests as root, which has no sandbox, and their /dev/shm is small.
             .addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage")
             .addArguments(
-                "--no-proxy-server", "--host-resolver-rules=MAP " + HOST_NAME + " 127.0.0.1"));
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--no-proxy-server",
+                "--host-resolver-rules=MAP " + HOST_NAME + " 127.0.0.1"));
   }
 
   /** Whether Chromium and its driver are installed. */

@@ -17,161 +17,120 @@ import java.util.List;
 import java.util.logging.Level;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.logging.LogType;
 
-/** The console shows the state of the cluster, and can store, share and delete files. */
+/**
+ * With the keyboard alone, the console shows the state of the cluster, and stores, shares and
+ * deletes files.
+ */
 @NeedsChromium
 class ConsoleTest {
-  private static final String HTML = "<b onclick=alert(1)>&amp; \"cat\".txt";
-
   @RegisterExtension private static final SharedSetup SETUP = SharedSetup.open();
 
-  private static SmallCluster cluster;
-  private static Chromium browser;
+  private final SmallCluster cluster = SETUP.cluster();
+  private final Chromium browser = SETUP.browser();
+  private final ConsolePage page = new ConsolePage(SETUP);
 
   @TempDir private Path directory;
 
-  @BeforeAll
-  static void start() {
-    cluster = SETUP.cluster();
-    browser = SETUP.browser();
-  }
-
-  @BeforeEach
-  void open() {
-    browser.get("http://127.0.0.1:" + cluster.worker().port() + "/");
-  }
-
-  /** The page must not violate its own policy or log any other error. */
+  /** The page must not violate its own policy or log any other error, but for expected refusals. */
   @AfterEach
   void nothingIsWrong() {
     assertThat(browser.manage().logs().get(LogType.BROWSER).getAll())
         .filteredOn(entry -> entry.getLevel().equals(Level.SEVERE))
-        .isEmpty();
+        .allMatch(entry -> entry.getMessage().matches(".*status of (409|412).*"));
   }
 
-  /** Discards the errors that the browser logs for refused requests, even for expected ones. */
-  private static void forgetRefusals() {
-    browser.manage().logs().get(LogType.BROWSER);
-  }
-
-  private static WebElement find(String text) {
-    return find(By.xpath("//*[normalize-space(text())='" + text + "']"));
-  }
-
-  private static WebElement find(By place) {
-    return await().until(() -> browser.findElements(place), found -> !found.isEmpty()).get(0);
-  }
-
-  private static void awaitText(String text) {
-    await().until(() -> browser.findElement(By.tagName("body")).getText().contains(text));
-  }
-
-  private Path write(String name, String text) throws IOException {
+  private String write(String name, String text) throws IOException {
     Path file = directory.resolve(name);
     Files.createDirectories(file.getParent());
-    return Files.writeString(file, text);
+    return Files.writeString(file, text).toString();
+  }
+
+  private String stored(String key) {
+    return cluster.master().send("GET", "/kv/" + key).text();
   }
 
   @Test
-  void aBrowserIsSentToTheOverview() {
-    awaitText("All is well. All keys can be read and written.");
-    awaitText("worker 0: 1024");
-    assertThat(browser.getCurrentUrl()).contains(":" + cluster.master().port() + "/ui");
+  void aBrowserIsSentToTheConsole() {
+    browser.get("http://127.0.0.1:" + cluster.worker().port() + "/");
+    page.press("Overview");
+    page.awaitText("All is well");
+    page.find(".plot canvas");
+    page.press("Workers");
+    page.awaitText("Worker 0: 1,024");
   }
 
   @Test
-  void filesAndFoldersAreStoredAndDeleted() throws IOException {
+  void aFolderIsStoredMeasuredDeletedAndBroughtBack() throws IOException {
     write("albums/2026/cat.txt", "meow");
-    write("albums/" + HTML, "purr");
-    find("Keys").click();
-    awaitText("Drop files or folders here");
-    browser.findElement(By.id("folder")).sendKeys(directory.resolve("albums").toString());
-    awaitText("2 files are stored.");
-    find("albums/").click();
-    awaitText("cat\".txt");
-    browser.findElement(By.id("files")).sendKeys(write("new.txt", "new").toString());
-    find("new.txt");
-    browser.findElement(By.id("files")).sendKeys(write("new.txt", "newer").toString());
-    awaitText("new.txt: exists already");
-    find("Replace existing files").click();
-    await().until(() -> cluster.master().send("GET", "/kv/albums/new.txt").text().equals("newer"));
-    browser.navigate().refresh();
-    find("new.txt");
-
-    assertThat(cluster.master().send("GET", "/kv/albums/2026/cat.txt").text()).isEqualTo("meow");
-    assertThat(browser.findElement(By.id("page")).findElements(By.tagName("b"))).isEmpty();
-
-    browser.findElements(By.cssSelector("td input[type=checkbox]")).forEach(WebElement::click);
-    find("Delete…").click();
-    awaitText("3 keys with 13 B will be deleted");
-    find(By.cssSelector("dialog[open] input")).sendKeys("3");
-    find(By.cssSelector("dialog[open] button.danger")).click();
-    awaitText("No keys begin with this prefix.");
-    assertThat(cluster.master().send("GET", "/kv?prefix=albums/").text()).contains("\"keys\":[]");
+    write("albums/list.txt", "purr!");
+    page.open("keys/box/");
+    page.find("#folder").sendKeys(directory.resolve("albums").toString());
+    page.awaitText("Stored 2 files.");
+    page.press("Measure albums");
+    page.awaitText("9 B");
+    page.press("Select all");
+    page.press("Delete");
+    page.awaitText("You can undo it for 24 hours.");
+    page.press("Delete");
+    page.awaitText("This folder is empty");
+    page.press("Undo");
+    page.awaitText("Restored 2 files.");
+    assertThat(stored("box/albums/2026/cat.txt")).isEqualTo("meow");
   }
 
   @Test
-  void deletedKeysComeBack() {
-    cluster.put("trips/rome.txt", "rome");
-    cluster.put("trips/oslo.txt", "oslo");
-    find("Keys").click();
-    find("trips/").click();
-    find("rome.txt").click();
-    find("Delete…").click();
-    find(By.cssSelector("dialog[open] button.danger")).click();
-    find("Undo").click();
-    find("rome.txt");
-    assertThat(cluster.master().send("GET", "/kv/trips/rome.txt").text()).isEqualTo("rome");
-
-    cluster.master().send("DELETE", "/kv/trips/oslo.txt");
-    find(By.xpath("//label[contains(., 'Deleted keys')]/input")).click();
-    find(By.xpath("//th[text()='Deleted']"));
-    find(By.cssSelector("td input[type=checkbox]")).click();
-    find("Restore").click();
-    awaitText("There are no deleted keys.");
-    assertThat(cluster.master().send("GET", "/kv/trips/oslo.txt").text()).isEqualTo("oslo");
+  void aReplacedVersionComesBack() throws IOException {
+    cluster.put("drafts/plan.txt", "first");
+    page.open("keys/drafts/");
+    page.find("#files").sendKeys(write("plan.txt", "the second"));
+    page.awaitText("plan.txt: exists already");
+    page.press("Replace");
+    await().until(() -> page.texts("td.size").equals(List.of("10 B")));
+    page.press("plan.txt");
+    page.press("Restore that version");
+    await().until(() -> stored("drafts/plan.txt").equals("first"));
   }
 
   @Test
-  void aValueIsShownMovedAndShared() {
-    cluster.put("notes/" + HTML, "a <i>text</i>");
-    find("Keys").click();
-    find("notes/").click();
-    find(By.cssSelector("td button")).click();
-    awaitText("a <i>text</i>");
-    find("Move…").click();
-    WebElement target = find(By.cssSelector("dialog[open] input"));
-    target.clear();
-    target.sendKeys("notes/moved");
-    find(By.cssSelector("dialog[open] button")).click();
-    find("moved").click();
-    find("Share…").click();
-    awaitText("/kv?key=notes%2Fmoved");
-    awaitText("It works on this machine only");
-    assertThat(cluster.master().send("GET", "/kv/notes/moved").text()).isEqualTo("a <i>text</i>");
-    forgetRefusals();
+  void onlyWhatTheFilterShowsIsDeletedAndCanBeRestored() {
+    cluster.put("trips/rome 10", "a");
+    cluster.put("trips/rome 9", "bbb");
+    cluster.put("trips/oslo", "cc");
+    page.open("keys/trips/");
+    page.awaitNames("oslo", "rome 9", "rome 10");
+    page.press("Size");
+    page.awaitNames("rome 9", "oslo", "rome 10");
+    page.press("Select all");
+    page.find("input[type=search]").sendKeys("OSL");
+    page.press("Delete");
+    page.awaitText("Deleted 1 file.");
+    page.open("deleted/trips/");
+    page.press("Select oslo");
+    page.press("Restore");
+    page.awaitText("No deleted files");
+    assertThat(stored("trips/oslo")).isEqualTo("cc");
   }
 
   @Test
-  void aLinkForOtherMachinesHasACode() throws IOException, ReaderException {
-    String origin = "http://" + Chromium.HOST_NAME + ":" + cluster.master().port();
-    cluster.put("shared/cat", "meow");
-    browser.get(origin + "/");
-    for (String step : List.of("Keys", "shared/", "cat", "Share…")) {
-      find(step).click();
-    }
-
-    assertThat(scan(find(By.cssSelector("svg.qr")))).isEqualTo(origin + "/kv?key=shared%2Fcat");
-    forgetRefusals();
+  void aFileIsShownMovedAndShared() throws IOException, ReaderException {
+    cluster.put("letters/a", "a <i>text</i>");
+    page.open("keys/letters/");
+    page.press("a");
+    page.awaitText("a <i>text</i>");
+    page.press("Move");
+    page.find("dialog input").sendKeys(Keys.END, "b", Keys.ENTER);
+    page.awaitNames("ab");
+    page.press("ab");
+    page.press("Share");
+    assertThat(scan(page.find("svg.qr"))).isEqualTo(page.origin() + "/kv?key=letters%2Fab");
   }
 
   /** Reads a QR code from the screen, as a phone does. */
@@ -186,15 +145,10 @@ class ConsoleTest {
 
   @Test
   void whatIsRefusedIsSaid() {
-    for (String page : List.of("Workers", "Access")) {
-      find(page).click();
-    }
-    awaitText("There are no tokens.");
-    find("Workers").click();
-    find("Drain").click();
-    awaitText("No other worker is up");
-    assertThat(cluster.master().send("GET", "/workers/0").json().path("draining").asBoolean())
-        .isFalse();
-    forgetRefusals();
+    page.open("access");
+    page.awaitText("This store needs no token");
+    page.press("Workers");
+    page.press("Drain: worker 0");
+    page.awaitText("No other worker is up");
   }
 }

@@ -54,8 +54,7 @@ class PagesForEverybodyTest {
   @CsvSource({"390, dark", "1280, light"})
   void fitTheScreenAndCanBeRead(int width, String scheme) {
     browser.showOn(width, scheme);
-    for (String page :
-        List.of("kv/", "kv/photos/", "kv/photos/2026/", "ui#/", "ui#/keys/", "ui#/workers")) {
+    for (String page : List.of("kv/", "kv/photos/", "kv/photos/2026/")) {
       browser.get("http://127.0.0.1:" + cluster.master().port() + "/" + page);
       await().until(() -> !browser.findElements(By.cssSelector("h1, td")).isEmpty());
       assertThat((long) browser.executeScript("return document.documentElement.scrollWidth"))

@@ -2,17 +2,16 @@ package io.kittenfs.browser;
 
 import static io.kittenfs.http.access.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
-import org.openqa.selenium.WebElement;
 
 /** What users store or name never becomes a part of the console's pages. */
 @NeedsChromium
@@ -32,6 +31,7 @@ class TextStaysTextTest {
 
   private static SmallCluster cluster;
   private static Chromium browser;
+  private static ConsolePage page;
 
   @BeforeAll
   static void start() {
@@ -51,36 +51,13 @@ class TextStaysTextTest {
                     bearer(token))
                 .status())
         .isEqualTo(201);
-    browser.get("http://me:" + token + "@localhost:" + cluster.master().port());
-  }
-
-  private static void open(String page) {
-    browser.get("about:blank");
-    browser.get("http://localhost:" + cluster.master().port() + "/ui#/" + page);
-    await().until(() -> !browser.findElements(By.cssSelector("#page h1")).isEmpty());
+    page = new ConsolePage(SETUP);
+    page.logIn(token);
   }
 
   private static void assertHarmless() {
     assertThat(browser.getTitle()).isEqualTo("KittenFS");
-    assertThat(browser.findElements(By.cssSelector("[onerror], body script, td b, h1 b")))
-        .isEmpty();
-  }
-
-  private static String text(WebElement element) {
-    return element.getDomProperty("textContent");
-  }
-
-  private static WebElement find(String place) {
-    return find(By.cssSelector(place));
-  }
-
-  private static WebElement find(By place) {
-    return await().until(() -> browser.findElements(place), found -> !found.isEmpty()).get(0);
-  }
-
-  /** Clicks a button of the last dialog, once the ones after it are gone. */
-  private static void click(String label) {
-    find(By.xpath("//dialog[last()]//button[normalize-space()='" + label + "']")).click();
+    assertThat(browser.findElements(By.cssSelector("[onerror], body script, b"))).isEmpty();
   }
 
   /** A name as the pages show it: control characters could make it look like another. */
@@ -92,36 +69,35 @@ class TextStaysTextTest {
 
   @Test
   void inTheListAndTheDialogsOfKeys() {
-    open("keys/" + URLEncoder.encode(FOLDER, StandardCharsets.UTF_8));
-    find("td button");
-    List<WebElement> keys = browser.findElements(By.cssSelector("td button"));
-    assertThat(keys)
-        .extracting(key -> text(key))
+    page.open("keys/" + URLEncoder.encode(FOLDER, StandardCharsets.UTF_8));
+    page.find("td button");
+    List<String> names = page.texts("td button");
+    assertThat(names)
         .containsExactlyInAnyOrderElementsOf(TEXTS.stream().map(it -> shown(it)).toList());
-    assertHarmless();
-    for (WebElement key : keys) {
-      String name = text(key);
-      key.click();
-      assertThat(text(find("dialog[open] h1"))).isEqualTo(FOLDER + name);
-      assertThat(shown(text(find("dialog[open] pre")))).isEqualTo(name);
+    for (int row = 1; row <= names.size(); row++) {
+      page.find("tbody tr:nth-child(" + row + ") button").click();
+      assertThat(shown(page.find("dialog[open] pre").getDomProperty("textContent")))
+          .isEqualTo(names.get(row - 1));
+      assertThat(page.texts("dialog[open] h2")).containsExactly(names.get(row - 1));
+      page.press("Share");
+      page.find("dialog[open] + dialog[open] pre");
       assertHarmless();
-      click("Share…");
-      find("dialog[open] + dialog[open] pre");
-      assertHarmless();
-      click("Close");
-      click("Delete…");
-      find("dialog[open] .danger");
-      assertHarmless();
-      click("Cancel");
+      page.press("Close");
+      page.press("Close");
     }
   }
 
   @Test
   void onTheOtherPages() {
-    for (String page : List.of("", "keys/", "workers", "access")) {
-      open(page);
-      assertHarmless();
-    }
-    await().until(() -> browser.findElement(By.id("page")).getText().contains("<b>prefix</b>"));
+    Map.of("keys/", "table", "overview", ".ranking", "workers", "table")
+        .forEach(
+            (name, shown) -> {
+              page.open(name);
+              page.find(shown);
+              assertHarmless();
+            });
+    page.open("access");
+    page.awaitText("<b>prefix</b>");
+    assertHarmless();
   }
 }

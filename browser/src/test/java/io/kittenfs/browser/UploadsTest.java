@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,7 +80,7 @@ class UploadsTest {
       write("many/" + i % 10 + "/" + i, random.nextInt(10_000), 1);
     }
     upload(SETUP.cluster(), "folder", directory.resolve("many"));
-    awaitText(FILES + " files are stored.");
+    awaitText(String.format(Locale.ROOT, "Stored %,d files.", FILES));
     for (int i = 0; i < FILES; i++) {
       String name = "many/" + i % 10 + "/" + i;
       assertStored(SETUP.cluster(), directory.resolve(name), name);
@@ -91,7 +92,7 @@ class UploadsTest {
   void aLargeFile() throws IOException {
     Path file = write("large", MEBIBYTE, Effort.share(2_048));
     upload(SETUP.cluster(), "files", file);
-    awaitText("1 file is stored.");
+    awaitText("Stored 1 file.");
     assertStored(SETUP.cluster(), file, "large");
   }
 
@@ -122,7 +123,7 @@ class UploadsTest {
       await().until(() -> bytes(data) < before + MEBIBYTE);
       assertThat(cluster.master().send("GET", "/kv").text()).contains("\"keys\":[]");
       upload(cluster, "files", file);
-      awaitText("1 file is stored.");
+      awaitText("Stored 1 file.");
       assertStored(cluster, file, "half");
     }
   }
@@ -144,7 +145,7 @@ class UploadsTest {
   @Test
   void textInUtf8IsShownAsItWasWritten() throws IOException {
     upload(SETUP.cluster(), "files", Files.writeString(directory.resolve("gruss.txt"), "Grüße"));
-    awaitText("1 file is stored.");
+    awaitText("Stored 1 file.");
 
     browser.get("http://127.0.0.1:" + SETUP.cluster().master().port() + "/kv/gruss.txt");
     assertThat(browser.findElement(By.tagName("body")).getText()).isEqualTo("Grüße");

@@ -130,7 +130,7 @@ public final class Demo implements Callable<Integer> {
       List<BackgroundNode> workers,
       WriteLoad load) {
     Console.addTo(routes);
-    PageFiles.addTo(routes, PAGE, "io/kittenfs/app/demo");
+    PageFiles.addTo(routes, PAGE, "io/kittenfs/app/demo", Map.of());
     routes.get(
         "/state",
         exchange ->

@@ -1,68 +1,92 @@
-// The access page: lists, creates and deletes tokens.
+// The access page: tokens, public folders, and the certificate that clients must trust.
 
-import {h, show, table, button, confirm, dialog, time} from './dom.js';
-import {ask, curl} from './api.js';
+import {h, show} from './dom.js';
+import {badge, button, card, confirm, copyable, dialog, empty, field, heading, select, table} from './controls.js';
+import {time, visible} from './format.js';
+import {icon} from './icons.js';
+import {ask, url} from './api.js';
+import {linkTo} from './folder.js';
 
-const RIGHTS = ['read', 'write', 'admin'];
+const CA_FILE = '~/Downloads/ca.pem';
 
-function create(draw) {
-  dialog('New token', close => {
-    const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{1,64}', autofocus: true});
-    const rights = RIGHTS.map(right => h('input', {type: 'checkbox', value: right, checked: right === 'read'}));
-    const prefix = h('input', {placeholder: 'photos/'});
-    const ttl = h('input', {placeholder: '30d', size: 6});
-    return h('form', {onsubmit: event => event.preventDefault()},
-      h('label', {}, 'Name ', name),
-      rights.map(box => h('label.line', {}, box, ` ${box.value}`)),
-      h('label', {}, 'Only keys that begin with ', prefix),
-      h('label', {}, 'Expires after ', ttl),
-      h('div.actions', {}, button('Create', async () => {
-        const made = await ask('POST', '/tokens', {
-          name: name.value,
-          rights: rights.filter(box => box.checked).map(box => box.value),
-          ...(prefix.value ? {prefixes: [prefix.value]} : {}),
-          ...(ttl.value ? {ttl: ttl.value} : {}),
-        });
-        close();
-        dialog('Token created', end => [
-          h('p', {}, 'Copy the token now. It is not shown again.'),
-          h('pre', {}, made.token),
-          h('div.actions', {}, button('Done', end)),
-        ]);
-        await draw();
-      }), button('Cancel', close)));
+const certificate = () => h('a.button', {href: '/ca.pem', download: 'ca.pem'}, icon('download'), 'Download ca.pem');
+
+/** @type {(token: NewToken, caller: Caller) => void} */
+const present = (token, caller) => {
+  const configuration = h('div.stack');
+  /** @type {(chosen: string) => void} */
+  const draw = chosen => show(configuration,
+    h('div.switch', {role: 'group', 'aria-label': 'Program'}, Object.keys(token.configurations).map(program =>
+      button(program, () => draw(program), {'aria-pressed': String(program === chosen)}))),
+    copyable(token.configurations[chosen], 'the configuration'));
+  draw('restic');
+  dialog(`Token ${token.name}`,
+    h('p', {}, 'Copy what you need now. It is not shown again.'),
+    h('dl.facts', {}, [['Token', token.token], ['S3 access key', token.access_key], ['S3 secret key', token.secret_key]].map(([name, text]) =>
+      [h('dt', {}, name), h('dd', {}, copyable(text, name))])),
+    h('h3', {}, 'Paste into a terminal'), configuration,
+    caller.has_ca && h('div.row.apart', {}, h('small', {}, `It expects the certificate in ${CA_FILE}.`), certificate())).classList.add('wide');
+};
+
+/** @type {(caller: Caller, draw: () => Promise<void>) => void} */
+const create = (caller, draw) => {
+  const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{1,64}', title: 'Letters, digits and . _ @ -', placeholder: 'laptop'});
+  const folder = h('input', {placeholder: 'backups'});
+  const rights = select({
+    'read,write': 'Read and write', read: 'Only read', write: 'Only write', 'read,safe_write': 'Read and write, but destroy nothing', admin: 'Administer the cluster',
   });
-}
+  const ttl = select({'': 'Never', '1d': 'After a day', '30d': 'After 30 days', '365d': 'After a year'});
+  confirm({
+    title: 'New token',
+    content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl)],
+    label: 'Create',
+    action: async () => {
+      const prefix = folder.value.trim();
+      present(await ask('POST', url('/tokens', {endpoint: location.origin, ca_file: caller.has_ca ? CA_FILE : null}), {
+        name: name.value,
+        rights: rights.value.split(','),
+        prefixes: prefix ? [prefix.endsWith('/') ? prefix : `${prefix}/`] : undefined,
+        ttl: ttl.value || undefined,
+      }), caller);
+      await draw();
+    },
+  });
+};
 
-function row(token, draw) {
-  return h('tr', {},
-    h('td.name', {}, token.name),
-    h('td', {}, token.rights.join(', ')),
-    h('td', {}, (token.prefixes ?? []).join(' ') || 'all keys'),
-    h('td', {}, time(token.created_at)),
-    h('td', {}, token.expires_at ? time(token.expires_at) : 'never'),
-    h('td', {}, button('Delete…', async () => {
-      const isDone = await confirm({
-        title: `Delete the token ${token.name}`,
-        text: 'Requests with this token will be refused, and so will the URLs that it signed.',
-        label: 'Delete',
-        command: curl('DELETE', `/tokens/${token.id}`),
-        action: () => ask('DELETE', `/tokens/${token.id}`),
-      });
-      if (isDone) await draw();
-    }, {className: 'danger'})));
-}
+/** @type {(tokens: Token[], draw: () => Promise<void>) => HTMLElement} */
+const list = (tokens, draw) => table([['Token', 'name'], ['Rights'], ['Files'], ['Created'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
+  h('strong', {}, token.name),
+  h('div.row', {}, token.rights.map(right => badge(right === 'admin' ? 'warn' : 'neutral', right))),
+  token.prefixes?.map(visible).join(', ') ?? 'All',
+  time(token.created_at),
+  time(token.expires_at) ?? 'Never',
+  button('Delete', () => confirm({
+    title: `Delete the token ${token.name}`,
+    content: 'Programs that use it will be refused, and the links that it signed stop working.',
+    label: 'Delete',
+    isDangerous: true,
+    action: () => ask('DELETE', `/tokens/${token.id}`).then(draw),
+  }), {'aria-label': `Delete ${token.name}`}),
+]));
 
-export async function access(page, path, left) {
-  const draw = async () => {
-    const tokens = await ask('GET', '/tokens');
-    if (left.aborted) return;
+/** @param {import('./console.js').Visit} visit */
+export async function access({page, caller}) {
+  if (caller.kind === 'anybody') {
+    return show(page, heading('Access'), empty('key', 'This store needs no token',
+      h('p', {}, 'Anyone who reaches it has full access, and S3 programs may use any keys. For tokens and TLS, restart it with an address that other machines reach:'),
+      copyable('kittenfs serve --host ADDRESS', 'the command')));
+  }
+  async function draw() {
+    /** @type {[Token[], {read: string[], list: string[]}]} */
+    const [tokens, open] = await Promise.all([ask('GET', '/tokens'), ask('GET', '/kv:public')]);
+    const folders = [...new Set([...open.read, ...open.list])];
     show(page,
-      h('h1', {}, 'Access'),
-      tokens.length === 0
-        ? h('p', {}, 'There are no tokens. Without a cluster secret, anyone who can reach a node has full access.')
-        : table([['Name', 'name'], ['Rights'], ['Keys'], ['Created'], ['Expires'], ['']], tokens.map(token => row(token, draw))),
-      h('div.actions', {}, button('New token…', () => create(draw))));
-  };
+      heading('Access', button([icon('plus'), 'New token'], () => create(caller, draw), {className: 'primary'})),
+      tokens.length ? list(tokens, draw) : empty('key', 'No tokens yet', h('p', {}, 'Give each program a token of its own. It comes with keys for S3.')),
+      h('div.columns', {},
+        card('Public folders', h('p', {}, folders.length ? 'These need no token. Open one to change that.' : 'All files are private. To publish a folder, open it under Files.'),
+          h('div.row', {}, folders.map(folder => h('a.button', {href: linkTo(folder)}, icon('globe'), visible(folder))))),
+        caller.has_ca && card('Certificate', h('p', {}, 'This cluster has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate()))));
+  }
   await draw();
 }

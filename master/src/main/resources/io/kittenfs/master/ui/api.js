@@ -1,52 +1,106 @@
-// Sends requests to the node that served this page.
+// Sends requests to the node that served this page, with the credentials of this tab.
+
+/** @typedef {Record<string, string | number | boolean | null | undefined>} Parameters */
+/** @typedef {{headers?: Record<string, string>, body?: string, signal?: AbortSignal}} Options */
 
 /** A refused request; the message says what to do. */
 export class Refusal extends Error {
-  constructor(status, message) {
-    super(message);
+  /**
+   * @param {number} status 0 without an answer
+   * @param {string} body of the answer
+   */
+  constructor(status, body) {
+    super(status ? `The answer has the status ${status}.` : 'KittenFS does not answer. A change may or may not have been made.');
     this.status = status;
+    try {
+      this.message = JSON.parse(body).detail ?? this.message;
+    } catch {
+      // The answer did not come from KittenFS.
+    }
   }
 }
 
-async function refusal(response) {
-  const text = await response.text();
-  try {
-    return new Refusal(response.status, JSON.parse(text).detail);
-  } catch {
-    return new Refusal(response.status, text || `Status ${response.status}`);
-  }
+/** @type {(failure: unknown, status: number) => boolean} */
+export const hasStatus = (failure, status) => failure instanceof Refusal && failure.status === status;
+
+/**
+ * Not a cookie, which the browser would also send to other ports of this host.
+ * @returns {Record<string, string>}
+ */
+export function credentials() {
+  const authorization = sessionStorage.getItem('authorization');
+  return {'Kitten-Console': 'true', ...(authorization && {Authorization: authorization})};
 }
 
-/** Sends a request and returns the response. */
-export async function send(method, path, {headers = {}, body} = {}) {
-  let response;
-  try {
-    response = await fetch(path, {method, body, headers: {Accept: 'application/json', ...headers}});
-  } catch {
-    throw new Refusal(0, 'The node does not answer. Is KittenFS running?');
-  }
-  if (!response.ok) throw await refusal(response);
+/** @type {(path: string, parameters: Parameters) => string} */
+export const url = (path, parameters) => `${path}?${new URLSearchParams(
+  Object.entries(parameters).filter(([, value]) => value !== undefined && value !== null).map(([name, value]) => [name, String(value)]))}`;
+
+/** @type {(key: string, parameters?: Parameters) => string} */
+export const valueOf = (key, parameters = {}) => url('/kv', {key, ...parameters});
+
+/** @type {(method: string, path: string, options?: Options) => Promise<Response>} */
+export const send = async (method, path, {headers, body, signal} = {}) => {
+  const response = await fetch(path, {method, body, signal, cache: 'no-store', headers: {Accept: 'application/json', ...credentials(), ...headers}})
+    .catch(() => {
+      throw method === 'GET' ? new Error('KittenFS does not answer. Is it running?') : new Refusal(0, '');
+    });
+  if (response.status === 401 && !headers?.Authorization) dispatchEvent(new Event('unauthenticated'));
+  if (!response.ok) throw new Refusal(response.status, await response.text());
   return response;
-}
+};
 
-/** Sends a request and returns the JSON of its answer. */
-export async function ask(method, path, body) {
-  const response = await send(method, path, body === undefined ? {} : {
-    headers: {'Content-Type': 'application/json'},
-    body: JSON.stringify(body),
-  });
+/**
+ * Sends a request and returns the JSON of its answer.
+ * @param {string} method
+ * @param {string} path
+ * @param {object} [document]
+ * @param {Options} options
+ */
+export async function ask(method, path, document, options = {}) {
+  const response = await send(method, path, document
+    ? {headers: {'Content-Type': 'application/json', ...options.headers}, body: JSON.stringify(document)} : options);
   return response.status === 204 ? null : response.json();
 }
 
-/** The path and query of a value. */
-export function valueOf(key, parameters = {}) {
-  return '/kv?' + new URLSearchParams({key, ...parameters});
+/**
+ * Changes the keys below a prefix, and returns how many. The status of that answer comes before any failure.
+ * @type {(method: string, path: string, done: 'deleted' | 'restored') => Promise<number>}
+ */
+export const changeMany = async (method, path, done) => {
+  const lines = await (await send(method, path)).text().catch(() => '{}');
+  const last = JSON.parse(lines.trim().split('\n').at(-1) || '{}');
+  if (!(done in last)) throw new Error(last.detail ?? `The answer broke off, and only some files may have been ${done}. Try again.`);
+  return last[done];
+};
+
+/**
+ * The pages of a list. The first one is small, so that it shows soon.
+ * @param {Parameters} parameters
+ * @param {AbortSignal} [signal]
+ */
+export async function* pages(parameters, signal) {
+  let after = null;
+  do {
+    /** @type {KeyPage} */
+    const page = await ask('GET', url('/kv', {...parameters, after, limit: after ? 5000 : 500}), undefined, {signal});
+    yield page;
+    after = page.next;
+  } while (after);
 }
 
-const quoted = text => `'${text.replaceAll("'", `'\\''`)}'`;
-
-/** The same request as a shell command. */
-export function curl(method, path, headers = []) {
-  const words = ['curl', ...(method === 'GET' ? [] : ['-X', method]), ...headers.flatMap(line => ['-H', quoted(line)])];
-  return [...words, quoted(new URL(path, location).href)].join(' ');
+/**
+ * Runs an action for each item, four at a time. After a failure, waits for those that run and starts no more.
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => Promise<unknown>} action
+ */
+export async function inParallel(items, action) {
+  const queue = items.values();
+  /** @type {unknown[]} */
+  const failures = [];
+  await Promise.all(Array.from({length: 4}, async () => {
+    for (const item of queue) if (!failures.length) await action(item).catch(failure => failures.push(failure));
+  }));
+  if (failures.length) throw failures[0];
 }

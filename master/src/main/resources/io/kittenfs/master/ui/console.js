@@ -1,36 +1,89 @@
-// Shows the page that the URL's fragment names.
+// Shows the frame, and the page that the URL's fragment names.
 
-import {h, show} from './dom.js';
+import {h, byId, show, every} from './dom.js';
+import {badge, button, empty, heading, iconButton} from './controls.js';
+import {message, reason} from './format.js';
+import {icon} from './icons.js';
+import {ask, hasStatus} from './api.js';
+import {login, logOut, may} from './login.js';
+import {verdict} from './health.js';
+import {files, deletedFiles} from './files.js';
 import {overview} from './overview.js';
-import {keys} from './keys.js';
 import {workers} from './workers.js';
 import {access} from './access.js';
 
-const PAGES = {'': overview, keys, workers, access};
-const main = document.getElementById('page');
-let leave = () => {};
+/**
+ * @typedef {object} Visit
+ * @property {HTMLElement} page
+ * @property {Caller} caller
+ * @property {string} path what follows the name of the page
+ * @property {AbortSignal} left
+ */
+
+/** @type {{name: string, label: string, icon: import('./icons.js').Icon, right: string, draw: (visit: Visit) => Promise<void>}[]} */
+const PAGES = [
+  {name: 'keys', label: 'Files', icon: 'folder', right: 'read', draw: files},
+  {name: 'deleted', label: 'Deleted', icon: 'trash', right: 'read', draw: deletedFiles},
+  {name: 'overview', label: 'Overview', icon: 'overview', right: 'read', draw: overview},
+  {name: 'workers', label: 'Workers', icon: 'machine', right: 'admin', draw: workers},
+  {name: 'access', label: 'Access', icon: 'key', right: 'admin', draw: access},
+];
+
+const main = byId('page');
+const health = h('span');
+let leaving = new AbortController();
+
+/** @type {Caller | null} */
+let known = null;
+
+async function checkHealth() {
+  const {tone, label} = await ask('GET', '/').then(status => verdict(status.problems), () => ({tone: 'bad', label: 'No answer'}));
+  show(health, h('a', {href: '#/overview'}, badge(`${tone}.dot`, label)));
+}
+
+/** @type {(caller: Caller, current: string) => void} */
+const drawFrame = (caller, current) => show(byId('frame'),
+  h('a.brand', {href: '#/'}, h('img', {src: '/ui/kitten.svg', alt: '', width: 28, height: 28}), 'KittenFS'),
+  h('nav', {'aria-label': 'Pages'}, PAGES.filter(page => may(caller, page.right)).map(page =>
+    h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
+  h('div.account', {}, health, sessionStorage.getItem('authorization')
+    && h('div.row.apart.top', {}, h('small', {}, caller.name ?? 'Cluster secret'), iconButton('logout', 'Log out', logOut))));
 
 async function open() {
-  leave();
+  leaving.abort();
+  leaving = new AbortController();
+  const left = leaving.signal;
   const [, name, ...rest] = location.hash.split('/');
-  const page = PAGES[name || ''] ?? overview;
-  for (const link of document.querySelectorAll('nav a')) {
-    const isOpen = link.hash.split('/')[1] === (name || '');
-    if (isOpen) link.setAttribute('aria-current', 'page');
-    else link.removeAttribute('aria-current');
-  }
-  const shown = h('div');
-  const leaving = new AbortController();
-  leave = () => leaving.abort();
-  show(main, shown);
+  const wanted = PAGES.find(page => page.name === name) ?? PAGES[0];
+  const page = h('div.page');
+  document.querySelectorAll('dialog').forEach(box => box.close());
+  show(main, page);
   try {
-    await page(shown, decodeURIComponent(rest.join('/')), leaving.signal);
-  } catch (problem) {
-    if (!leaving.signal.aborted) show(shown, h('p.bad', {}, problem.message));
+    /** @type {Caller} */
+    const caller = known ??= await ask('GET', '/whoami');
+    if (left.aborted) return;
+    drawFrame(caller, wanted.name);
+    if (!may(caller, wanted.right)) throw new Error(`It needs a token with the right ${wanted.right}. Log in with another one.`);
+    checkHealth();
+    every(5, left, checkHealth);
+    await wanted.draw({page, caller, path: decodeURIComponent(rest.join('/')), left});
+  } catch (failure) {
+    if (hasStatus(failure, 401)) return;
+    show(page, heading(wanted.label), empty('bad', 'This page cannot be shown', h('p', {}, message(reason(failure))), button('Try again', open)));
   }
 }
 
-window.addEventListener('hashchange', () => {
+addEventListener('unauthenticated', () => {
+  if (main.querySelector('.login')) return;
+  known = null;
+  leaving.abort();
+  sessionStorage.clear();
+  document.querySelectorAll('dialog').forEach(box => box.close());
+  show(byId('frame'));
+  show(main, login(open));
+  main.querySelector('input')?.focus();
+});
+addEventListener('hashchange', () => {
   open();
   main.focus();
 });

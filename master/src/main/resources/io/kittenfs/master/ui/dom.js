@@ -1,121 +1,77 @@
 // Builds the elements of pages. Text from users is always a text node, never HTML.
 
-const SVG = new Set(['svg', 'path', 'rect']);
-
-/** Creates an element: h('td.number', {title: 'bytes'}, '12 kB'). Null children are left out. */
-export function h(name, properties = {}, ...children) {
-  const [tag, ...classes] = name.split('.');
-  const element = SVG.has(tag)
-    ? document.createElementNS('http://www.w3.org/2000/svg', tag)
-    : document.createElement(tag);
-  if (classes.length) element.setAttribute('class', classes.join(' '));
-  for (const [key, value] of Object.entries(properties)) {
-    if (value === undefined || value === null || value === false) continue;
-    if (key.startsWith('on')) element.addEventListener(key.slice(2), value);
-    else if (key in element && !SVG.has(tag)) element[key] = value;
-    else element.setAttribute(key, value);
-  }
-  element.append(...children.flat(Infinity).filter(child => child !== null && child !== undefined));
-  return element;
-}
-
-/** Replaces the content of an element. */
-export function show(element, ...children) {
-  element.replaceChildren(...children.flat(Infinity).filter(child => child !== null && child !== undefined));
-}
-
-/** Shows a message for a few seconds, or for a minute if it has a button. */
-export function notice(text, label, action) {
-  const line = h('p', {}, text, label ? [' ', button(label, async () => {
-    await action();
-    line.remove();
-  })] : null);
-  document.getElementById('notices').append(line);
-  setTimeout(() => line.remove(), label ? 60000 : 8000);
-}
-
-export function button(label, action, properties = {}) {
-  return h('button', {type: 'button', ...properties, onclick: async event => {
-    const clicked = event.currentTarget;
-    clicked.disabled = true;
-    try {
-      await action();
-    } catch (problem) {
-      notice(problem.message);
-    } finally {
-      clicked.disabled = false;
-    }
-  }}, label);
-}
-
-/** A table whose columns are [label, class]. On phones each cell names its column. */
-export function table(columns, rows) {
-  for (const row of rows) {
-    [...row.children].forEach((cell, index) => {
-      const [label, kind] = columns[index];
-      if (label && kind !== 'name') cell.dataset.label = label;
-    });
-  }
-  return h('table', {},
-    h('thead', {}, h('tr', {}, columns.map(([label, kind]) => h(kind ? `th.${kind}` : 'th', {}, label)))),
-    h('tbody', {}, rows));
-}
-
-/** Opens a dialog; its content is made by a function that gets a function to close it. */
-export function dialog(title, content) {
-  const box = h('dialog', {onclose: () => box.remove()});
-  const close = () => box.close();
-  box.append(h('h1', {}, title), ...[content(close)].flat().filter(Boolean));
-  document.body.append(box);
-  box.showModal();
-  return box;
-}
+/** @typedef {Node | string | null | undefined | false | Children} Child */
+/** @typedef {Array<Child>} Children */
+/** @typedef {Record<string, unknown>} Properties */
 
 /**
- * Asks the user to confirm an action that cannot be undone. If there is a word, the user has to type it.
- * The command does the same with curl.
+ * @template {string} N
+ * @typedef {N extends `${infer T}.${string}` ? Tag<T> : N extends keyof HTMLElementTagNameMap ? HTMLElementTagNameMap[N] : SVGElement} Tag
  */
-export function confirm({title, text, word, label, command, action}) {
-  return new Promise(resolve => {
-    const typed = h('input', {autocomplete: 'off', autofocus: true, oninput: () => {
-      go.disabled = typed.value !== word;
-    }});
-    let go;
-    const box = dialog(title, close => [
-      h('p', {}, text),
-      word === undefined ? null : h('label', {}, `Type ${word} to continue: `, typed),
-      command ? h('pre', {}, command) : null,
-      h('div.actions', {},
-        go = button(label, async () => {
-          await action();
-          resolve(true);
-          close();
-        }, {className: 'danger', disabled: word !== undefined}),
-        button('Cancel', close)),
-    ]);
-    box.addEventListener('close', () => resolve(false));
-  });
-}
 
-export function size(bytes) {
-  const units = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
-  let unit = 0;
-  while (bytes >= 999.5 && unit < units.length - 1) {
-    bytes /= 1000;
-    unit++;
+const SVG = new Set(['svg', 'path']);
+
+/** @type {(children: Children) => (Node | string)[]} */
+const nodes = children => children.flatMap(child => (Array.isArray(child) ? nodes(child) : child || []));
+
+/**
+ * Creates an element: h('td.number', {title: 'bytes'}, '12 kB'). What is null or false is left out.
+ * @template {string} N
+ * @param {N} name
+ * @param {Properties} properties
+ * @param {Children} children
+ */
+export function h(name, properties = {}, ...children) {
+  const [tag, ...classes] = name.split('.');
+  const element = SVG.has(tag) ? document.createElementNS('http://www.w3.org/2000/svg', tag) : document.createElement(tag);
+  if (classes.length) element.setAttribute('class', classes.join(' '));
+  element.append(...nodes(children));
+  for (const [key, value] of Object.entries(properties)) {
+    if (value === undefined || value === null || value === false) continue;
+    if (key.startsWith('on')) element.addEventListener(key.slice(2), /** @type {EventListener} */ (value));
+    else if (key === 'style') Object.assign(element.style, value);
+    else if (key in element && !SVG.has(tag)) Object.assign(element, {[key]: value});
+    else element.setAttribute(key, String(value));
   }
-  return `${bytes.toFixed(unit > 0 && bytes < 9.95 ? 1 : 0)} ${units[unit]}`;
+  return /** @type {Tag<N>} */ (element);
 }
 
-/** A name without characters that are invisible or reorder others, so that cat\u202Egnp.exe does not look like a picture. */
-export const visible = name => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu,
-  character => `\\u${character.codePointAt(0).toString(16).padStart(4, '0')}`);
+/** @param {string} id of an element of index.html */
+export const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-export const number = value => Number(value).toLocaleString('en');
+/** @param {Element} control */
+const nameOf = control => control.getAttribute('aria-label') ?? control.textContent;
 
-/** A time in a readable format, with the exact one as its title. */
-export function time(text) {
-  if (!text) return '';
-  const date = new Date(text);
-  return h('time', {dateTime: text, title: text}, date.toLocaleString('en-GB', {dateStyle: 'medium', timeStyle: 'short'}));
+/**
+ * Replaces the content of an element. The focus goes to the new control with the same name, or to the page.
+ * @param {Element} element
+ * @param {Children} children
+ */
+export function show(element, ...children) {
+  const focused = document.activeElement;
+  const hadFocus = focused && focused !== element && element.contains(focused);
+  element.replaceChildren(...nodes(children));
+  if (!hadFocus) return;
+  const same = [...element.querySelectorAll(`${focused.tagName}:not(:disabled)`)].find(other => nameOf(other) === nameOf(focused));
+  (same instanceof HTMLElement ? same : byId('page')).focus({preventScroll: true});
+}
+
+/** Whether new content would take a dialog's opener or a selection of text from the user. */
+export const isInUse = () => Boolean(document.querySelector('dialog, [aria-busy=true]') || String(getSelection()));
+
+/**
+ * Repeats a task until the user leaves a page, and while they see it.
+ * @param {number} seconds
+ * @param {AbortSignal} left
+ * @param {() => Promise<unknown>} task
+ */
+export function every(seconds, left, task) {
+  setTimeout(async () => {
+    if (left.aborted) return;
+    try {
+      if (!document.hidden && !isInUse()) await task();
+    } finally {
+      every(seconds, left, task);
+    }
+  }, seconds * 1000);
 }

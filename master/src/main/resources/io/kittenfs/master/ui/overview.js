@@ -1,125 +1,96 @@
-// The overview page: problems, figures, slots and events.
+// The overview: whether the data is safe, how much room is left, what takes it, and which machines there are.
 
-import {h, show, table, size, number, time} from './dom.js';
+import {h, show} from './dom.js';
+import {attempt, bar, button, card, heading, legend} from './controls.js';
+import {counted, duration, message, number, size, time, visible} from './format.js';
 import {ask} from './api.js';
+import {MILLISECONDS, PER_SECOND, chart} from './charts.js';
+import {disk, health, isUp, keepDrawing, progress, state} from './health.js';
+import {linkTo, usage} from './folder.js';
+import {covers} from './login.js';
 
-const PAUSE_MS = 10_000;
-const SLOTS = 1024;
 const STEP_SECONDS = 10;
-const SHORTEST_CHART_SECONDS = 120;
 
-/** The colour of a worker. Neighbours differ, whatever the number of workers. */
-export const colour = worker => `hsl(${(worker * 137.5 + 25) % 360} 65% 50%)`;
+/** Measuring more keys than this takes long enough to wait for a click. */
+const MEASURED_UNASKED = 20_000;
 
-function health(problems) {
-  return problems.length === 0
-    ? h('div.health', {}, h('b.good', {}, 'All is well. '), 'All keys can be read and written.')
-    : h('div.health.ill', {}, problems.map(problem =>
-      h('p', {}, h('b.bad', {}, problem.text), ' ', problem.remedy)));
-}
+/** @type {(workers: WorkerStatus[], part: (worker: WorkerStatus) => number) => number} */
+const sum = (workers, part) => workers.reduce((all, worker) => all + part(worker), 0);
 
-// With as many disks as copies, each value is on the fullest one.
-function room(disks, copies) {
-  const free = [...disks.values()];
-  return Math.floor(free.length === copies ? Math.min(...free) : free.reduce((all, one) => all + one, 0) / copies);
-}
+/** @type {(status: ClusterStatus, workers: WorkerStatus[]) => HTMLElement} */
+const figures = (status, workers) => h('dl.figures', {}, [
+  // Only the leader of a group counts its files.
+  status.problems.some(problem => problem.type === 'not-ready') ? ['Stored', 'unknown', 'until all files can be read']
+    : ['Stored', size(sum(workers, worker => worker.cluster_bytes)), `in ${counted(sum(workers, worker => worker.cluster_keys), 'file')}`],
+  ['Room left', status.usable_bytes === undefined ? 'unknown' : size(status.usable_bytes), status.replicas === 1 ? 'with one copy' : 'with three copies'],
+  ['Workers up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(new Set(workers.map(worker => new URL(worker.url).hostname)).size, 'machine')}`],
+  ['Undo', status.keep_deleted_seconds ? duration(status.keep_deleted_seconds) : 'off', 'for deleted files'],
+].map(([name, value, remark]) => h('div.card', {}, h('dt', {}, name), h('dd.figure', {}, value), h('dd', {}, remark))));
 
-function figures(workers, cluster) {
-  const sum = name => workers.reduce((all, worker) => all + (worker[name] ?? 0), 0);
-  const up = workers.filter(worker => worker.state === 'up' || worker.state === 'draining').length;
-  const copies = cluster.replicas ?? 1;
-  // Workers on one machine usually share a disk.
-  const disks = new Map(workers.map(worker => [`${new URL(worker.url).hostname} ${worker.disk_total}`, worker.disk_free ?? 0]));
-  const free = [...disks.values()].reduce((all, one) => all + one, 0);
-  return h('div.figures', {}, [
-    [number(sum('cluster_keys')), 'keys'],
-    [size(sum('cluster_bytes')), 'of values'],
-    copies === 1 ? [size(free), 'free on disks'] : [size(room(disks, copies)), 'of room for values'],
-    [`${up} of ${workers.length}`, 'workers up'],
-    [copies, copies === 1 ? 'copy of each value' : 'copies of each value'],
-  ].map(([value, name]) => h('div', {}, h('b', {}, String(value)), h('span.quiet', {}, name))));
-}
-
-function slots(map, workers) {
-  const owners = map.slots.length ? map.slots : new Array(SLOTS).fill(null);
-  const cells = owners.map((owner, slot) => {
-    const cell = h('i', {title: owner === null ? `slot ${slot}: no owner` : `slot ${slot}: worker ${owner}`});
-    if (owner !== null) cell.style.background = colour(owner);
-    return cell;
-  });
-  const legend = workers.map(worker => {
-    const mark = h('i');
-    mark.style.background = colour(worker.index);
-    return h('span', {}, mark, `worker ${worker.index}: ${worker.slots}`);
-  });
-  return [h('div.slots', {role: 'img', 'aria-label': 'The worker that owns each slot'}, cells), h('div.legend', {}, legend)];
-}
-
-function moves(rebalance) {
-  if (rebalance.state !== 'running') return null;
-  const left = rebalance.eta_seconds === null ? '' : `, about ${rebalance.eta_seconds} s left`;
-  return [
-    h('h2', {}, 'Moving slots'),
-    h('progress', {max: rebalance.slots_total, value: rebalance.slots_done}),
-    h('p', {}, `${rebalance.slots_done} of ${rebalance.slots_total} slots, ${size(rebalance.bytes_per_second)} a second${left}`),
-    rebalance.waiting_for ? h('p.bad', {}, rebalance.waiting_for) : null,
+/** @param {WorkerStatus[]} workers */
+function spaceOnDisks(workers) {
+  /** @type {(label: string, colour: string, of: (space: Space) => number) => {label: string, colour: string, bytes: number}} */
+  const part = (label, colour, of) => ({label, colour: `var(--${colour})`, bytes: sum(workers, ({space}) => (space ? of(space) : 0))});
+  const parts = [
+    part('All copies', 'orange', space => space.values),
+    part('Kept for undo', 'blue', space => space.kept),
+    part('Other', 'grey', space => space.logs + space.other + space.reclaiming),
   ];
+  const total = parts.reduce((all, {bytes}) => all + bytes, 0);
+  return [bar(parts.map(({bytes, colour}) => [bytes / total, colour])), legend(parts.map(({label, bytes, colour}) => [`${label} ${size(bytes)}`, colour]))];
 }
 
-/** A line of the values over time, with the latest and the highest one. The top of the chart is the highest value, unless it is given. */
-function chart(title, steps, valueOf, format, top) {
-  const values = steps.map(valueOf);
-  const highest = Math.max(...values);
-  const end = new Date(steps.at(-1).time);
-  const age = step => (end - new Date(step.time)) / 1000;
-  const width = Math.max(age(steps[0]), SHORTEST_CHART_SECONDS);
-  const line = steps.map((step, index) => `${width - age(step)} ${60 - 58 * values[index] / (top || highest || 1)}`);
-  const figures = `${format(values.at(-1))}, at most ${format(highest)}`;
-  return h('figure', {},
-    h('figcaption', {}, h('span.quiet', {}, title), ` ${figures}`),
-    h('svg', {viewBox: `0 0 ${width} 60`, preserveAspectRatio: 'none', role: 'img', 'aria-label': `${title}: ${figures}`},
-      h('path', {d: `M${line.join('L')}`})));
+/** @param {AbortSignal} left */
+async function largestFolders(left) {
+  const largest = [...await usage('', left)].sort(([, one], [, other]) => other.bytes - one.bytes).slice(0, 5);
+  return largest.length === 0 ? h('p.quiet', {}, 'Nothing is stored yet. ', h('a', {href: linkTo('')}, 'Upload files'))
+    : h('ul.ranking', {}, largest.map(([folder, {bytes, keys}]) => h('li', {},
+      h('a', {href: linkTo(folder), title: `${number(keys)} files`}, visible(folder) || 'In no folder'),
+      bar([[bytes / largest[0][1].bytes, 'var(--orange)']]), h('span.number', {}, size(bytes)))));
 }
 
-function lastHour(steps) {
-  // The latest step is not over yet.
-  const ended = steps.slice(0, -1);
-  if (ended.length < 2) return null;
-  const perSecond = count => `${number(Math.round(count * 10) / 10)}/s`;
-  return [h('h2', {}, 'Last hour'), h('div.charts', {},
-    chart('Reads', ended, step => step.reads / STEP_SECONDS, perSecond),
-    chart('Writes', ended, step => step.writes / STEP_SECONDS, perSecond),
-    chart('Failed requests', ended, step => step.failures / STEP_SECONDS, perSecond),
-    chart('99 % take up to', ended, step => step.p99_ms, value => `${number(value)} ms`),
-    chart('Fullest disk', ended, step => step.fullest_disk, value => `${Math.round(value * 100)} %`, 1))];
-}
+/** @param {WorkerStatus[]} workers */
+const machines = workers => h('ul.machines', {}, workers.map(worker => h('li', {},
+  h('div', {}, h('strong', {}, new URL(worker.url).hostname), h('small', {}, `Worker ${worker.index}`)), disk(worker), state(worker))));
 
-function events(list) {
-  return table([['Time'], ['Event', 'name']], list.slice(-12).reverse().map(event =>
-    h('tr', {}, h('td', {}, time(event.time)), h(event.level === 'warn' ? 'td.name.bad' : 'td.name', {}, event.text))));
-}
+/** @param {ClusterEvent[]} all */
+const events = all => (all.length === 0 ? h('p.quiet', {}, 'Nothing has happened since the master started.')
+  : h('ul.events', {}, all.slice(-6).reverse().map(event =>
+    h('li', {}, h('small', {}, time(event.time)), h(event.level === 'warn' ? 'span.warn' : 'span', {}, message(event.text))))));
 
-export async function overview(page, path, left) {
-  const draw = async () => {
-    const [problems, workers, cluster, map, rebalance, happened, history] = await Promise.all(
-      ['/problems', '/workers', '/stats', '/map', '/rebalance', '/events', '/history'].map(route => ask('GET', route)));
-    if (left.aborted) return;
-    show(page,
-      h('h1', {}, 'Overview'),
-      health(problems),
-      figures(workers, cluster.status),
-      moves(rebalance),
-      lastHour(history),
-      h('h2', {}, 'Slots'),
-      h('p.quiet', {}, 'The keys are spread over 1,024 slots. The colour shows the worker that has them.'),
-      slots(map, workers),
-      h('h2', {}, 'Latest events'),
-      events(happened));
-  };
-  await draw();
-  if (left.aborted) return;
-  const timer = setInterval(() => {
-    if (!document.hidden) draw().catch(problem => show(page, h('p.bad', {}, problem.message)));
-  }, PAUSE_MS);
-  left.addEventListener('abort', () => clearInterval(timer));
+/** @param {import('./console.js').Visit} visit */
+export async function overview({page, caller, left}) {
+  const [verdict, top, space, folders, hosts, latest] = Array.from({length: 6}, () => h('div.stack'));
+  const charts = await Promise.all([
+    chart('Requests', PER_SECOND, [
+      {label: 'Failed', colour: 'grey', of: step => step.failures / STEP_SECONDS},
+      {label: 'Reads', colour: 'blue', of: step => step.reads / STEP_SECONDS},
+      {label: 'Writes', colour: 'orange', of: step => step.writes / STEP_SECONDS},
+    ], left),
+    chart('Response time', MILLISECONDS, [
+      {label: 'Median', colour: 'blue', of: step => step.p50_ms || null},
+      {label: '99th percentile', colour: 'orange', of: step => step.p99_ms || null},
+    ], left)]);
+  let keys = 0;
+  await keepDrawing(verdict, left, async () => {
+    const [status, workers, rebalance, happened, history] = await Promise.all(
+      ['/', '/workers', '/rebalance', '/events', '/history'].map(route => ask('GET', route)));
+    keys = sum(workers, worker => worker.cluster_keys);
+    show(verdict, health(status));
+    show(top, progress(rebalance), figures(status, workers));
+    show(space, spaceOnDisks(workers));
+    show(hosts, machines(workers));
+    show(latest, events(happened));
+    // The latest step is not over yet.
+    charts.forEach(each => each.update(history.slice(0, -1)));
+  });
+  show(page, heading('Overview'), verdict, top,
+    h('div.columns', {}, card('What takes the space', space, folders), card('Machines', hosts), charts.map(each => each.element)),
+    card('Latest events', latest));
+  if (!covers(caller, '')) return;
+  const measure = async () => show(folders, await largestFolders(left));
+  const control = button('Find the largest folders', measure);
+  show(folders, h('div', {}, control));
+  // After a failure the button stays, and names the cause when it is clicked.
+  if (keys <= MEASURED_UNASKED) await attempt(control, () => measure().catch(() => {}));
 }

@@ -6,7 +6,10 @@ import {h} from './dom.js';
 const BLOCKS = [[7, 1], [10, 1], [15, 1], [20, 1], [26, 1], [18, 2], [20, 2], [24, 2], [30, 2], [18, 4],
   [20, 4], [24, 4], [26, 4], [30, 4], [22, 6], [24, 6], [28, 6], [30, 6], [28, 7], [28, 8]];
 
-/** The capacity of a version in bytes: all modules that are not patterns. */
+/**
+ * The capacity of a version in bytes: all modules that are not patterns.
+ * @param {number} version
+ */
 function capacity(version) {
   let bits = (16 * version + 128) * version + 64;
   if (version >= 2) {
@@ -17,9 +20,14 @@ function capacity(version) {
   return Math.floor(bits / 8);
 }
 
+/** @param {number} version */
 const dataBytes = version => capacity(version) - BLOCKS[version - 1][0] * BLOCKS[version - 1][1];
 
-/** The product of two elements of GF(256), the field that QR codes use. */
+/**
+ * The product of two elements of GF(256), the field that QR codes use.
+ * @param {number} x
+ * @param {number} y
+ */
 function times(x, y) {
   let product = 0;
   for (let bit = 7; bit >= 0; bit--) {
@@ -29,7 +37,11 @@ function times(x, y) {
   return product;
 }
 
-/** The error correction bytes of a block (Reed-Solomon). */
+/**
+ * The error correction bytes of a block (Reed-Solomon).
+ * @param {number[]} data
+ * @param {number} length
+ */
 function correction(data, length) {
   const divisor = new Array(length - 1).fill(0).concat(1);
   for (let i = 0, root = 1; i < length; i++, root = times(root, 2)) {
@@ -46,10 +58,16 @@ function correction(data, length) {
   return rest;
 }
 
-/** All bytes of a code, with interleaved blocks. */
+/**
+ * All bytes of a code, with interleaved blocks.
+ * @param {number[]} bytes
+ * @param {number} version
+ */
 function codewords(bytes, version) {
   const room = dataBytes(version);
+  /** @type {number[]} */
   const bits = [];
+  /** @type {(value: number, length: number) => void} */
   const add = (value, length) => {
     for (let i = length - 1; i >= 0; i--) bits.push((value >>> i) & 1);
   };
@@ -68,6 +86,7 @@ function codewords(bytes, version) {
     const length = short + (i >= count - (room % count) ? 1 : 0);
     blocks.push(data.slice(begin, begin += length));
   }
+  /** @type {number[]} */
   const out = [];
   for (let i = 0; i <= short; i++) blocks.forEach(block => { if (i < block.length) out.push(block[i]); });
   const corrections = blocks.map(block => correction(block, errors));
@@ -75,14 +94,18 @@ function codewords(bytes, version) {
   return out;
 }
 
-/** The rows of modules; null when the text is too long. */
-export function modules(text) {
+/**
+ * The rows of modules; null when the text is too long.
+ * @param {string} text
+ */
+function modules(text) {
   const bytes = [...new TextEncoder().encode(text)];
   const version = BLOCKS.findIndex((block, i) => bytes.length + (i < 9 ? 2 : 3) <= dataBytes(i + 1)) + 1;
   if (version === 0) return null;
   const width = version * 4 + 17;
   const dark = Array.from({length: width}, () => new Array(width).fill(false));
   const fixed = Array.from({length: width}, () => new Array(width).fill(false));
+  /** @type {(x: number, y: number, value: boolean) => void} */
   const set = (x, y, value) => {
     if (x < 0 || y < 0 || x >= width || y >= width) return;
     dark[y][x] = value;
@@ -117,6 +140,7 @@ export function modules(text) {
   let rest = 8;
   for (let i = 0; i < 10; i++) rest = (rest << 1) ^ ((rest >>> 9) * 0x537);
   const format = ((8 << 10) | rest) ^ 0x5412;
+  /** @type {(value: number, i: number) => boolean} */
   const bit = (value, i) => ((value >>> i) & 1) === 1;
   for (let i = 0; i <= 5; i++) set(8, i, bit(format, i));
   set(8, 7, bit(format, 6));
@@ -153,7 +177,10 @@ export function modules(text) {
   return dark;
 }
 
-/** The code as an SVG image; null when the text is too long. */
+/**
+ * The code as an SVG image; null when the text is too long.
+ * @param {string} text
+ */
 export function qr(text) {
   const dark = modules(text);
   if (!dark) return null;

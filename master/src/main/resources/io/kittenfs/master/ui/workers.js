@@ -1,148 +1,112 @@
-// The workers page: workers, rebalances and the number of copies.
+// The workers page: workers, the number of copies, and slots.
 
-import {h, show, table, button, confirm, notice, size, number, time} from './dom.js';
-import {ask, curl} from './api.js';
+import {h, show} from './dom.js';
+import {button, card, confirm, copyable, dialog, heading, legend, notice, table} from './controls.js';
+import {counted, number, size, time} from './format.js';
+import {icon} from './icons.js';
+import {ask} from './api.js';
+import {disk, health, isUp, keepDrawing, progress, state} from './health.js';
 
-const PAUSE_MS = 3000;
+/** @typedef {(method: string, path: string) => Promise<void>} Change sends a request, and draws the page again */
 
-function actions(worker, draw) {
-  const path = `/workers/${worker.index}`;
-  const done = text => {
-    notice(text);
-    return draw();
-  };
-  return h('div.actions', {},
-    worker.draining
-      ? button('Cancel draining', async () => {
-        await ask('DELETE', `${path}/drain`);
-        await done(`Worker ${worker.index} keeps its slots.`);
-      })
-      : button('Drain', async () => {
-        await ask('POST', `${path}/drain`);
-        await done(`The slots of worker ${worker.index} are moving to the other workers.`);
-      }, {title: curl('POST', `${path}/drain`)}),
-    worker.keys > 0
-      ? button('Adopt node-local keys', async () => {
-        const answer = await ask('POST', `${path}/adopt`);
-        await done(`${answer.adopted} keys were adopted. ${answer.conflicts} stayed, because the cluster has another value for them.`);
-      }, {title: curl('POST', `${path}/adopt`)})
-      : null,
-    button('Remove…', () => remove(worker, path, draw), {className: 'danger'}));
-}
+/** @param {number} worker neighbours differ, whatever the number of workers */
+const colour = worker => `hsl(${(worker * 137.5 + 25) % 360} 60% 58%)`;
 
-async function remove(worker, path, draw) {
-  const groups = (await ask('GET', '/groups')).filter(group =>
-    group.kind === 'replicated' && group.members.some(member => member.worker === worker.index));
-  if (groups.some(group => group.slots > 0)) {
-    notice(`Worker ${worker.index} has copies of values. Drain it first, so that other workers get them.`);
-    return;
+/** @type {(worker: WorkerStatus, change: Change) => Promise<void>} */
+const remove = async (worker, change) => {
+  /** @type {Group[]} */
+  const groups = await ask('GET', '/groups');
+  if (groups.some(group => group.kind === 'replicated' && group.slots > 0 && group.members.some(member => member.worker === worker.index))) {
+    throw new Error(`Worker ${worker.index} has copies of files. Drain it first, so that other workers get them.`);
   }
   const holds = worker.slots > 0 || worker.keys > 0 || worker.cluster_keys > 0;
-  const target = holds ? `${path}?discard=true` : path;
-  const isDone = await confirm({
+  const discards = holds || !isUp(worker);
+  confirm({
     title: `Remove worker ${worker.index}`,
-    text: holds
-      ? `It owns ${worker.slots} slots and has ${number(worker.cluster_keys + worker.keys)} keys, ${size(worker.cluster_bytes + worker.bytes)}. Data without another copy will be lost. To keep everything, drain it first.`
-      : 'It holds no data. It will stop, and its index is never used again.',
-    word: holds ? String(worker.index) : undefined,
+    content: holds
+      ? `It has ${counted(worker.cluster_keys + worker.keys, 'file')} with ${size(worker.cluster_bytes + worker.bytes)}, which will be lost. To keep them, drain it first.`
+      : `It ${discards ? 'is down, and is not known to hold any' : 'holds no'} data. It cannot come back.`,
+    word: discards && String(worker.index),
     label: holds ? 'Remove it and lose its data' : 'Remove',
-    command: curl('DELETE', target),
-    action: () => ask('DELETE', target),
+    isDangerous: true,
+    action: () => change('DELETE', `/workers/${worker.index}?discard=${discards}`),
   });
-  if (isDone) await draw();
-}
+};
 
-function row(worker, draw) {
-  const isUp = worker.state === 'up' || worker.state === 'draining';
-  return h('tr', {},
-    h('td', {}, String(worker.index)),
-    h(isUp ? 'td.good' : 'td.bad', {}, worker.state),
-    h('td.number', {}, String(worker.slots)),
-    h('td.number', {}, number(worker.cluster_keys)),
-    h('td.number', {}, size(worker.space?.values ?? worker.cluster_bytes)),
-    h('td.number', {}, worker.disk_total ? `${size(worker.disk_free)} of ${size(worker.disk_total)}` : ''),
-    h('td', {}, time(worker.since)),
-    h('td.name', {}, worker.url, actions(worker, draw)));
-}
+/** @type {(worker: WorkerStatus, change: Change) => HTMLElement} */
+const actions = (worker, change) => {
+  const path = `/workers/${worker.index}`;
+  /** @type {(label: string, action: () => unknown) => HTMLElement} */
+  const control = (label, action) => button(label, action, {'aria-label': `${label}: worker ${worker.index}`});
+  return h('div.row.end', {},
+    worker.keys > 0 && control('Adopt node-local keys', async () => {
+      const {adopted, conflicts} = await ask('POST', `${path}/adopt`);
+      notice(`Adopted ${counted(adopted, 'key')}. ${conflicts} stayed, because the cluster has another value for them.`);
+    }),
+    control(worker.draining ? 'Cancel draining' : 'Drain', () => change(worker.draining ? 'DELETE' : 'POST', `${path}/drain`)),
+    control('Remove', () => remove(worker, change)));
+};
 
-function rebalancing(rebalance, draw) {
-  const plan = async () => {
-    const moves = await ask('POST', '/rebalance?dry_run=true');
-    if (moves.slots === 0) {
-      notice('All workers have the same share. Nothing would move.');
-      return;
-    }
-    await confirm({
-      title: 'Rebalance',
-      text: `${moves.slots} slots would move${moves.bytes === null ? '' : `, with ${size(moves.bytes)}`}. Clients can keep working.`,
-      label: 'Start',
-      command: curl('POST', '/rebalance'),
-      action: () => ask('POST', '/rebalance'),
-    });
-    await draw();
-  };
-  return [
-    h('h2', {}, 'Rebalance'),
-    rebalance.state === 'running'
-      ? h('progress', {max: rebalance.slots_total, value: rebalance.slots_done})
-      : null,
-    h('p', {}, rebalance.state === 'running'
-      ? `${rebalance.slots_done} of ${rebalance.slots_total} slots have moved.`
-      : 'No slots are moving.'),
-    rebalance.waiting_for ? h('p.bad', {}, rebalance.waiting_for) : null,
-    h('div.actions', {}, rebalance.state === 'running'
-      ? button('Stop', async () => {
-        await ask('DELETE', '/rebalance');
-        await draw();
-      })
-      : button('Plan…', plan)),
-  ];
-}
-
-function copies(cluster, rebalance, workers, draw) {
-  const now = cluster.replicas ?? 1;
-  const wanted = now === 1 ? 3 : 1;
-  const lacking = wanted - workers.length;
-  return [
-    h('h2', {}, 'Copies'),
-    h('p', {}, now === 1
-      ? 'Each value has one copy. A lost disk loses its keys.'
-      : rebalance.short || cluster.problems.length > 0
-        ? 'Each value should have three copies on three workers.'
-        : 'Each value has three copies on three workers. Any one of them may fail.'),
-    rebalance.short ? h('p.bad', {}, rebalance.short) : null,
-    lacking > 0
-      ? h('p.quiet', {}, `For three copies, start ${lacking === 1 ? 'another worker' : `${lacking} more workers`} first.`)
-      : h('div.actions', {}, button(`Keep ${wanted === 1 ? 'one copy' : 'three copies'}…`, async () => {
-      const isDone = await confirm({
-        title: wanted === 1 ? 'Keep one copy' : 'Keep three copies',
-        text: `All values are copied once while clients keep working.${wanted === 1 ? ' After that, a lost disk loses its keys.' : ''}`,
+/** @type {(status: ClusterStatus, all: WorkerStatus[], change: Change) => HTMLElement} */
+const copies = (status, all, change) => {
+  const hasOne = status.replicas === 1;
+  const lacking = 3 - all.filter(isUp).length;
+  const title = hasOne ? 'Keep three copies' : 'Keep one copy';
+  return card('Copies',
+    h('p', {}, hasOne ? 'The cluster keeps one copy of each file. With three, any one worker may fail.' : 'The cluster keeps three copies of each file, on different workers.'),
+    hasOne && lacking > 0 ? h('p.quiet', {}, `For three copies, add ${counted(lacking, 'machine')} first.`)
+      : h('div', {}, button(title, () => confirm({
+        title,
+        content: `All files are copied once, while clients keep working. ${hasOne ? 'They need three times the space.' : 'After that, a lost disk loses files.'}`,
         label: 'Start',
-        command: curl('PUT', `/replicas?n=${wanted}`),
-        action: () => ask('PUT', `/replicas?n=${wanted}`),
-      });
-      if (isDone) await draw();
-    })),
-  ];
+        isDangerous: !hasOne,
+        action: () => change('PUT', `/replicas?n=${hasOne ? 3 : 1}`),
+      }))));
+};
+
+/** @param {Change} change */
+async function planRebalance(change) {
+  const {slots, bytes} = await ask('POST', '/rebalance?dry_run=true');
+  if (slots === 0) return notice('The slots are spread evenly. Nothing would move.');
+  confirm({
+    title: 'Rebalance',
+    content: `${counted(slots, 'slot')} would move${bytes === null ? '' : `, with ${size(bytes)}`}. Clients can keep working.`,
+    label: 'Start',
+    action: () => change('POST', '/rebalance'),
+  });
 }
 
-export async function workers(page, path, left) {
-  const draw = async () => {
-    const [all, rebalance, cluster] = await Promise.all(
-      ['/workers', '/rebalance', '/'].map(route => ask('GET', route)));
-    if (left.aborted) return;
-    show(page,
-      h('h1', {}, 'Workers'),
-      table([['Worker'], ['State'], ['Slots', 'number'], ['Keys', 'number'], ['Data', 'number'], ['Disk free', 'number'], ['Since'], ['Address', 'name']],
-        all.map(worker => row(worker, draw))),
-      h('p.quiet', {}, 'Add one on this machine with ', h('code', {}, `kittenfs serve --join ${location.host} DIRECTORY`), '.'),
-      rebalancing(rebalance, draw),
-      copies(cluster, rebalance, all, draw));
-  };
-  await draw();
-  if (left.aborted) return;
-  const timer = setInterval(() => {
-    if (!document.hidden && !document.querySelector('dialog, button:disabled')) draw().catch(() => {});
-  }, PAUSE_MS);
-  left.addEventListener('abort', () => clearInterval(timer));
+/** @type {(owners: (number | null)[], rebalance: Rebalance, change: Change) => HTMLElement} */
+const slots = (owners, rebalance, change) => card('Slots',
+  h('p', {}, 'Files are spread over 1,024 slots. The colour shows the worker that answers for each.'),
+  h('div.slots', {role: 'img', 'aria-label': 'The worker that answers for each slot'},
+    owners.map(owner => h('i', {style: owner !== null && {background: colour(owner)}}))),
+  h('div.row.apart', {},
+    legend([...new Set(owners)].filter(owner => owner !== null).sort((one, other) => one - other).map(worker =>
+      [`Worker ${worker}: ${number(owners.filter(owner => owner === worker).length)}`, colour(worker)])),
+    rebalance.state === 'running' ? button('Stop moving', () => change('DELETE', '/rebalance')) : button('Rebalance', () => planRebalance(change))));
+
+/** @param {Caller} caller */
+const explainJoining = caller => dialog('Add a machine', caller.kind === 'anybody'
+  ? [h('p', {}, 'First restart KittenFS with an address that other machines reach. It prints the command for them.'), copyable('kittenfs serve --host ADDRESS', 'the command')]
+  : [h('p', {}, 'Run this on the new machine. The secret is in the file cluster-secret, in the data directory of this one.'),
+    copyable(`KITTEN_CLUSTER_SECRET=… kittenfs serve --join ${location.host}${location.protocol === 'http:' ? ' --plain-http' : ''}`, 'the command')]);
+
+/** @param {import('./console.js').Visit} visit */
+export async function workers({page, caller, left}) {
+  const [verdict, body] = [h('div.stack'), h('div.stack')];
+  /** @type {Change} */
+  const change = (method, path) => ask(method, path).then(draw);
+  async function draw() {
+    /** @type {[WorkerStatus[], Rebalance, ClusterStatus, {slots: (number | null)[]}]} */
+    const [all, rebalance, status, map] = await Promise.all([ask('GET', '/workers'), ask('GET', '/rebalance'), ask('GET', '/'), ask('GET', '/map')]);
+    show(verdict, status.problems.length > 0 && health(status));
+    show(body, progress(rebalance),
+      table([['Worker', 'name'], ['State'], ['Since'], ['Data', 'number'], ['Disk'], ['Actions', 'actions']], all.map(worker => [
+        [h('strong', {}, `Worker ${worker.index}`), h('small', {}, new URL(worker.url).host)], state(worker), time(worker.since),
+        size(worker.space?.values ?? worker.cluster_bytes), disk(worker), actions(worker, change)])),
+      h('div.columns', {}, copies(status, all, change), slots(map.slots, rebalance, change)));
+  }
+  await keepDrawing(verdict, left, draw);
+  show(page, heading('Workers', button([icon('plus'), 'Add a machine'], () => explainJoining(caller), {className: 'primary'})), verdict, body);
 }

@@ -1,0 +1,143 @@
+// The controls and blocks that all pages share.
+
+import {h, byId, show} from './dom.js';
+import {message, reason} from './format.js';
+import {icon} from './icons.js';
+
+/** @import {Child, Children, Properties} from './dom.js' */
+/** @import {Icon} from './icons.js' */
+
+/**
+ * Shows a message for a few seconds, or for a minute if it can be undone.
+ * @param {string} text
+ * @param {() => Promise<unknown>} [undo]
+ */
+export function notice(text, undo) {
+  /** @type {HTMLElement} */
+  const line = h('div.notice', {}, h('p', {}, message(text)),
+    undo && button('Undo', () => undo().then(() => line.remove())),
+    iconButton('close', 'Dismiss', () => line.remove()));
+  byId('notices').append(line);
+  setTimeout(() => line.remove(), undo ? 60_000 : 10_000);
+}
+
+/**
+ * Runs the action of a control, unless it is running, and shows a failure where the user looks.
+ * @param {HTMLElement} control
+ * @param {() => unknown} action
+ */
+export async function attempt(control, action) {
+  if (control.ariaBusy === 'true') return;
+  const alert = control.closest('form, dialog')?.querySelector('[role=alert]');
+  control.ariaBusy = 'true';
+  if (alert) show(alert);
+  try {
+    await action();
+  } catch (failure) {
+    if (alert?.isConnected) show(alert, message(reason(failure)));
+    else notice(reason(failure));
+  } finally {
+    control.ariaBusy = null;
+  }
+}
+
+/** @type {(label: Child, action: () => unknown, properties?: Properties) => HTMLButtonElement} */
+export const button = (label, action, properties = {}) => {
+  const control = h('button', {type: 'button', ...properties}, label);
+  control.addEventListener('click', () => attempt(control, action));
+  return control;
+};
+
+/** @type {(name: Icon, label: string, action: () => unknown, properties?: Properties) => HTMLButtonElement} */
+export const iconButton = (name, label, action, properties = {}) =>
+  button(icon(name), action, {className: 'plain', 'aria-label': label, title: label, ...properties});
+
+/** @type {(fields: Child, buttons: Child, action: () => unknown) => HTMLFormElement} */
+export const form = (fields, buttons, action) => {
+  const element = h('form.stack', {}, fields, h('p.bad', {role: 'alert'}), h('div.row.end', {}, buttons));
+  element.addEventListener('submit', event => {
+    event.preventDefault();
+    attempt(element, action);
+  });
+  return element;
+};
+
+/** @type {(label: string, control: Node, hint?: Child) => HTMLElement} */
+export const field = (label, control, hint) => h('label.field', {}, h('span', {}, label), control, hint && h('small', {}, hint));
+
+/** @type {(options: Record<string, string>, value?: string) => HTMLSelectElement} */
+export const select = (options, value) =>
+  h('select', {value}, Object.entries(options).map(([key, label]) => h('option', {value: key}, label)));
+
+/** @type {(title: string, ...content: Children) => HTMLDialogElement} */
+export const dialog = (title, ...content) => {
+  const box = h('dialog', {'aria-label': title});
+  box.addEventListener('close', () => box.remove());
+  show(box, h('div.stack', {}, h('div.row.apart.top', {}, h('h2', {}, title), iconButton('close', 'Close', () => box.close())),
+    content, h('p.bad', {role: 'alert'})));
+  document.body.append(box);
+  box.showModal();
+  return box;
+};
+
+/**
+ * Asks in a dialog, which stays open if the action fails.
+ * @param {{title: string, content: Child, label: string, isDangerous?: boolean, word?: string | false, action: () => unknown}} question
+ *     with a word to type, if the action cannot be undone
+ */
+export function confirm({title, content, label, isDangerous, word, action}) {
+  const go = h(isDangerous ? 'button.danger' : 'button.primary', {}, label);
+  /** @type {HTMLDialogElement} */
+  const box = dialog(title, form(
+    [typeof content === 'string' ? h('p', {}, content) : content,
+      word && field(`Type ${word} to continue`, h('input', {autocomplete: 'off', required: true, pattern: word}))],
+    [button('Cancel', () => box.close()), go],
+    async () => {
+      await action();
+      box.close();
+    }));
+  (box.querySelector('input') ?? box.querySelector('select') ?? go).focus();
+}
+
+/** @type {(text: string, name: string) => HTMLElement} */
+export const copyable = (text, name) => {
+  const block = h('pre', {}, text);
+  /** @type {HTMLElement} */
+  const copy = iconButton('copy', `Copy ${name}`, async () => {
+    getSelection()?.selectAllChildren(block);
+    // Pages without TLS have no navigator.clipboard.
+    if (navigator.clipboard) await navigator.clipboard.writeText(text);
+    else if (!document.execCommand('copy')) throw new Error('The text is selected. Copy it with Ctrl-C.');
+    show(copy, icon('good'));
+  });
+  return h('div.copyable', {}, block, copy);
+};
+
+/** @type {(title: Child, ...actions: Children) => HTMLElement} */
+export const heading = (title, ...actions) => h('div.row.apart.heading', {}, h('h1', {}, title), h('div.row', {}, actions));
+
+/** @type {(title: string, ...content: Children) => HTMLElement} */
+export const card = (title, ...content) => h('section.card.stack', {}, h('h2', {}, title), content);
+
+/** @type {(name: Icon, title: string, ...advice: Children) => HTMLElement} */
+export const empty = (name, title, ...advice) => h('div.card.stack.empty', {}, icon(name), h('h2', {}, title), advice);
+
+/** @type {(tone: string, ...label: Children) => HTMLElement} */
+export const badge = (tone, ...label) => h(`span.badge.${tone}`, {}, label);
+
+/** @type {(parts: [share: number, colour: string][]) => HTMLElement} */
+export const bar = parts => h('div.bar', {}, parts.filter(([share]) => share > 0).map(([share, background]) =>
+  h('i', {style: {width: `${100 * share}%`, background}})));
+
+/** @type {(entries: [label: string, colour: string][]) => HTMLElement} */
+export const legend = entries => h('div.legend', {}, entries.map(([label, background]) => h('span', {}, h('i', {style: {background}}), label)));
+
+/**
+ * A table whose rows become blocks on phones, in which each cell names its column.
+ * @param {[label: string, kind?: 'name' | 'number' | 'actions'][]} columns
+ * @param {Child[][]} rows
+ */
+export const table = (columns, rows) => h('div.card.flush', {}, h('table.blocks', {},
+  h('thead', {}, h('tr', {}, columns.map(([label, kind]) => h('th', {className: kind}, kind === 'actions' ? h('span.unseen', {}, label) : label)))),
+  h('tbody', {}, rows.map(cells => h('tr', {}, cells.map((cell, index) =>
+    h('td', {className: columns[index][1], 'data-label': columns[index][0]}, cell)))))));

@@ -1,0 +1,64 @@
+// Says how the cluster is, on the pages that watch it.
+
+import {h, every, show} from './dom.js';
+import {badge, bar, card} from './controls.js';
+import {duration, message, number, reason, size} from './format.js';
+import {icon} from './icons.js';
+
+/** @import {Children} from './dom.js' */
+/** @typedef {'good' | 'info' | 'warn' | 'bad'} Tone */
+
+/** @type {(problems: Problem[]) => {tone: Tone, label: string, title: string}} */
+export const verdict = problems => {
+  /** @param {string[]} types */
+  const has = (...types) => problems.some(problem => types.includes(problem.type));
+  if (has('not-ready')) return {tone: 'bad', label: 'Unavailable', title: 'Some files cannot be read or written'};
+  if (has('values-damaged')) return {tone: 'bad', label: 'Damaged files', title: 'Some files are damaged'};
+  if (problems.some(problem => !problem.planned)) return {tone: 'warn', label: 'Needs attention', title: 'The cluster needs attention'};
+  return problems.length ? {tone: 'info', label: 'Copying', title: 'Making copies'} : {tone: 'good', label: 'Healthy', title: 'All is well'};
+};
+
+/** @type {(tone: Tone, title: string, ...text: Children) => HTMLElement} */
+const banner = (tone, title, ...text) => h(`section.banner.${tone}`, {}, icon(tone), h('div', {}, h('h2', {}, title), text));
+
+/** @param {ClusterStatus} status */
+export function health({problems, replicas}) {
+  const {tone, title} = verdict(problems);
+  return banner(tone, title,
+    tone === 'good' && h('p', {}, 'All files can be read and written. ', replicas === 1
+      ? message('Each has one copy, so a lost disk loses files: keep a backup with `kittenfs backup`.')
+      : 'Each has three copies, so any one worker may fail.'),
+    tone === 'warn' && h('p', {}, 'All files can still be read.'),
+    tone === 'info' ? h('p', {}, 'All files can be read and written meanwhile. Until that is done, some have one copy.')
+      : problems.map(problem => h('p', {}, h('strong', {}, message(problem.text)), ' ', message(problem.remedy))));
+}
+
+/** @param {Rebalance} rebalance */
+export function progress(rebalance) {
+  const {state, slots_done: done, slots_total: total, eta_seconds: seconds, members = []} = rebalance;
+  return (state === 'running' || members.length > 0) && card('Moving data',
+    state === 'running' && [
+      h('progress', {max: total || 1, value: done, 'aria-label': 'Slots that have moved'}),
+      h('p.quiet', {}, `${number(done)} of ${number(total)} slots, ${size(rebalance.bytes_per_second)} a second`, seconds !== null && `, about ${duration(seconds)} left`)],
+    members.map(({add, remove}) => h('p.quiet', {}, add === undefined ? `Worker ${remove} is giving up a copy.` : `Worker ${add} is getting a copy.`)),
+    rebalance.waiting_for && h('p', {}, message(rebalance.waiting_for)));
+}
+
+/** @param {WorkerStatus} worker */
+export const isUp = worker => worker.state === 'up' || worker.state === 'draining';
+
+/** @param {WorkerStatus} worker */
+export const state = worker => badge(`${{up: 'good', draining: 'info', down: 'bad'}[worker.state] ?? 'warn'}.dot`, worker.state);
+
+/** @param {WorkerStatus} worker */
+export const disk = ({disk_free: free, disk_total: total}) => (free === null || !total ? h('small', {}, 'unknown')
+  : h('div.disk', {}, bar([[1 - free / total, free / total < 0.1 ? 'var(--bad)' : 'var(--grey)']]), h('small', {}, `${size(free)} free of ${size(total)}`)));
+
+/**
+ * Draws now, and again every three seconds. A failure takes the place of the verdict, which would be stale.
+ * @type {(verdictPlace: Element, left: AbortSignal, draw: () => Promise<void>) => Promise<void>}
+ */
+export const keepDrawing = async (verdictPlace, left, draw) => {
+  await draw();
+  every(3, left, () => draw().catch(failure => show(verdictPlace, banner('bad', 'These figures are out of date', h('p', {}, message(reason(failure)))))));
+};

@@ -1,0 +1,173 @@
+// Shows items as a table or a grid, a page at a time, and lets the user sort, filter and select them.
+
+import {h, show} from './dom.js';
+import {badge, button, empty, iconButton} from './controls.js';
+import {counted, number, size, time, visible} from './format.js';
+import {icon} from './icons.js';
+import {kindOf, sorted, timeOf} from './folder.js';
+import {Thumbnails} from './pictures.js';
+
+/** @import {Child} from './dom.js' */
+/** @import {Item, Order} from './folder.js' */
+
+/**
+ * @typedef {object} Behaviour
+ * @property {string} folder what names leave out
+ * @property {boolean} isDeleted
+ * @property {(item: Item, content: Child) => HTMLElement} opener
+ * @property {(item: Item) => boolean} isPublic
+ * @property {(item: Item) => Promise<void>} measure sets the usage of a folder
+ * @property {((items: Item[]) => Child) | false} actions for a selection
+ * @property {() => Child} nothing is shown without items
+ */
+
+const PAGE_ITEMS = 100;
+
+export class Listing {
+  /** @type {Item[]} */
+  #items = [];
+  /** @type {Item[]} those that pass the filter */
+  #matches = [];
+  /** @type {Set<string>} */
+  #chosen = new Set();
+  /** @type {Order} */
+  #order;
+  #first = 0;
+  #isComplete = false;
+  #behaviour;
+  #thumbnails;
+  #tools = h('div.row');
+  #body = h('div.stack');
+  filter = h('input', {type: 'search', placeholder: 'Filter by name', 'aria-label': 'Filter by name'});
+  element = h('div.stack', {}, h('div.row.apart.toolbar', {}, this.filter, this.#tools), this.#body);
+
+  /**
+   * @param {Behaviour} behaviour
+   * @param {AbortSignal} left
+   */
+  constructor(behaviour, left) {
+    this.#behaviour = behaviour;
+    this.#thumbnails = new Thumbnails(left);
+    this.#order = {column: behaviour.isDeleted ? 'time' : 'name', isDescending: behaviour.isDeleted};
+    this.filter.addEventListener('input', () => this.#match(0));
+  }
+
+  /**
+   * @param {Item[]} items
+   * @param {boolean} isComplete false while more are being read; until then, not all can be selected
+   */
+  set(items, isComplete) {
+    this.#items = sorted(items, this.#order);
+    this.#isComplete = isComplete;
+    this.#match(this.#first);
+  }
+
+  /** @param {number} first the position of the page to show */
+  #match(first) {
+    const text = this.filter.value.toLowerCase();
+    this.#matches = text ? this.#items.filter(item => this.#name(item).toLowerCase().includes(text)) : this.#items;
+    // What the user cannot see must not be deleted.
+    this.#chosen = new Set(this.#selection().map(item => item.key));
+    this.#first = first < this.#matches.length ? first : 0;
+    this.#draw();
+  }
+
+  #selection() {
+    return this.#chosen.size ? this.#matches.filter(item => this.#chosen.has(item.key)) : [];
+  }
+
+  /** @param {Item} item */
+  #name(item) {
+    const name = item.key.slice(this.#behaviour.folder.length);
+    return (item.value ? name : name.replace(/(?<=.)\/$/s, '')) || '(no name)';
+  }
+
+  #draw() {
+    const {actions, isDeleted, nothing} = this.#behaviour;
+    const isGrid = !isDeleted && localStorage.getItem('view') === 'grid';
+    const shown = this.#matches.slice(this.#first, this.#first + PAGE_ITEMS);
+    /** @type {(view: 'list' | 'grid', label: string) => HTMLElement} */
+    const choice = (view, label) => iconButton(view, label, () => {
+      localStorage.setItem('view', view);
+      this.#draw();
+    }, {'aria-pressed': String(isGrid === (view === 'grid'))});
+    show(this.#tools, actions && this.#chosen.size > 0
+      ? [h('strong', {}, `${number(this.#chosen.size)} selected`), actions(this.#selection())]
+      : !isDeleted && h('div.switch', {}, choice('list', 'Show as list'), choice('grid', 'Show as grid')));
+    this.element.classList.toggle('bare', this.#items.length === 0);
+    this.#thumbnails.keepOnly(isGrid ? shown : []);
+    if (this.#items.length === 0) show(this.#body, nothing());
+    else if (shown.length === 0) show(this.#body, empty('file', 'No name contains that', h('p', {}, 'Change the filter, or look in another folder.')));
+    else show(this.#body, isGrid ? this.#grid(shown) : this.#table(shown), this.#pager(shown.length));
+  }
+
+  /** @type {(label: string, items: Item[], count: number, disabled?: boolean) => Child} */
+  #checkbox = (label, items, count, disabled) => this.#behaviour.actions && h('input', {
+    type: 'checkbox', 'aria-label': label, disabled, checked: count === items.length, indeterminate: count > 0 && count < items.length,
+    onchange: () => {
+      items.forEach(({key}) => (count === items.length ? this.#chosen.delete(key) : this.#chosen.add(key)));
+      this.#draw();
+    },
+  });
+
+  #selectAll() {
+    return this.#checkbox('Select all', this.#matches, this.#chosen.size, !this.#isComplete);
+  }
+
+  /** @param {Item} item */
+  #select(item) {
+    return this.#checkbox(`Select ${this.#name(item)}`, [item], Number(this.#chosen.has(item.key)));
+  }
+
+  /** @type {(column: Order['column'], label: string) => HTMLElement} */
+  #header = (column, label) => {
+    const isActive = column === this.#order.column;
+    return h(`th.${column}`, {'aria-sort': isActive && (this.#order.isDescending ? 'descending' : 'ascending')}, button(label, () => {
+      this.#order = {column, isDescending: isActive ? !this.#order.isDescending : column !== 'name'};
+      this.#first = 0;
+      this.set(this.#items, this.#isComplete);
+    }, {className: 'text'}));
+  };
+
+  /** @param {Item} item */
+  #size(item) {
+    if (item.value) return size(item.value.size);
+    const label = item.usage ? size(item.usage.bytes) : 'Measure';
+    return button(label, () => this.#behaviour.measure(item).then(() => this.#draw()),
+      {className: item.usage ? 'text' : 'text dotted', title: item.usage && counted(item.usage.keys, 'file'), 'aria-label': `Measure ${this.#name(item)}`, 'aria-description': item.usage && label});
+  }
+
+  /** @param {Item[]} shown */
+  #table(shown) {
+    const {actions, opener, isPublic, isDeleted} = this.#behaviour;
+    return h('div.card.flush', {}, h('table.files', {},
+      h('thead', {}, h('tr', {}, actions && h('td.check', {}, this.#selectAll()),
+        this.#header('name', 'Name'), this.#header('size', 'Size'), this.#header('time', isDeleted ? 'Deleted' : 'Modified'))),
+      h('tbody', {}, shown.map(item => h('tr', {}, actions && h('td.check', {}, this.#select(item)),
+        h('td.name', {}, opener(item, [icon(kindOf(item)), h('span', {}, visible(this.#name(item))), isPublic(item) && badge('info', 'public')])),
+        h('td.size', {}, this.#size(item)), h('td.time', {}, time(timeOf(item))))))));
+  }
+
+  /** @param {Item[]} shown */
+  #grid(shown) {
+    return [
+      this.#behaviour.actions && h('label.row.quiet', {}, this.#selectAll(), 'Select all'),
+      h('ul.grid', {}, shown.map(item => h('li.card.flush', {}, this.#select(item),
+        this.#behaviour.opener(item, [this.#thumbnails.of(item), h('span', {}, visible(this.#name(item)))])))),
+    ];
+  }
+
+  /** @param {number} count of the items on this page */
+  #pager(count) {
+    const all = this.#matches.length;
+    /** @type {(label: string, first: number) => HTMLElement} */
+    const turn = (label, first) => button(label, () => {
+      this.#first = first;
+      this.#draw();
+      scrollTo(0, 0);
+    }, {disabled: first < 0 || first >= all});
+    return h('div.row.apart', {},
+      h('small', {}, count < all && `${number(this.#first + 1)}–${number(this.#first + count)} of `, counted(all, 'item'), !this.#isComplete && ' so far'),
+      count < all && h('div.row', {}, turn('Previous', this.#first - PAGE_ITEMS), turn('Next', this.#first + PAGE_ITEMS)));
+  }
+}
