@@ -2,36 +2,25 @@ package io.kittenfs.cluster;
 
 import com.google.common.base.Ascii;
 import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.NodeUnreachableException;
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
-import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.NodeAddress;
 import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Gets the pages of the groups from their leaders: over HTTP, or directly where this node leads.
  * Used by one thread; others complete its requests.
  */
 final class GroupPages implements PageSource {
-  private static final Duration DEADLINE = Duration.ofSeconds(5);
-
-  /** For the first request to a worker when other members may answer as well. */
-  private static final Duration BRIEF_DEADLINE = Duration.ofSeconds(1);
 
   private static final int MAX_ENTRIES = 1000;
   private static final int MIN_ENTRIES = 50;
@@ -52,13 +41,14 @@ final class GroupPages implements PageSource {
   private final KnownCluster known;
   private final ListScope scope;
   private final int atMost;
-  private final Set<Integer> slow = ConcurrentHashMap.newKeySet();
+  private final GroupLeaders leaders;
   private Set<Integer> groups = Set.of();
   private boolean askAll;
 
   GroupPages(NodeClient client, KnownCluster known, ListScope scope, int atMost) {
     this.client = client;
     this.known = known;
+    this.leaders = new GroupLeaders(known);
     this.scope = scope;
     this.atMost = atMost;
   }
@@ -95,93 +85,22 @@ final class GroupPages implements PageSource {
 
   @Override
   public CompletableFuture<ListingPage> page(int group, Optional<Key> after) {
-    if (Group.soloWithId(group).isEmpty()) {
-      return pageInTurn(group, after, new MembersInTurn(known, false));
-    }
-    Optional<GroupMember> alone = known.maps().members(group).stream().findFirst();
-    if (alone.isEmpty()) {
-      return CompletableFuture.failedFuture(
-          new NodeUnreachableException("an unknown address", "cannot be asked for keys."));
-    }
-    return page(alone.get(), OptionalInt.empty(), after, DEADLINE);
-  }
+    return leaders.ask(
+        group,
+        new GroupLeaders.Question<>() {
+          @Override
+          public CompletableFuture<ListingPage> locally(LocalWorker worker, int id)
+              throws IOException {
+            return CompletableFuture.completedFuture(
+                worker.page(id, scope, after, limit(), bytes()));
+          }
 
-  /** Gets a page from the leader of a replicated group. */
-  private CompletableFuture<ListingPage> pageInTurn(
-      int group, Optional<Key> after, MembersInTurn members) {
-    Optional<GroupMember> next = members.next(group);
-    if (next.isEmpty()) {
-      return CompletableFuture.failedFuture(nobodyLeads(members));
-    }
-    GroupMember member = next.get();
-    Duration deadline = slow.contains(member.worker()) ? DEADLINE : BRIEF_DEADLINE;
-    return page(member, OptionalInt.of(group), after, deadline)
-        .exceptionallyCompose(
-            failure ->
-                pass(members, member, cause(failure))
-                    ? pageInTurn(group, after, members)
-                    : CompletableFuture.failedFuture(cause(failure)));
-  }
-
-  private static KittenException nobodyLeads(MembersInTurn members) {
-    String text = "This list needs keys of " + members.text();
-    return members.isWithoutMajority()
-        ? WorkerDownException.withoutMajority(text)
-        : new KittenException(ErrorCode.UNAVAILABLE, text);
-  }
-
-  private static Throwable cause(Throwable failure) {
-    return failure instanceof CompletionException ? failure.getCause() : failure;
-  }
-
-  /** Records a failure. Returns whether another member may answer instead. */
-  private boolean pass(MembersInTurn members, GroupMember member, Throwable failure) {
-    if (failure instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_LEADER) {
-      members.passNotLeader(member, AttemptResult.NotLeader.of(refusal.problem()));
-    } else if (failure instanceof NotLeaderException refusal) {
-      members.passNotLeader(member, AttemptResult.NotLeader.of(refusal));
-    } else if (failure instanceof WorkerDownException gone) {
-      members.passDown(member, gone.since());
-    } else if (failure instanceof NodeUnreachableException) {
-      slow.add(member.worker());
-      members.passSilent(member);
-    } else if (failure instanceof KittenException other && other.code() != ErrorCode.INTERNAL) {
-      members.pass(member);
-    } else {
-      return false;
-    }
-    return true;
-  }
-
-  private CompletableFuture<ListingPage> page(
-      GroupMember member, OptionalInt group, Optional<Key> after, Duration deadline) {
-    if (known.local().contains(member.worker())) {
-      return localPage(member, after);
-    }
-    Optional<Instant> since = known.downSince(member.worker(), member.address());
-    if (since.isPresent()) {
-      return CompletableFuture.failedFuture(new WorkerDownException(member.text(), since.get()));
-    }
-    return client
-        .list(member.address(), group, scope, after, limit(), bytes(), deadline)
-        .whenComplete((page, failure) -> heard(member, failure));
-  }
-
-  private CompletableFuture<ListingPage> localPage(GroupMember member, Optional<Key> after) {
-    try {
-      return CompletableFuture.completedFuture(
-          known.local().get(member.worker()).page(member.group(), scope, after, limit(), bytes()));
-    } catch (KittenException | IOException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
-  private void heard(GroupMember member, Throwable failure) {
-    if (failure instanceof NodeUnreachableException) {
-      known.down().failed(member.worker(), member.address());
-    } else if (failure == null || failure instanceof NodeRefusedException) {
-      known.down().answered(member.worker());
-    }
+          @Override
+          public CompletableFuture<ListingPage> remotely(
+              NodeAddress worker, OptionalInt id, Duration deadline) {
+            return client.list(worker, id, scope, after, limit(), bytes(), deadline);
+          }
+        });
   }
 
   private int sources() {

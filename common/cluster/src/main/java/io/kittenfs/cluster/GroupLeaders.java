@@ -1,0 +1,127 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeRefusedException;
+import io.kittenfs.client.NodeUnreachableException;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.NotLeaderException;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.NodeAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Finds the leader of a group and asks it: over HTTP, or directly in this process. Thread-safe. */
+final class GroupLeaders {
+  private static final Duration DEADLINE = Duration.ofSeconds(5);
+
+  /** For the first request to a worker when other members may answer as well. */
+  private static final Duration BRIEF_DEADLINE = Duration.ofSeconds(1);
+
+  private final KnownCluster known;
+  private final Set<Integer> slow = ConcurrentHashMap.newKeySet();
+
+  /** A question that may be asked again. */
+  interface Question<T> {
+    CompletableFuture<T> locally(LocalWorker worker, int group) throws IOException;
+
+    /** Asks another node, without a group for its solo group. */
+    CompletableFuture<T> remotely(NodeAddress worker, OptionalInt group, Duration deadline);
+  }
+
+  GroupLeaders(KnownCluster known) {
+    this.known = known;
+  }
+
+  /** Asks the leader of a group. Failures complete the future. */
+  <T> CompletableFuture<T> ask(int group, Question<T> question) {
+    if (Group.soloWithId(group).isEmpty()) {
+      return askInTurn(group, question, new MembersInTurn(known, false));
+    }
+    Optional<GroupMember> alone = known.maps().members(group).stream().findFirst();
+    if (alone.isEmpty()) {
+      return CompletableFuture.failedFuture(
+          new NodeUnreachableException("an unknown address", "cannot be asked for keys."));
+    }
+    return ask(alone.get(), OptionalInt.empty(), question, DEADLINE);
+  }
+
+  /** Asks the leader of a replicated group. */
+  private <T> CompletableFuture<T> askInTurn(
+      int group, Question<T> question, MembersInTurn members) {
+    Optional<GroupMember> next = members.next(group);
+    if (next.isEmpty()) {
+      return CompletableFuture.failedFuture(nobodyLeads(members));
+    }
+    GroupMember member = next.get();
+    Duration deadline = slow.contains(member.worker()) ? DEADLINE : BRIEF_DEADLINE;
+    return ask(member, OptionalInt.of(group), question, deadline)
+        .exceptionallyCompose(
+            failure ->
+                pass(members, member, cause(failure))
+                    ? askInTurn(group, question, members)
+                    : CompletableFuture.failedFuture(cause(failure)));
+  }
+
+  private static KittenException nobodyLeads(MembersInTurn members) {
+    String text = "This list needs keys of " + members.text();
+    return members.isWithoutMajority()
+        ? WorkerDownException.withoutMajority(text)
+        : new KittenException(ErrorCode.UNAVAILABLE, text);
+  }
+
+  private static Throwable cause(Throwable failure) {
+    return failure instanceof CompletionException ? failure.getCause() : failure;
+  }
+
+  /** Records a failure. Returns whether another member may answer instead. */
+  private boolean pass(MembersInTurn members, GroupMember member, Throwable failure) {
+    if (failure instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_LEADER) {
+      members.passNotLeader(member, AttemptResult.NotLeader.of(refusal.problem()));
+    } else if (failure instanceof NotLeaderException refusal) {
+      members.passNotLeader(member, AttemptResult.NotLeader.of(refusal));
+    } else if (failure instanceof WorkerDownException gone) {
+      members.passDown(member, gone.since());
+    } else if (failure instanceof NodeUnreachableException) {
+      slow.add(member.worker());
+      members.passSilent(member);
+    } else if (failure instanceof KittenException other && other.code() != ErrorCode.INTERNAL) {
+      members.pass(member);
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private <T> CompletableFuture<T> ask(
+      GroupMember member, OptionalInt group, Question<T> question, Duration deadline) {
+    if (known.local().contains(member.worker())) {
+      try {
+        return question.locally(known.local().get(member.worker()), member.group());
+      } catch (KittenException | IOException e) {
+        return CompletableFuture.failedFuture(e);
+      }
+    }
+    Optional<Instant> since = known.downSince(member.worker(), member.address());
+    if (since.isPresent()) {
+      return CompletableFuture.failedFuture(new WorkerDownException(member.text(), since.get()));
+    }
+    return question
+        .remotely(member.address(), group, deadline)
+        .whenComplete((answer, failure) -> heard(member, failure));
+  }
+
+  private void heard(GroupMember member, Throwable failure) {
+    if (failure instanceof NodeUnreachableException) {
+      known.down().failed(member.worker(), member.address());
+    } else if (failure == null || failure instanceof NodeRefusedException) {
+      known.down().answered(member.worker());
+    }
+  }
+}
