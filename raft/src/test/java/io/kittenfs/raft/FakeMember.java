@@ -13,6 +13,7 @@ import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.log.Transaction;
+import io.kittenfs.store.command.ChangeListener;
 import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.RowKeys;
@@ -120,7 +121,10 @@ final class FakeMember {
             .faults()
             .machine(
                 new StoreStateMachine(
-                    blob -> {}, ids -> later(() -> remove(ids)), (command, answer) -> {}));
+                    blob -> {},
+                    ids -> later(() -> remove(ids)),
+                    (command, answer) -> {},
+                    ChangeListener.NONE));
 
     @Override
     public <R> R apply(Command<R> command, Transaction txn) {

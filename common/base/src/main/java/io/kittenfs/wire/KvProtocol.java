@@ -65,5 +65,14 @@ public final class KvProtocol {
   /** Parameter of a PUT: when the key expires. */
   public static final String EXPIRES_AT = "expires_at";
 
+  /**
+   * Header field that confirms {@code ?wait=}, which earlier releases ignore: its time in
+   * milliseconds.
+   */
+  public static final String WAITED = "Kitten-Wait-Ms";
+
+  /** The path of the feed of changes. */
+  public static final String CHANGES = "/kv:changes";
+
   private KvProtocol() {}
 }

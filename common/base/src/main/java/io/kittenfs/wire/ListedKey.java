@@ -2,6 +2,7 @@ package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.collect.ImmutableMap;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
@@ -56,6 +57,16 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
   public static ListedKey ofPrefix(Key beginning) {
     byte[] json = WireJson.write(Map.of("prefix", beginning.text()));
     return new ListedKey(beginning, true, new String(json, StandardCharsets.UTF_8));
+  }
+
+  /** A key without a value, in the feed of changes. */
+  public static ListedKey ofRemoved(Key key, boolean hasExpired) {
+    byte[] json =
+        WireJson.write(
+            hasExpired
+                ? ImmutableMap.of("key", key.text(), "deleted", true, "expired", true)
+                : ImmutableMap.of("key", key.text(), "deleted", true));
+    return new ListedKey(key, new String(json, StandardCharsets.UTF_8));
   }
 
   /** A key of which only the name is known; it has no {@link #entry}. */

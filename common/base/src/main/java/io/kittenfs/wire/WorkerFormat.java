@@ -14,6 +14,9 @@ public final class WorkerFormat {
   /** Tags, ETags of parts, held values, chosen keys and rules for prefixes. */
   public static final int TAGS_AND_RULES = 3;
 
+  /** Marks and horizons for the feed of changes. */
+  public static final int FEED = 4;
+
   private WorkerFormat() {}
 
   /** The refusal of something that needs a later format. */

@@ -16,6 +16,9 @@ import java.util.OptionalInt;
  */
 public record LogStatus(
     Role role, long term, OptionalInt leader, long applied, long committed, long leaseMillis) {
+  /** A recovered group goes on so many terms later. */
+  public static final long TERMS_PER_RECOVERY = 1_000_000_000;
+
   /** The status of the only copy. */
   public static final LogStatus ALONE = new LogStatus(Role.LEADER, 0, OptionalInt.empty(), 0, 0, 0);
 

@@ -22,6 +22,7 @@ import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.database.PinnedCursor;
 import io.kittenfs.store.database.StoreTotals;
+import io.kittenfs.store.feed.StoreFeed;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.StagedValue;
@@ -118,6 +119,11 @@ public final class Store implements Closeable {
   /** The registry of the masters, which one group of a cluster keeps. */
   public StoredRegistry registry() {
     return new StoredRegistry(parts.log, parts.view);
+  }
+
+  /** The changes of its keys. */
+  public StoreFeed feed() {
+    return parts.feed;
   }
 
   /** The slots of this store, and the steps of their moves. */

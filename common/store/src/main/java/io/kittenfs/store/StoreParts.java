@@ -27,6 +27,9 @@ import io.kittenfs.store.database.PinnedCursor;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.database.WatchedMachine;
+import io.kittenfs.store.feed.Horizons;
+import io.kittenfs.store.feed.RecentChanges;
+import io.kittenfs.store.feed.StoreFeed;
 import io.kittenfs.store.maintenance.Janitor;
 import io.kittenfs.store.maintenance.LiveMoves;
 import io.kittenfs.store.maintenance.Reclaimer;
@@ -68,6 +71,8 @@ final class StoreParts implements Closeable {
   final StoreReader reader;
   final StoreWriter writer;
   final UploadDigests uploads;
+  final StoreFeed feed;
+  private final RecentChanges recent;
   final SlotReader slotReader;
   final Slots slots;
   final CommandLog log;
@@ -130,15 +135,22 @@ final class StoreParts implements Closeable {
         new BlobKeeper(peers, values, reaper, new BlobScan(database, files), damage, time, upkeep);
     this.verification =
         new Verification(database, databases::liveTables, files, keeper, damage, clock, options);
+    this.recent = new RecentChanges(database);
     this.log =
         logs.open(
             database,
             new WatchedMachine(
                 new StoreStateMachine(
-                    blob -> keeper.committed(BlobContent.of(blob)), reaper::remove, this::reached),
+                    blob -> keeper.committed(BlobContent.of(blob)),
+                    reaper::remove,
+                    this::reached,
+                    recent),
                 damage));
     LiveMoves moves = new LiveMoves();
     this.view = new StoreView(database::get);
+    this.feed =
+        new StoreFeed(
+            database, recent, new Horizons(log, view, options, clock), !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
     this.janitor = new Janitor(slotReader, options, log, pins, moves, clock);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
@@ -235,6 +247,7 @@ final class StoreParts implements Closeable {
         () -> {
           check.run();
           databases.goOnWith(next, database);
+          recent.restart();
           damage.forget();
           checkpoints.clear();
           keeper.rescan();

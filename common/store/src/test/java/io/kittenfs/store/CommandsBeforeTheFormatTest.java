@@ -10,6 +10,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestDatabases;
 import io.kittenfs.log.BatchApplier;
 import io.kittenfs.store.command.AssignCommand;
+import io.kittenfs.store.command.ChangeListener;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.StoreStateMachine;
@@ -37,7 +38,9 @@ class CommandsBeforeTheFormatTest {
     try (Database database = TestDatabases.open(directory.resolve("database"), EngineChoice.AUTO)) {
       BatchApplier applier =
           new BatchApplier(
-              database, new StoreStateMachine(blob -> {}, ids -> {}, (command, answer) -> {}));
+              database,
+              new StoreStateMachine(
+                  blob -> {}, ids -> {}, (command, answer) -> {}, ChangeListener.NONE));
       AssignCommand assign = new AssignCommand(5, 1);
       assertThat(refusal(applier, assign))
           .isInstanceOfSatisfying(

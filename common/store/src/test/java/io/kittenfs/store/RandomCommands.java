@@ -20,6 +20,7 @@ import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.HoldingCommand;
+import io.kittenfs.store.command.HorizonCommand;
 import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
@@ -68,6 +69,12 @@ public final class RandomCommands {
         () -> new TouchCommand(anyInt(), hash(), condition(), ttl(), anyLong()));
     add(KeepingCommand.class, () -> new KeepingCommand<>(put()));
     add(HoldingCommand.class, () -> new HoldingCommand<>(put()));
+    add(
+        HorizonCommand.class,
+        () -> new HorizonCommand(anyInt(), anyInt(), anyInt() > 0, anyLong(), anyLong()));
+    add(
+        MoveInCommand.OwnWatched.class,
+        () -> new MoveInCommand.OwnWatched(anyInt(), anyLong(), anyLong(), anyLong(), anyLong()));
     add(TagCommand.class, () -> new TagCommand(anyInt(), hash(), choices.bytes(32), anyLong()));
     add(
         IdempotentPut.class,

@@ -15,6 +15,7 @@ import io.kittenfs.log.BatchApplier;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
+import io.kittenfs.store.command.ChangeListener;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.database.ExportPins;
@@ -79,7 +80,9 @@ class ReplicaEqualityTest {
       database = databases.openLive();
       applier =
           new BatchApplier(
-              database, new StoreStateMachine(blob -> {}, ids -> {}, (command, answer) -> {}));
+              database,
+              new StoreStateMachine(
+                  blob -> {}, ids -> {}, (command, answer) -> {}, ChangeListener.NONE));
     }
 
     void reopen() throws IOException {

@@ -173,7 +173,8 @@ final class ScriptedCommands {
       case 16 -> new MoveInCommand.BeginEmpty(slot, epoch(), move, 1);
       case 17, 18 -> new MoveInCommand.Write(slot, epoch(), move, arrivals(slot));
       case 19 -> new MoveInCommand.Seal(slot, epoch(), move);
-      case 20, 21 -> new MoveInCommand.Own(slot, epoch(), move, now << 20);
+      case 20 -> new MoveInCommand.Own(slot, epoch(), move, now << 20);
+      case 21 -> new MoveInCommand.OwnWatched(slot, epoch(), move, now << 20, 1);
       case 22 -> new MoveInCommand.Abandon(slot, epoch(), move);
       case 23 -> new ImportCommand.Begin(slot);
       case 24 -> new ImportCommand.Write(slot, generations[slot], arrivals(slot), now);

@@ -33,6 +33,7 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
     if (state.role() != SlotRole.NONE) {
       transaction.drop(slot, state.generation());
     }
+    transaction.arrived(slot);
     transaction.putSlot(
         slot,
         transaction

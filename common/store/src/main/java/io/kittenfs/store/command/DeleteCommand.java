@@ -4,6 +4,7 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
@@ -43,8 +44,14 @@ public record DeleteCommand(int slot, KeyHash hash, Precondition condition, long
       if (transaction.keeps() && deleted.isPresent()) {
         transaction.keep(slot, state.generation(), hash, deleted.get(), version);
       }
-    }
-    if (before.isPresent() || forgotten.isPresent()) {
+      transaction.changed(
+          slot,
+          state,
+          hash,
+          before.get().metadata().key(),
+          deleted.isPresent() ? Mark.DELETED : Mark.EXPIRED,
+          time.millis());
+    } else if (forgotten.isPresent()) {
       transaction.logChange(slot, state, hash);
     }
     return present.or(() -> forgotten.map(StoredRecord::metadata));

@@ -2,6 +2,7 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
@@ -28,20 +29,22 @@ public record ExpireCommand(int slot, List<KeyHash> hashes, long nowMillis)
     for (KeyHash hash : hashes) {
       Optional<StoredRecord> record = transaction.view().record(slot, state.generation(), hash);
       if (record.isPresent() && time.isOver(record.get())) {
+        if (!expired) {
+          transaction.nextVersion(time.millis());
+        }
         expired = true;
         // The copy of a frozen slot at the destination is already complete. The record stays here,
         // and expires there as well.
         if (state.role() != SlotRole.FROZEN) {
           transaction.remove(slot, state.generation(), hash, record.get());
-          transaction.logChange(slot, state, hash);
+          transaction.changed(
+              slot, state, hash, record.get().metadata().key(), Mark.EXPIRED, time.millis());
         }
       } else {
         gone &= record.isEmpty();
       }
     }
-    if (expired) {
-      transaction.nextVersion(time.millis());
-    }
+
     return gone;
   }
 }

@@ -28,7 +28,10 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
               .filter(it -> it.metadata().written().toEpochMilli() <= upToMillis);
       if (old.isPresent()) {
         transaction.remove(layer, slot, state.generation(), hash);
-        if (layer == Layer.HELD) {
+        if (layer == Layer.MARKS && state.horizon() > 0) {
+          state = state.withHorizon(Math.max(state.horizon(), old.get().metadata().version()));
+          transaction.putSlot(slot, state);
+        } else if (layer == Layer.HELD) {
           // Also removed on request, which the destination of a move would not do by itself.
           transaction.logChange(slot, state, hash);
         }

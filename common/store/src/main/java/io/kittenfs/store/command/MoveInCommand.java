@@ -156,6 +156,10 @@ public final class MoveInCommand {
       implements StoreCommand<Boolean> {
     @Override
     public Boolean apply(StoreTransaction transaction) {
+      return apply(transaction, 0);
+    }
+
+    private boolean apply(StoreTransaction transaction, long horizon) {
       SlotState state = transaction.view().slot(slot);
       if (state.isIn(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
         if (transaction.view().generation(slot, state.generation()).status()
@@ -164,7 +168,8 @@ public final class MoveInCommand {
           return false;
         }
         transaction.raiseVersion(lastVersion);
-        transaction.putSlot(slot, state.as(SlotRole.OWNED));
+        transaction.putSlot(slot, state.as(SlotRole.OWNED).withHorizon(horizon));
+        transaction.arrived(slot);
         return true;
       }
       if (state.epoch() > epoch || (state.role().isOwner() && state.epoch() == epoch)) {
@@ -172,6 +177,15 @@ public final class MoveInCommand {
       }
       fence(transaction, slot, epoch, move);
       return false;
+    }
+  }
+
+  /** As {@link Own}, for a slot with a {@link SlotState#horizon}. */
+  public record OwnWatched(int slot, long epoch, long move, long lastVersion, long horizon)
+      implements StoreCommand<Boolean> {
+    @Override
+    public Boolean apply(StoreTransaction transaction) {
+      return new Own(slot, epoch, move, lastVersion).apply(transaction, horizon);
     }
   }
 

@@ -72,7 +72,7 @@ public record PutCommand(
     if (transaction.keeps() && replaced.isPresent()) {
       transaction.keep(slot, state.generation(), hash, replaced.get(), record.metadata().version());
     }
-    transaction.logChange(slot, state, hash);
+    transaction.changed(slot, state, hash, key);
     return new Stored(record.metadata(), present.isEmpty());
   }
 

@@ -42,7 +42,10 @@ public final class StoreCodec implements CommandCodec {
   /** The last version in directories of format 2. */
   private static final byte WITHOUT_REGISTRY = 5;
 
-  private static final byte NEWEST_VERSION = 6;
+  /** The last version in directories of format 3. */
+  private static final byte WITHOUT_FEED = 6;
+
+  private static final byte NEWEST_VERSION = 7;
   private static final int HEADER_BYTES = 2;
 
   private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
@@ -94,9 +97,11 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_TOUCH, 42, SweepCommand.Changes.class),
           format(WITHOUT_TOUCH, 43, SweepCommand.Blobs.class),
           format(WITHOUT_TOUCH, 50, CheckpointCommand.class),
-          format(NEWEST_VERSION, 51, SaveRegistryCommand.class),
-          format(NEWEST_VERSION, 52, HoldingCommand.class),
-          format(NEWEST_VERSION, 53, TagCommand.class));
+          format(WITHOUT_FEED, 51, SaveRegistryCommand.class),
+          format(WITHOUT_FEED, 52, HoldingCommand.class),
+          format(WITHOUT_FEED, 53, TagCommand.class),
+          format(NEWEST_VERSION, 54, HorizonCommand.class),
+          format(NEWEST_VERSION, 55, MoveInCommand.OwnWatched.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

@@ -36,6 +36,8 @@ public sealed interface StoreCommand<R> extends Command<R>
         MoveInCommand.Write,
         MoveInCommand.Seal,
         MoveInCommand.Own,
+        MoveInCommand.OwnWatched,
+        HorizonCommand,
         MoveInCommand.Abandon,
         ImportCommand.Begin,
         ImportCommand.Write,

@@ -16,6 +16,7 @@ public final class StoreStateMachine implements StateMachine {
   private final Consumer<BlobValue> blobs;
   private final Consumer<List<BlobId>> forgottenBlobs;
   private final Checkpoints checkpoints;
+  private final ChangeListener changes;
 
   /** Is notified of checkpoints. */
   @FunctionalInterface
@@ -37,7 +38,11 @@ public final class StoreStateMachine implements StateMachine {
    * @param checkpoints is notified of each checkpoint that is applied
    */
   public StoreStateMachine(
-      Consumer<BlobValue> blobs, Consumer<List<BlobId>> forgottenBlobs, Checkpoints checkpoints) {
+      Consumer<BlobValue> blobs,
+      Consumer<List<BlobId>> forgottenBlobs,
+      Checkpoints checkpoints,
+      ChangeListener changes) {
+    this.changes = changes;
     this.blobs = blobs;
     this.forgottenBlobs = forgottenBlobs;
     this.checkpoints = checkpoints;
@@ -46,7 +51,7 @@ public final class StoreStateMachine implements StateMachine {
   @Override
   public <R> R apply(Command<R> command, Transaction txn) {
     if (command instanceof StoreCommand<R> change) {
-      StoreTransaction transaction = new StoreTransaction(txn);
+      StoreTransaction transaction = new StoreTransaction(txn, changes);
       if (!(change instanceof FormatCommand)) {
         requireFormat(transaction);
       }
@@ -74,6 +79,7 @@ public final class StoreStateMachine implements StateMachine {
 
   @Override
   public void committed(Command<?> command, Object answer) {
+    changes.committed();
     if (command instanceof SweepCommand.Blobs sweep) {
       forgottenBlobs.accept(sweep.ids());
     } else if (command instanceof CheckpointCommand reached) {

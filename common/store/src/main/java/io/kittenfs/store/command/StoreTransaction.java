@@ -13,6 +13,7 @@ import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.LastVersion;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
@@ -29,15 +30,17 @@ import java.util.Optional;
 final class StoreTransaction {
   private final Transaction txn;
   private final StoreView view;
+  private final ChangeListener listener;
 
   /** Where the command keeps the value that it deletes or replaces; null for nowhere. */
   private final Layer keptIn;
 
-  StoreTransaction(Transaction txn) {
-    this(txn, null);
+  StoreTransaction(Transaction txn, ChangeListener listener) {
+    this(txn, listener, null);
   }
 
-  private StoreTransaction(Transaction txn, Layer keptIn) {
+  private StoreTransaction(Transaction txn, ChangeListener listener, Layer keptIn) {
+    this.listener = listener;
     this.txn = txn;
     this.view = new StoreView(txn::get);
     this.keptIn = keptIn;
@@ -45,7 +48,7 @@ final class StoreTransaction {
 
   /** This transaction for a command that keeps the value that it deletes or replaces. */
   StoreTransaction keepingIn(Layer layer) {
-    return new StoreTransaction(txn, layer);
+    return new StoreTransaction(txn, listener, layer);
   }
 
   /** Whether the command keeps the value that it deletes or replaces. */
@@ -115,7 +118,7 @@ final class StoreTransaction {
   SlotState withNewGeneration(int slot, SlotState state, GenerationState.Status status) {
     int fresh = state.nextGeneration();
     putGeneration(slot, fresh, new GenerationState(status, Counters.ZERO));
-    return state.withNewGeneration().showing(fresh);
+    return state.withNewGeneration().showing(fresh).withHorizon(0);
   }
 
   /** Marks a generation that was filled as visible. */
@@ -129,6 +132,29 @@ final class StoreTransaction {
     if (state.role() == SlotRole.MOVING) {
       txn.put(RowKeys.change(slot, state.move(), txn.index(), hash), new byte[0]);
     }
+  }
+
+  /** Reports the change of a key to a move and to the feed, under the last version. */
+  void changed(int slot, SlotState state, KeyHash hash, Key key) {
+    logChange(slot, state, hash);
+    listener.changed(txn.index(), view.lastVersion().version(), slot, Optional.of(key));
+  }
+
+  /** The same for a change that needs a mark. */
+  void changed(int slot, SlotState state, KeyHash hash, Key key, Mark mark, long nowMillis) {
+    if (state.horizon() > 0) {
+      put(Layer.MARKS, slot, state.generation(), hash, mark.record(key, nextVersion(nowMillis)));
+    }
+    changed(slot, state, hash, key);
+  }
+
+  /** Reports that this store has begun to own a slot. */
+  void arrived(int slot) {
+    listener.changed(txn.index(), view.lastVersion().version(), slot, Optional.empty());
+  }
+
+  void putRecoveries(long count) {
+    txn.put(RowKeys.recoveries(), Longs.toByteArray(count));
   }
 
   void removeChange(byte[] databaseKey) {
@@ -266,6 +292,7 @@ final class StoreTransaction {
     return switch (Layer.of(generation)) {
       case VALUES -> Optional.of(RowKeys.name(key.utf8()));
       case KEPT, HELD -> Optional.of(RowKeys.keptName(key.utf8()));
+      case MARKS -> Optional.of(RowKeys.markName(key.utf8()));
       case ANSWERS -> Optional.empty();
     };
   }

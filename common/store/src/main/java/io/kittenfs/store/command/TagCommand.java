@@ -5,6 +5,7 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
         hash,
         present.get(),
         new StoredRecord(tagged, present.get().value()));
-    transaction.logChange(slot, state, hash);
+    transaction.changed(slot, state, hash, tagged.key(), Mark.TOUCHED, nowMillis);
     return Optional.of(tagged);
   }
 

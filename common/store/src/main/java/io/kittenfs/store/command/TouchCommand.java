@@ -4,6 +4,7 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Duration;
@@ -44,7 +45,7 @@ public record TouchCommand(
       touched = touched.withVersion(transaction.nextVersion(nowMillis));
     }
     transaction.writeKeepingValue(slot, state.generation(), hash, present.get(), touched);
-    transaction.logChange(slot, state, hash);
+    transaction.changed(slot, state, hash, touched.metadata().key(), Mark.TOUCHED, nowMillis);
     return Optional.of(touched.metadata());
   }
 }

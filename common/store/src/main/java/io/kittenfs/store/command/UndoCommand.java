@@ -45,7 +45,7 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     transaction.write(slot, generation, hash, before, restored);
     restored.blob().ifPresent(transaction::forgetDeadBlob);
     present.ifPresent(record -> transaction.keep(slot, generation, hash, record, version));
-    transaction.logChange(slot, state, hash);
+    transaction.changed(slot, state, hash, restored.metadata().key());
     return Optional.of(restored.metadata());
   }
 }

@@ -92,6 +92,8 @@ public final class CountersCheck {
       readRows(cursor, RowKeys.names(), (key, value) -> addNames(NameEntry.decode(value)));
       readRows(cursor, RowKeys.keptNames(), (key, value) -> addNames(NameEntry.decode(value)));
       readRows(
+          cursor, RowKeys.markName(new byte[0]), (key, value) -> addNames(NameEntry.decode(value)));
+      readRows(
           cursor,
           RowKeys.records(),
           (key, value) -> {

@@ -20,6 +20,7 @@ import io.kittenfs.store.database.ExportPins;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.SlotStatus;
+import io.kittenfs.store.feed.Horizons;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
@@ -114,6 +115,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       return;
     }
     submit(new FormatCommand(options.slots(), options.owned()));
+    new Horizons(log, new StoreView(database::get), options, clock).accountForRecovery();
     abortImports();
     endDeadMoves();
     Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
@@ -222,6 +224,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       sweep.forget(Layer.KEPT, now - keep.toMillis());
       sweep.forget(Layer.HELD, now - keep.toMillis());
       sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
+      sweep.forgetMarks(now);
       forgotAt = now;
     }
     long upTo = unwantedUpTo.get();

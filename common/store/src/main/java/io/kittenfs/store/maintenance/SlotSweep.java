@@ -1,5 +1,6 @@
 package io.kittenfs.store.maintenance;
 
+import com.google.common.collect.Iterables;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
@@ -14,6 +15,7 @@ import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.database.StoreTotals;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
@@ -22,10 +24,13 @@ import io.kittenfs.store.runtime.StoreClock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -91,6 +96,35 @@ final class SlotSweep {
                 some ->
                     new ForgetCommand(
                         RowKeys.slotOf(some.get(0)), layer, hashes(some), upToMillis)));
+  }
+
+  /** Removes the marks that are too old, and the oldest ones of slots that have too many. */
+  void forgetMarks(long nowMillis) {
+    long upTo = nowMillis - Mark.LIFETIME.toMillis();
+    Map<Integer, AtomicLong> excess = new HashMap<>();
+    sweep(
+        RowKeys.timesOfOthers(),
+        SlotSweep::generation,
+        key ->
+            isWritable(key, Layer.MARKS)
+                && (excess.computeIfAbsent(RowKeys.slotOf(key), this::excessMarks).getAndDecrement()
+                        > 0
+                    || RowKeys.timeOf(key) <= upTo),
+        batch ->
+            submit(
+                batch,
+                some ->
+                    new ForgetCommand(
+                        RowKeys.slotOf(some.get(0)),
+                        Layer.MARKS,
+                        hashes(some),
+                        RowKeys.timeOf(Iterables.getLast(some)))));
+  }
+
+  private AtomicLong excessMarks(int slot) {
+    return new AtomicLong(
+        view.counters(slot, Layer.MARKS).keys()
+            - Math.max(Mark.MIN_PER_SLOT, view.counters(slot).keys()));
   }
 
   /**

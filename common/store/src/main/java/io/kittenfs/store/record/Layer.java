@@ -16,7 +16,10 @@ public enum Layer {
    * As {@link #KEPT}, but neither a later change nor a full disk displaces them. A key is in at
    * most one of the two.
    */
-  HELD(1 << 29, 5);
+  HELD(1 << 29, 5),
+
+  /** The last {@link Mark} of each key, in a slot with a horizon. */
+  MARKS(1 << 28, 6);
 
   private final int bit;
   private final byte code;

@@ -16,6 +16,7 @@ import java.util.Arrays;
  * r slot(2) generation(4) hash(32)   record
  * n key                              name index: slot(2), then each generation(4) that holds the key
  * k key                              the same for keys whose deleted or replaced value is kept
+ * t key                              the same for keys with a mark
  * e slot(2) generation(4) expires(8) hash(32)   a record that expires
  * x slot(2) generation(4) written(8) hash(32)   a record of another layer
  * c slot(2) move(8) index(8) hash(32)           a key that this command changed while the slot moved
@@ -43,7 +44,7 @@ public final class RowKeys {
 
   /** The first key bytes of all other rows. The records come first. */
   public static byte[] diskFamilies() {
-    return new byte[] {'r', 'n', 'k', 'e', 'x', 'c', 'b', 'd'};
+    return new byte[] {'r', 'n', 'k', 't', 'e', 'x', 'c', 'b', 'd'};
   }
 
   /** The key of the last version that the store has given or taken over, 8 bytes. */
@@ -233,6 +234,16 @@ public final class RowKeys {
   /** The same in the index of kept values. */
   public static byte[] keptName(byte[] utf8) {
     return prefixed('k', utf8);
+  }
+
+  /** The same in the index of marks. */
+  public static byte[] markName(byte[] utf8) {
+    return prefixed('t', utf8);
+  }
+
+  /** The key of the number of recoveries of its group that the horizons reflect. */
+  public static byte[] recoveries() {
+    return "mrecoveries".getBytes(StandardCharsets.US_ASCII);
   }
 
   /** The key that marks a blob as named by a record. */

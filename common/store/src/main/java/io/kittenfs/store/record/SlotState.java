@@ -1,5 +1,7 @@
 package io.kittenfs.store.record;
 
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Longs;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.Refusal;
@@ -17,9 +19,17 @@ import java.util.OptionalInt;
  * @param peer the id of the other group in that move; {@link #NOBODY} for none
  * @param generation the visible one; IMPORTING: the one being filled; NONE: none that exists
  * @param nextGeneration the number of the next new generation; never falls
+ * @param horizon the slot has a {@link Mark} for each such change above this version; 0 if it keeps
+ *     none
  */
 public record SlotState(
-    SlotRole role, long epoch, long move, int peer, int generation, int nextGeneration) {
+    SlotRole role,
+    long epoch,
+    long move,
+    int peer,
+    int generation,
+    int nextGeneration,
+    long horizon) {
   /** No group; real ids are 0 or higher. */
   public static final int NOBODY = -1;
 
@@ -29,30 +39,38 @@ public record SlotState(
   /** role(1) epoch(8) move(8) peer(4) generation(4) nextGeneration(4). */
   private static final byte FORMAT = 2;
 
+  /** The same, then horizon(8). */
+  private static final byte FORMAT_WITH_HORIZON = 3;
+
   private static final int ENCODED_BYTES = 2 + 2 * Long.BYTES + 3 * Integer.BYTES;
-  private static final SlotState NEW = new SlotState(SlotRole.OWNED, 0, 0, NOBODY, 0, 1);
+  private static final SlotState NEW = new SlotState(SlotRole.OWNED, 0, 0, NOBODY, 0, 1, 0);
 
   /** A slot that a store of cluster keys has never had. */
-  public static final SlotState ELSEWHERE = new SlotState(SlotRole.NONE, 0, 0, NOBODY, 0, 1);
+  public static final SlotState ELSEWHERE = new SlotState(SlotRole.NONE, 0, 0, NOBODY, 0, 1, 0);
 
   /** This state after the next generation number was used. */
   public SlotState withNewGeneration() {
-    return new SlotState(role, epoch, move, peer, generation, nextGeneration + 1);
+    return new SlotState(role, epoch, move, peer, generation, nextGeneration + 1, horizon);
   }
 
   /** This state with another visible generation, or another one being filled. */
   public SlotState showing(int visible) {
-    return new SlotState(role, epoch, move, peer, visible, nextGeneration);
+    return new SlotState(role, epoch, move, peer, visible, nextGeneration, horizon);
+  }
+
+  /** This state with another horizon. */
+  public SlotState withHorizon(long changed) {
+    return new SlotState(role, epoch, move, peer, generation, nextGeneration, changed);
   }
 
   /** This state with another role. */
   public SlotState as(SlotRole changed) {
-    return new SlotState(changed, epoch, move, peer, generation, nextGeneration);
+    return new SlotState(changed, epoch, move, peer, generation, nextGeneration, horizon);
   }
 
   /** This state with another epoch. */
   public SlotState withEpoch(long changed) {
-    return new SlotState(role, changed, move, peer, generation, nextGeneration);
+    return new SlotState(role, changed, move, peer, generation, nextGeneration, horizon);
   }
 
   /**
@@ -61,7 +79,7 @@ public record SlotState(
    * @param other the id of the other group; {@link #NOBODY} for none
    */
   public SlotState withMove(long changed, int other) {
-    return new SlotState(role, epoch, changed, other, generation, nextGeneration);
+    return new SlotState(role, epoch, changed, other, generation, nextGeneration, horizon);
   }
 
   /** Whether a move in this epoch is newer than every one in which this store took part. */
@@ -116,15 +134,17 @@ public record SlotState(
 
   /** The row, as {@link #decode} reads it. */
   public byte[] encode() {
-    return ByteBuffer.allocate(ENCODED_BYTES)
-        .put(FORMAT)
-        .put(role.code())
-        .putLong(epoch)
-        .putLong(move)
-        .putInt(peer)
-        .putInt(generation)
-        .putInt(nextGeneration)
-        .array();
+    byte[] row =
+        ByteBuffer.allocate(ENCODED_BYTES)
+            .put(horizon == 0 ? FORMAT : FORMAT_WITH_HORIZON)
+            .put(role.code())
+            .putLong(epoch)
+            .putLong(move)
+            .putInt(peer)
+            .putInt(generation)
+            .putInt(nextGeneration)
+            .array();
+    return horizon == 0 ? row : Bytes.concat(row, Longs.toByteArray(horizon));
   }
 
   /** Reads a row; null stands for a slot of node-local keys that was never written to. */
@@ -135,10 +155,16 @@ public record SlotState(
     ByteBuffer in = ByteBuffer.wrap(encoded);
     byte format = in.get();
     if (format == FORMAT_OF_ONE_OWNER) {
-      return new SlotState(SlotRole.OWNED, 0, 0, NOBODY, in.getInt(), in.getInt());
+      return new SlotState(SlotRole.OWNED, 0, 0, NOBODY, in.getInt(), in.getInt(), 0);
     }
-    Formats.check(format, FORMAT);
+    Formats.check(format, FORMAT, FORMAT_WITH_HORIZON);
     return new SlotState(
-        SlotRole.of(in.get()), in.getLong(), in.getLong(), in.getInt(), in.getInt(), in.getInt());
+        SlotRole.of(in.get()),
+        in.getLong(),
+        in.getLong(),
+        in.getInt(),
+        in.getInt(),
+        in.getInt(),
+        format == FORMAT ? 0 : in.getLong());
   }
 }

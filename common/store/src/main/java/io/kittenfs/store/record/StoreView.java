@@ -91,6 +91,11 @@ public final class StoreView {
                     Longs.fromByteArray(row), Arrays.copyOfRange(row, Long.BYTES, row.length)));
   }
 
+  /** See {@link RowKeys#recoveries}. */
+  public long recoveries() {
+    return read(RowKeys.recoveries(), row -> row == null ? 0 : Longs.fromByteArray(row));
+  }
+
   /** Whether this store refuses all slots. */
   public boolean isDissolved() {
     return read(RowKeys.dissolved(), Objects::nonNull);
@@ -125,6 +130,7 @@ public final class StoreView {
   public Counters countersAside(int slot) {
     return counters(slot, Layer.KEPT)
         .plus(counters(slot, Layer.HELD))
+        .plus(counters(slot, Layer.MARKS))
         .plus(counters(slot, Layer.ANSWERS));
   }
 

@@ -101,9 +101,19 @@ public final class IncomingMoves {
    *     slots
    */
   public List<SlotArrival> own(Collection<SlotArrival> arrivals, long lastVersion) {
+    return own(arrivals, lastVersion, 0);
+  }
+
+  /** The same for slots with this {@link Slots#horizon} at the source. */
+  public List<SlotArrival> own(Collection<SlotArrival> arrivals, long lastVersion, long horizon) {
     Map<SlotArrival, Boolean> owned =
         submitter.submitAll(
-            arrivals, it -> new MoveInCommand.Own(it.slot(), it.epoch(), it.move(), lastVersion));
+            arrivals,
+            it ->
+                horizon == 0
+                    ? new MoveInCommand.Own(it.slot(), it.epoch(), it.move(), lastVersion)
+                    : new MoveInCommand.OwnWatched(
+                        it.slot(), it.epoch(), it.move(), lastVersion, horizon));
     // The source drops its copies next, so the slots must be durable, even where writes are not
     // synced at once.
     submitter.makeDurable();

@@ -8,6 +8,7 @@ import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.DissolveCommand;
+import io.kittenfs.store.command.HorizonCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.database.SlotOverview;
 import io.kittenfs.store.database.SlotReader;
@@ -224,5 +225,17 @@ public final class Slots {
           }
           return counters.digest();
         });
+  }
+
+  /** The {@link io.kittenfs.store.record.SlotState#horizon} of a slot, also of a released one. */
+  public long horizon(int slot) {
+    return view.slot(slot).horizon();
+  }
+
+  /** Ends all cursors of the feed, because changes of a slot may be lost. */
+  public void endCursors(int slot) {
+    if (horizon(slot) > 0) {
+      submitter.submit(new HorizonCommand(slot, slot, true, 0, submitter.nowMillis()));
+    }
   }
 }

@@ -157,6 +157,8 @@ final class SampleCommands {
     all.put("SaveRegistryCommand", new SaveRegistryCommand(epoch, move, PURR));
     all.put("HoldingCommand", new HoldingCommand<>(put));
     all.put("TagCommand", new TagCommand(513, hash, PURR, now));
+    all.put("HorizonCommand", new HorizonCommand(1, 513, true, 2, now));
+    all.put("MoveInCommand.OwnWatched", new MoveInCommand.OwnWatched(513, 3, 4, 5, 6));
     return all;
   }
 

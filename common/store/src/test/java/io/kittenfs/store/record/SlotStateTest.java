@@ -11,13 +11,13 @@ class SlotStateTest {
   @ParameterizedTest
   @EnumSource(SlotRole.class)
   void staysWhatItIsOnTheDisk(SlotRole role) {
-    SlotState state = new SlotState(role, 1L << 40, Long.MAX_VALUE, 65_000, 17, 18);
+    SlotState state = new SlotState(role, 1L << 40, Long.MAX_VALUE, 65_000, 17, 18, 19);
     assertThat(SlotState.decode(state.encode())).isEqualTo(state);
   }
 
   @Test
   void ofAStoreFromBeforeThereWereOwnersIsOwned() {
     byte[] old = ByteBuffer.allocate(9).put((byte) 1).putInt(4).putInt(6).array();
-    assertThat(SlotState.decode(old)).isEqualTo(new SlotState(SlotRole.OWNED, 0, 0, -1, 4, 6));
+    assertThat(SlotState.decode(old)).isEqualTo(new SlotState(SlotRole.OWNED, 0, 0, -1, 4, 6, 0));
   }
 }

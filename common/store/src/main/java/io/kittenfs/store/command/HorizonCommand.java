@@ -1,0 +1,35 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.store.record.SlotState;
+
+/**
+ * Gives slots a {@link SlotState#horizon} above all earlier versions.
+ *
+ * @param from the first slot
+ * @param to the last one
+ * @param isAfterLoss true for those that have one, because changes were lost; false for those that
+ *     have none
+ * @param recoveries the number of recoveries of the group that this accounts for; 0 if it is for
+ *     none
+ * @param nowMillis the leader's clock, in milliseconds since 1970
+ */
+public record HorizonCommand(int from, int to, boolean isAfterLoss, long recoveries, long nowMillis)
+    implements StoreCommand<Void> {
+  @Override
+  public Void apply(StoreTransaction transaction) {
+    if (recoveries > 0) {
+      if (recoveries <= transaction.view().recoveries()) {
+        return null;
+      }
+      transaction.putRecoveries(recoveries);
+    }
+    long horizon = transaction.nextVersion(nowMillis);
+    for (int slot = from; slot <= to; slot++) {
+      SlotState state = transaction.view().slot(slot);
+      if (isAfterLoss ? state.horizon() > 0 : state.horizon() == 0 && state.role().isOwner()) {
+        transaction.putSlot(slot, state.withHorizon(horizon));
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,60 @@
+package io.kittenfs.store.feed;
+
+import com.google.common.collect.Iterables;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.model.Key;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.NameEntry;
+import io.kittenfs.store.record.RowKeys;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
+
+/** Visits the names of values and marks with a prefix, in one order. */
+record NameWalk(Cursor cursor, String prefix) {
+  private static final int NAMES_IN_MEMORY = 250;
+
+  /** A step must end well within the time that other nodes wait for it. */
+  private static final int NAMES_PER_STEP = 5_000;
+
+  /**
+   * Visits some names, and returns the last one; empty at the end.
+   *
+   * @param after empty text to begin
+   * @param visitor gets a name and its slot, may move the cursor, and returns whether it wants more
+   */
+  Optional<Key> step(String after, BiPredicate<Key, Integer> visitor) {
+    String last = after;
+    for (int visited = 0; visited < NAMES_PER_STEP; visited += NAMES_IN_MEMORY) {
+      SortedMap<Key, Integer> names = new TreeMap<>();
+      read(RowKeys::name, last, names);
+      read(RowKeys::markName, last, names);
+      // Only the first names of both indexes together are without gaps.
+      for (Map.Entry<Key, Integer> name : Iterables.limit(names.entrySet(), NAMES_IN_MEMORY)) {
+        last = name.getKey().text();
+        if (!visitor.test(name.getKey(), name.getValue())) {
+          return Optional.of(name.getKey());
+        }
+      }
+      if (names.size() < NAMES_IN_MEMORY) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(Key.of(last));
+  }
+
+  private void read(UnaryOperator<byte[]> index, String after, Map<Key, Integer> names) {
+    byte[] within = index.apply(prefix.getBytes(StandardCharsets.UTF_8));
+    cursor.seek(
+        after.isEmpty() ? within : index.apply((after + '\0').getBytes(StandardCharsets.UTF_8)));
+    for (int count = 0; count < NAMES_IN_MEMORY && cursor.nextWithin(within); count++) {
+      names.put(
+          Key.ofUtf8(RowKeys.withoutFamily(cursor.key())),
+          Formats.decode(cursor.value(), NameEntry::decode).slot());
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.kittenfs.store.feed;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.SlotStates;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.FeedCursor;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedPosition;
+import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.ListedKey;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/** Reads one page of changes: the recent ones, and then a step of one backlog. For a single use. */
+final class PageReader {
+  /** Each walk that has begun puts a key into the cursor. */
+  private static final int MAX_WALKS = 4;
+
+  private final Database database;
+  private final RecentChanges recent;
+  private final FeedRequest request;
+  private final FeedPosition[] positions;
+  private final SlotState[] states = new SlotState[SlotTable.SLOTS];
+  private final BitSet served = new BitSet();
+  private final long newest;
+
+  PageReader(Database database, RecentChanges recent, FeedRequest request) {
+    this.database = database;
+    this.recent = recent;
+    this.request = request;
+    this.positions = request.cursor().slots().toArray(FeedPosition[]::new);
+    // As of one moment: the next owner of a slot continues only above the version at its release.
+    StoreView now = new StoreView(database.residentRows()::get);
+    this.newest = now.lastVersion().version();
+    for (int slot = 0; slot < states.length; slot++) {
+      states[slot] = now.slot(slot);
+      boolean lacksHorizon =
+          request.durable() && positions[slot].isNew() && states[slot].horizon() == 0;
+      served.set(slot, states[slot].role().isOwner() && !lacksHorizon);
+      if (served.get(slot) && positions[slot].isNew()) {
+        positions[slot] = positions[slot].reaching(newest);
+      }
+    }
+  }
+
+  FeedPage read() {
+    if (served.stream().anyMatch(slot -> isGone(slot, states[slot]))) {
+      return FeedPage.goneAfter(request.cursor());
+    }
+    List<ListedKey> changes = new ArrayList<>(readRecent());
+    BitSet behind = slots(slot -> positions[slot].hasBacklog());
+    if (!behind.isEmpty()) {
+      if (!request.durable()) {
+        return FeedPage.goneAfter(request.cursor());
+      }
+      String after =
+          behind.stream()
+              .mapToObj(slot -> positions[slot].after())
+              .max(Comparator.naturalOrder())
+              .orElseThrow();
+      if (after.isEmpty()
+          && Stream.of(positions).map(FeedPosition::after).distinct().count() > MAX_WALKS) {
+        served.andNot(behind);
+      } else {
+        changes.addAll(
+            walk(slots(slot -> behind.get(slot) && positions[slot].after().equals(after)), after));
+      }
+    }
+    return new FeedPage(
+        changes,
+        new FeedCursor(List.of(positions)),
+        SlotRange.joined(served.stream().mapToObj(slot -> new SlotRange(slot, slot, 0)).toList()),
+        served.stream()
+            .anyMatch(slot -> positions[slot].hasBacklog() || positions[slot].version() < newest),
+        false);
+  }
+
+  private BitSet slots(IntPredicate condition) {
+    return served.stream().filter(condition).collect(BitSet::new, BitSet::set, BitSet::or);
+  }
+
+  /** A slot that has lost its horizon, or a store that is behind the consumer, has lost changes. */
+  private boolean isGone(int slot, SlotState state) {
+    return positions[slot].version() > newest
+        || (request.durable()
+            && (state.horizon() == 0 || positions[slot].oldest() < state.horizon()));
+  }
+
+  private List<ListedKey> readRecent() {
+    long oldest = served.stream().mapToLong(slot -> positions[slot].version()).min().orElse(newest);
+    RecentChanges.Tail tail = recent.between(RecentChanges.Entry::version, oldest, newest);
+    BitSet covered =
+        slots(slot -> positions[slot].version() >= Math.min(newest, tail.lost().version()));
+    List<RecentChanges.Entry> unseen =
+        tail.entries().stream()
+            .filter(entry -> entry.version() > positions[entry.slot()].version())
+            .toList();
+    unseen.stream()
+        .filter(RecentChanges.Entry::isArrival)
+        .forEach(entry -> covered.clear(entry.slot()));
+
+    ChangedKeys changes = new ChangedKeys(request.limit());
+    long reached =
+        collect(
+            unseen.stream()
+                .filter(entry -> !entry.isArrival() && covered.get(entry.slot()))
+                .toList(),
+            changes);
+    served.stream()
+        .forEach(
+            slot -> {
+              FeedPosition before = positions[slot];
+              if (covered.get(slot)) {
+                positions[slot] = before.reaching(Math.max(before.version(), reached));
+              } else if (!before.hasBacklog()) {
+                positions[slot] = new FeedPosition(newest, before.version(), "");
+              }
+            });
+    return changes.all();
+  }
+
+  /**
+   * Returns the version up to which all changes fit into the page. Several may have one version.
+   */
+  private long collect(List<RecentChanges.Entry> entries, ChangedKeys changes) {
+    StoreView live = new StoreView(database::get);
+    long last = 0;
+    for (RecentChanges.Entry entry : entries) {
+      if (changes.isFull() && entry.version() > last) {
+        return last;
+      }
+      last = entry.version();
+      if (new String(entry.key(), StandardCharsets.UTF_8).startsWith(request.prefix())) {
+        Key key = Key.ofUtf8(entry.key());
+        if (!changes.has(key)) {
+          changes.add(live, states[entry.slot()].generation(), key, FeedPosition.NONE);
+          requireUnchanged(entry.slot(), live.slot(entry.slot()));
+        }
+      }
+    }
+    return newest;
+  }
+
+  private void requireUnchanged(int slot, SlotState now) {
+    if (!now.role().isOwner() || !now.showsTheSameAs(states[slot]) || isGone(slot, now)) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "Slot " + slot + " changed while it was read. Try again.");
+    }
+  }
+
+  private List<ListedKey> walk(BitSet slots, String after) {
+    ChangedKeys changes = new ChangedKeys(request.limit());
+    try (Cursor cursor = database.cursor()) {
+      SlotStates then = SlotStates.read(cursor, SlotTable.SLOTS);
+      slots.stream().forEach(slot -> requireUnchanged(slot, then.get(slot)));
+      StoreView view = new StoreView(cursor::get);
+      Optional<Key> last =
+          new NameWalk(cursor, request.prefix())
+              .step(
+                  after,
+                  (key, slot) -> {
+                    if (slots.get(slot)) {
+                      changes.add(view, states[slot].generation(), key, positions[slot].backlog());
+                    }
+                    return !changes.isFull();
+                  });
+      slots.stream()
+          .forEach(
+              slot -> {
+                FeedPosition before = positions[slot];
+                positions[slot] =
+                    last.map(
+                            key -> new FeedPosition(before.version(), before.backlog(), key.text()))
+                        .orElse(FeedPosition.at(before.version()));
+              });
+    }
+    return changes.all();
+  }
+}

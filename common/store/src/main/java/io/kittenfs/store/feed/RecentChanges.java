@@ -1,0 +1,117 @@
+package io.kittenfs.store.feed;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.BatchApplier;
+import io.kittenfs.model.Key;
+import io.kittenfs.store.command.ChangeListener;
+import io.kittenfs.store.record.StoreView;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.ToLongFunction;
+
+/**
+ * The keys of the last changes of a copy, in memory. A change is here before the database shows it,
+ * so readers ignore those that are newer than the database. One that was never written only makes
+ * them read a key in vain. Thread-safe.
+ */
+public final class RecentChanges implements ChangeListener {
+  private static final int MAX_BYTES = 1 << 20;
+  private static final int ENTRY_BYTES = 64;
+
+  /**
+   * @param key in UTF-8; empty for the arrival of the slot
+   */
+  record Entry(long index, long version, int slot, byte[] key) {
+    boolean isArrival() {
+      return key.length == 0;
+    }
+  }
+
+  /**
+   * Some of the last entries, oldest first.
+   *
+   * @param lost stands for the newest change that is no longer here
+   */
+  record Tail(List<Entry> entries, Entry lost) {}
+
+  private final Database database;
+  private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
+  private final Deque<Entry> entries = new ArrayDeque<>();
+  private int bytes;
+  private Entry lost;
+
+  public RecentChanges(Database database) {
+    this.database = database;
+    restart();
+  }
+
+  /** Forgets all, because the database was opened or replaced. */
+  public synchronized void restart() {
+    entries.clear();
+    bytes = 0;
+    lost =
+        new Entry(
+            BatchApplier.index(database::get),
+            new StoreView(database::get).lastVersion().version(),
+            0,
+            new byte[0]);
+  }
+
+  @Override
+  public synchronized void changed(long index, long version, int slot, Optional<Key> key) {
+    // A batch that fails is applied again in parts.
+    while (!entries.isEmpty()
+        && (entries.getLast().index() > index || entries.getLast().version() > version)) {
+      bytes -= weight(entries.removeLast());
+    }
+    entries.addLast(
+        new Entry(index, version, slot, key.isPresent() ? key.get().utf8() : new byte[0]));
+    bytes += weight(entries.getLast());
+    while (bytes > MAX_BYTES) {
+      lost = entries.removeFirst();
+      bytes -= weight(lost);
+    }
+  }
+
+  private static int weight(Entry entry) {
+    return ENTRY_BYTES + entry.key().length;
+  }
+
+  @Override
+  public void committed() {
+    if (!waiting.isEmpty()) {
+      // Not those that are added meanwhile.
+      List.copyOf(waiting).forEach(this::wake);
+    }
+  }
+
+  /** Completes with the next command that is written, or by {@link #wake}. */
+  CompletableFuture<Void> nextCommit() {
+    CompletableFuture<Void> next = new CompletableFuture<>();
+    waiting.add(next);
+    return next;
+  }
+
+  void wake(CompletableFuture<Void> next) {
+    waiting.removeIf(each -> each == next);
+    next.complete(null);
+  }
+
+  /** The entries whose index or version is above one number, and at most another. */
+  synchronized Tail between(ToLongFunction<Entry> place, long above, long upTo) {
+    return new Tail(
+        Lists.reverse(
+            Streams.stream(entries.descendingIterator())
+                .takeWhile(entry -> place.applyAsLong(entry) > above)
+                .filter(entry -> place.applyAsLong(entry) <= upTo)
+                .toList()),
+        lost);
+  }
+}

@@ -1,0 +1,90 @@
+package io.kittenfs.store.feed;
+
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** The changes of a store of cluster keys. Only its leader answers. Thread-safe. */
+public final class StoreFeed {
+  private final Database database;
+  private final CommandLog log;
+  private final RecentChanges recent;
+  private final Horizons horizons;
+  private final boolean isOnlyCopy;
+
+  public StoreFeed(Database database, RecentChanges recent, Horizons horizons, boolean isOnlyCopy) {
+    this.database = database;
+    this.log = horizons.log();
+    this.recent = recent;
+    this.horizons = horizons;
+    this.isOnlyCopy = isOnlyCopy;
+  }
+
+  /**
+   * The next changes of the slots that are here.
+   *
+   * @throws KittenException UNAVAILABLE also if one of them left meanwhile
+   */
+  public FeedPage page(FeedRequest request) {
+    log.awaitReadable();
+    if (request.durable()
+        && IntStream.range(0, SlotTable.SLOTS)
+            .filter(slot -> request.cursor().slots().get(slot).isNew())
+            .mapToObj(horizons.view()::slot)
+            .anyMatch(state -> state.role().isOwner() && state.horizon() == 0)) {
+      horizons.begin();
+    }
+    horizons.accountForRecovery();
+    FeedPage page = log.read(() -> new PageReader(database, recent, request).read());
+    if (isOnlyCopy && request.durable() && !page.cursor().equals(request.cursor())) {
+      // Without --fsync=always, a loss of power could take back what a consumer has seen.
+      log.makeDurable();
+    }
+    return page;
+  }
+
+  /**
+   * Completes as soon as there is a command after this index, or after a second. Does not block.
+   */
+  public CompletableFuture<ChangeHints> hints(long after) {
+    log.requireLeader();
+    CompletableFuture<Void> next = recent.nextCommit();
+    Scheduler.Timer timeout =
+        horizons.clock().scheduler().after(ChangeHints.MAX_WAIT, () -> recent.wake(next));
+    if (log.commandIndex() != after) {
+      recent.wake(next);
+    }
+    return next.thenApply(
+        nothing -> {
+          timeout.cancel();
+          return hintsNow(after);
+        });
+  }
+
+  private ChangeHints hintsNow(long after) {
+    long index = log.commandIndex();
+    RecentChanges.Tail tail = recent.between(RecentChanges.Entry::index, after, index);
+    if (after < tail.lost().index() || after > index) {
+      return new ChangeHints(index, List.of(), List.of(), true);
+    }
+    return new ChangeHints(
+        index,
+        tail.entries().stream()
+            .filter(entry -> !entry.isArrival())
+            .map(entry -> new String(entry.key(), StandardCharsets.UTF_8))
+            .toList(),
+        tail.entries().stream()
+            .filter(RecentChanges.Entry::isArrival)
+            .map(RecentChanges.Entry::slot)
+            .toList(),
+        false);
+  }
+}

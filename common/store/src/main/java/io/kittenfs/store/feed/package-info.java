@@ -1,0 +1,2 @@
+/** The feed of changes of one store; see docs/design/changes.md. */
+package io.kittenfs.store.feed;

@@ -1,0 +1,56 @@
+package io.kittenfs.store.record;
+
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A change of a key that the version of its record does not show. It is stored as a record of one
+ * byte.
+ */
+public enum Mark {
+  DELETED('d'),
+  EXPIRED('e'),
+
+  /** Its time to live or its tags have changed. */
+  TOUCHED('t');
+
+  /** How long marks are kept. */
+  public static final Duration LIFETIME = Duration.ofDays(7);
+
+  /** A slot keeps as many marks as it has keys, or so many if that is more. */
+  public static final int MIN_PER_SLOT = 1_000;
+
+  private final byte code;
+
+  Mark(char code) {
+    this.code = (byte) code;
+  }
+
+  /** The record of this mark. */
+  public StoredRecord record(Key key, long version) {
+    byte[] value = {code};
+    HashCode digest = Hashing.sha256().hashBytes(value);
+    return new StoredRecord(
+        new Metadata(
+            key,
+            version,
+            Instant.EPOCH,
+            Instant.EPOCH,
+            RepresentationFields.ofType(""),
+            1,
+            digest,
+            Optional.empty()),
+        new InlineValue(value, 0, 1, digest.asBytes()));
+  }
+
+  /** Whether a record is of this mark. */
+  public boolean isIn(StoredRecord record) {
+    return record.value() instanceof InlineValue value && value.array()[value.offset()] == code;
+  }
+}
