@@ -54,9 +54,10 @@ public interface Destination {
    * Makes the destination the owner of slots. May be repeated.
    *
    * @param lastVersion highest version that the source ever gave, or a higher one
+   * @param horizon that of all these slots; 0 for none
    * @return the slots that it owns; it never owns the others from now on
    */
-  List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion);
+  List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon);
 
   /** Makes the destination drop what it received. May be repeated. */
   void abandon(SlotArrival arrival);

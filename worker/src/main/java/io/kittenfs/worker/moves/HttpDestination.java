@@ -1,5 +1,6 @@
 package io.kittenfs.worker.moves;
 
+import com.google.common.collect.ImmutableMap;
 import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeRefusedException;
@@ -79,8 +80,13 @@ public final class HttpDestination implements Destination {
   }
 
   @Override
-  public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion) {
-    return stepOfMany("own", Map.of("version", lastVersion), arrivals);
+  public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
+    return stepOfMany(
+        "own",
+        horizon == 0
+            ? Map.of("version", lastVersion)
+            : ImmutableMap.of("version", lastVersion, "horizon", horizon),
+        arrivals);
   }
 
   @Override

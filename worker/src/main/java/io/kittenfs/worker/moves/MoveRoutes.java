@@ -59,7 +59,7 @@ public final class MoveRoutes {
         .command("/local/slots/{slot}/own", this::ownOne, "epoch", "move", "version", WORKER, GROUP)
         .command("/local/slots/{slot}/abandon", this::abandon, "epoch", "move", WORKER, GROUP)
         .post("/local/slots/import-empty", this::importEmpty, "from", GROUP)
-        .post("/local/slots/own", this::own, "version", GROUP);
+        .post("/local/slots/own", this::own, "horizon", "version", GROUP);
   }
 
   private void begin(Exchange exchange) throws IOException {
@@ -126,8 +126,12 @@ public final class MoveRoutes {
 
   private List<SlotArrival> own(Exchange exchange, List<SlotArrival> arrivals) throws IOException {
     long lastVersion = exchange.query().requiredNumber("version", 0);
+    long horizon =
+        exchange.query().get("horizon").isEmpty()
+            ? 0
+            : exchange.query().requiredNumber("horizon", 1);
     List<SlotArrival> owned =
-        store(exchange).call(store -> store.slots().incoming().own(arrivals, lastVersion));
+        store(exchange).call(store -> store.slots().incoming().own(arrivals, lastVersion, horizon));
     arrived.run();
     return owned;
   }

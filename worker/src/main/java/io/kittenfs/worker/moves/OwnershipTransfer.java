@@ -80,6 +80,7 @@ final class OwnershipTransfer {
       slots.outgoing().confirm(List.of(gone.arrival()));
     } else if (isReleased && isRemoved) {
       // What the removed owner may have changed is lost, and all the rest is still here.
+      slots.endCursors(slot);
       slots.outgoing().reclaim(List.of(gone.arrival()));
       LOGGER.warn(
           "Slot {} stays here: group {}, to which it moved, was removed", slot, gone.peer());

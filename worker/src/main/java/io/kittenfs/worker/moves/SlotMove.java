@@ -1,5 +1,6 @@
 package io.kittenfs.worker.moves;
 
+import com.google.common.collect.Multimaps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.SlotArrival;
@@ -8,6 +9,7 @@ import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.transfer.Slots;
 import io.kittenfs.store.transfer.StoreExport;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
@@ -197,7 +199,12 @@ final class SlotMove {
       Slots slots, Destination destination, List<SlotArrival> frozen, MoveObserver observer) {
     long lastVersion = slots.outgoing().release(frozen);
     reached(observer, MoveStep.RELEASED, frozen);
-    List<SlotArrival> owned = destination.own(frozen, lastVersion);
+    List<SlotArrival> owned = new ArrayList<>();
+    Multimaps.index(frozen, arrival -> slots.horizon(arrival.slot()))
+        .asMap()
+        .forEach(
+            (horizon, some) ->
+                owned.addAll(destination.own(List.copyOf(some), lastVersion, horizon)));
     reached(observer, MoveStep.OWNED, owned);
     slots.outgoing().confirm(owned);
     reached(observer, MoveStep.CONFIRMED, owned);

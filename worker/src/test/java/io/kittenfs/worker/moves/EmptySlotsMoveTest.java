@@ -270,7 +270,7 @@ class EmptySlotsMoveTest {
     Destination silent =
         new Forwarding(fixture.destination.destination()) {
           @Override
-          public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion) {
+          public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
             together.add(arrivals.size());
             turns.countDown();
             throw new KittenException(ErrorCode.UNAVAILABLE, "No answer.");
@@ -287,9 +287,9 @@ class EmptySlotsMoveTest {
   private Destination counting(List<Integer> together) {
     return new Forwarding(fixture.destination.destination()) {
       @Override
-      public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion) {
+      public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
         together.add(arrivals.size());
-        return super.own(arrivals, lastVersion);
+        return super.own(arrivals, lastVersion, horizon);
       }
     };
   }
@@ -323,8 +323,8 @@ class EmptySlotsMoveTest {
     }
 
     @Override
-    public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion) {
-      return to.own(arrivals, lastVersion);
+    public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
+      return to.own(arrivals, lastVersion, horizon);
     }
 
     @Override

@@ -55,7 +55,7 @@ class MovesNameWhomTheyAskTest {
     calls.put("receive", to -> to.receive(ARRIVAL, out -> out.write(1)));
     calls.put("receiveLast", to -> to.receiveLast(ARRIVAL, out -> out.write(1), DEADLINE));
     calls.put("importEmpty", to -> to.importEmpty(List.of(ARRIVAL), 0));
-    calls.put("own", to -> to.own(List.of(ARRIVAL), 1));
+    calls.put("own", to -> to.own(List.of(ARRIVAL), 1, 0));
     calls.put("abandon", to -> to.abandon(ARRIVAL));
     return calls;
   }

@@ -2,6 +2,7 @@ package io.kittenfs.worker.groups.storage;
 
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
+import io.kittenfs.log.LogStatus;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
@@ -34,7 +35,7 @@ public final class ReplicaStorage {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaStorage.class);
 
   /** More than the number of elections of a group between two recoveries. */
-  private static final long TERMS = 1_000_000_000;
+  private static final long TERMS = LogStatus.TERMS_PER_RECOVERY;
 
   private final ReplicaDirectories directories;
   private final ConsensusNode node;
