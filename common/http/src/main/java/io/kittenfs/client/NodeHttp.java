@@ -250,4 +250,9 @@ public final class NodeHttp implements Closeable {
   public void close() {
     connections.close();
   }
+
+  /** The id of the cluster that its requests are for; empty while it is unknown. */
+  public Optional<UUID> cluster() {
+    return cluster.get();
+  }
 }

@@ -13,4 +13,10 @@ public interface AsyncExchange extends Exchange {
    *     client fails
    */
   CompletableFuture<Boolean> send(Content.Source body);
+
+  /**
+   * Sends a piece of the body at once. Completes when the next one may follow, or exceptionally if
+   * the client is gone.
+   */
+  CompletableFuture<?> sendPiece(byte[] piece);
 }

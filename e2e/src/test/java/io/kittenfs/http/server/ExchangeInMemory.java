@@ -211,6 +211,12 @@ public final class ExchangeInMemory implements ServedExchange {
   }
 
   @Override
+  public CompletableFuture<?> sendPiece(byte[] piece) {
+    output.writeBytes(piece);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
   public boolean committed() {
     return isCommitted;
   }

@@ -112,6 +112,7 @@ public final class HttpService implements Port.Service {
     RequestThreads threads = new RequestThreads();
     UnreadBody unread = new UnreadBody();
     KeyRouter keys = new KeyRouter(guards, threads);
+    config.events.serverStopping(keys::stop);
     Metrics metrics = new Metrics();
     AwsRequests aws =
         new AwsRequests(

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.util.Arrays;
 import java.util.List;
@@ -256,6 +257,13 @@ final class JettyExchange implements ServedExchange {
   @Override
   public void send(ReadableByteChannel body) {
     rest = body;
+  }
+
+  @Override
+  public CompletableFuture<?> sendPiece(byte[] piece) {
+    Callback.Completable sent = new Callback.Completable();
+    response.write(false, ByteBuffer.wrap(piece), sent);
+    return sent;
   }
 
   @Override

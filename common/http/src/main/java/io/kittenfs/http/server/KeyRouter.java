@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.AsyncRoute;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.KeyRoute;
@@ -13,7 +14,9 @@ import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;
 import io.kittenfs.tasks.ThreadShare;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,6 +46,10 @@ final class KeyRouter {
   /** The same for requests that name no key. */
   private final Map<String, Map<String, Route>> lists = new HashMap<>();
 
+  /** The GETs that answer later, by their whole path. */
+  private final Map<String, AsyncRoute> later = new HashMap<>();
+
+  private final List<Runnable> atStop = new ArrayList<>();
   private final Guards guards;
   private final Executor threads;
 
@@ -73,6 +80,19 @@ final class KeyRouter {
     nonBlockingRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
   }
 
+  void addLater(String path, AsyncRoute route) {
+    later.put(path, route);
+  }
+
+  void onStop(Runnable action) {
+    atStop.add(action);
+  }
+
+  /** Ends the requests that only wait, before the server waits for all. */
+  void stop() {
+    atStop.forEach(Runnable::run);
+  }
+
   void addRead(String path, MemoryRead route) {
     reads.put(path, route);
   }
@@ -86,7 +106,9 @@ final class KeyRouter {
    * which any path is a bucket.
    */
   Stream<String> all() {
-    return Stream.concat(all(routes, "/{key}"), all(lists, ""));
+    return Stream.concat(
+        Stream.concat(all(routes, "/{key}"), all(lists, "")),
+        later.keySet().stream().map(path -> "GET " + path));
   }
 
   private static <T> Stream<String> all(Map<String, Map<String, T>> byPath, String rest) {
@@ -105,7 +127,9 @@ final class KeyRouter {
     NonBlockingRoute nonBlocking =
         nonBlockingRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
     Optional<byte[]> body = exchange.arrivedBody();
-    if (nonBlocking == null || body.isEmpty()) {
+    if (later.containsKey(prefix)) {
+      execute(threadsFor(exchange, prefix), exchange, () -> answerLater(exchange, prefix));
+    } else if (nonBlocking == null || body.isEmpty()) {
       answerOnThread(exchange, prefix);
     } else if (Thread.currentThread() instanceof RequestThread) {
       answerWithoutBlocking(exchange, prefix, nonBlocking, body.get());
@@ -141,7 +165,9 @@ final class KeyRouter {
     if (routes.containsKey(one)) {
       return Optional.of(one);
     }
-    return Optional.of(firstSegments(path, 2)).filter(routes::containsKey);
+    return later.containsKey(path)
+        ? Optional.of(path)
+        : Optional.of(firstSegments(path, 2)).filter(routes::containsKey);
   }
 
   /** The first segments of a path, or all of it when it has fewer. */
@@ -239,6 +265,33 @@ final class KeyRouter {
             new KittenException(
                 ErrorCode.UNAVAILABLE, "Too many slow uploads. Nothing was stored; try again."));
       }
+    } catch (IOException | RuntimeException | Error e) {
+      fail(exchange, e);
+    }
+  }
+
+  private void answerLater(ServedExchange exchange, String path) {
+    try {
+      guards.check(exchange, path);
+      if (!exchange.method().equals("GET")) {
+        Problem.methodNotAllowed(exchange.method(), "GET").write(exchange);
+        finish(exchange);
+        return;
+      }
+      Future<?> unused =
+          later
+              .get(path)
+              .answer(exchange)
+              .whenComplete(
+                  (nothing, failure) -> {
+                    if (failure == null) {
+                      finish(exchange);
+                    } else {
+                      fail(
+                          exchange,
+                          failure instanceof CompletionException ? failure.getCause() : failure);
+                    }
+                  });
     } catch (IOException | RuntimeException | Error e) {
       fail(exchange, e);
     }

@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import com.google.common.net.HttpHeaders;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.RequestId;
+import io.kittenfs.wire.KvProtocol;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,12 +34,15 @@ final class LastingFields {
   }
 
   /**
-   * Those of these fields that a reset keeps: the ids of the request and of the cluster, and which
-   * sites may read the response.
+   * Those of these fields that a reset keeps: the ids of the request and of the cluster, how long
+   * it could wait, and which sites may read the response.
    */
   static List<HttpField> of(HttpFields fields) {
     return Stream.of(
-            RequestId.HEADER, NodeIdentity.CLUSTER, HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN)
+            RequestId.HEADER,
+            NodeIdentity.CLUSTER,
+            KvProtocol.WAITED,
+            HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN)
         .map(fields::getField)
         .filter(Objects::nonNull)
         .toList();

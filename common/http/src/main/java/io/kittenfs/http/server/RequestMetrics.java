@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.metrics.Histogram;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -62,6 +63,10 @@ final class RequestMetrics implements RequestLog, MultiCollector {
   @Override
   public void log(Request request, Response response) {
     String path = AwsRequests.wasForS3(request) ? Routes.AWS : request.getHttpURI().getPath();
+    if (response.getHeaders().contains(KvProtocol.WAITED)) {
+      // Its time is no response time.
+      path = KvProtocol.CHANGES;
+    }
     Route route = path == null ? null : routes.get(KeyRouter.firstSegments(path, 1));
     if (route == null) {
       route = routes.get(OTHER);

@@ -3,6 +3,8 @@ package io.kittenfs.http.server;
 import com.google.common.collect.Lists;
 import io.javalin.http.HandlerType;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.AsyncRoute;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.KeyRoute;
@@ -176,6 +178,27 @@ public final class Routes {
   /** Counts the requests of clients for keys that the node has answered. */
   public Supplier<Traffic> traffic() {
     return metrics.requests()::traffic;
+  }
+
+  /** Adds a GET that may wait without a thread. Its rights are those for its {@code ?prefix=}. */
+  public Routes getLater(String path, AsyncRoute route) {
+    metrics.requests().add(path);
+    keys.addLater(
+        path,
+        exchange -> {
+          control.require(exchange, access, exchange.query().get("prefix").orElse(""));
+          exchange.query().requireReadable();
+          if (exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent()) {
+            throw KittenException.invalid("This route takes no body.");
+          }
+          return route.answer(exchange);
+        });
+    return this;
+  }
+
+  /** Sets what ends waiting requests when the node stops. It must not block. */
+  public void onStop(Runnable action) {
+    keys.onStop(action);
   }
 
   /** Adds a POST without a body. */
