@@ -47,7 +47,19 @@ class PackageArrowsTest {
             "error")
         .from("store.command", "store.record", "log", "wire", "model", "error")
         .from(
+            "store.feed",
+            "store.command",
+            "store.runtime",
+            "store.record",
+            "log",
+            "leveldb",
+            "tasks",
+            "wire",
+            "model",
+            "error")
+        .from(
             "store.maintenance",
+            "store.feed",
             "store.command",
             "store.blob",
             "store.runtime",
@@ -75,6 +87,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "store",
+            "store.feed",
             "store.transfer",
             "store.maintenance",
             "store.command",
@@ -113,7 +126,20 @@ class PackageArrowsTest {
         .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
         .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
         .from(
+            "kv.watch",
+            "cluster",
+            "keys",
+            "http.server",
+            "http.access",
+            "http.request",
+            "http",
+            "tasks",
+            "wire",
+            "model",
+            "error")
+        .from(
             "kv",
+            "kv.watch",
             "cluster",
             "keys",
             "client",
@@ -231,6 +257,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker",
+            "store.feed",
             "worker.moves",
             "worker.groups.scrub",
             "worker.groups.lifecycle",
@@ -327,6 +354,7 @@ class PackageArrowsTest {
         .from("app.home", "worker.registration", "cli", "files", "model")
         .from(
             "app.client",
+            "keys",
             "master",
             "app.home",
             "cli",
@@ -346,8 +374,9 @@ class PackageArrowsTest {
             "files",
             "model",
             "error")
-        .from("app.backup", "app.client", "keys", "files", "model", "error")
+        .from("app.backup", "app.client", "files", "model", "error")
         .from("app.cp", "app.client", "model", "error")
+        .from("app.mirror", "app.cp", "app.client", "keys", "files", "wire", "model", "error")
         .from(
             "app.serve",
             "app.client",
@@ -367,6 +396,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "app",
+            "app.mirror",
             "app.serve",
             "app.cp",
             "app.backup",

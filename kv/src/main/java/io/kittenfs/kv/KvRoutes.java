@@ -19,8 +19,10 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.kv.watch.WatchRoutes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
 import io.kittenfs.tasks.Scheduler;
@@ -41,6 +43,7 @@ public final class KvRoutes {
   private final LocalWorkers<LocalKeys> local;
   private final ClusterKeys keys;
   private final MapCache maps;
+  private final GroupFeeds feeds;
   private final RequestProxy proxy;
   private final KeyCopy copy;
   private final KeyLocks locks;
@@ -64,6 +67,7 @@ public final class KvRoutes {
     this.scheduler = scheduler;
     this.keys = new RoutedKeys(client);
     this.maps = client.maps();
+    this.feeds = client.feeds();
     this.limits = limits;
     Bulkhead forwarding = limits.forwarding();
     Bulkhead lists = limits.lists();
@@ -82,10 +86,12 @@ public final class KvRoutes {
   public void addTo(Routes routes) {
     KvBatch batch =
         new KvBatch(keys, routes.control(), limits.batches(), limits.lists(), scheduler);
+    WatchRoutes watch = new WatchRoutes(keys, feeds, routes.control(), limits.waiters(), scheduler);
+    watch.addTo(routes);
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
-        .getValue("/kv", this::tryGet, this::get)
+        .getValue("/kv", watch.waiting(this::tryGet), this::get)
         .readValue("/kv", this::getPlain)
         .putKey(
             "/kv",
@@ -189,6 +195,8 @@ public final class KvRoutes {
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
+    // Refuses an invalid time; a valid one is over.
+    Optional<Duration> unused = WatchRoutes.waitOf(exchange);
     if (KeyPages.areAskedFor(exchange, key)) {
       open(exchange, key.text());
     } else {

@@ -73,6 +73,7 @@ paths:
       parameters:
         - {name: consistency, in: query, schema: {enum: [linearizable, stale], default: linearizable}}
         - {name: max_stale, in: query, description: how old a stale answer may be, schema: {type: string, description: "a number of milliseconds, or with a unit: 500ms, 30s, 10m, 2h, 2d", example: 30s}}
+        - {name: wait, in: query, description: "wait so long, up to 5m, until the key exists or, with If-None-Match, changes", schema: {type: string}}
         - {name: Range, in: header, schema: {type: string}, example: bytes=0-99}
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -176,6 +177,32 @@ paths:
         - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "200": {$ref: "#/components/responses/Stored"}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:changes:
+    get:
+      tags: [keys]
+      summary: Return the present state of each key that has changed since a cursor
+      parameters:
+        - {name: prefix, in: query, schema: {type: string}}
+        - {name: since, in: query, description: "now, start, or a cursor", schema: {type: string, default: now}}
+        - {name: wait, in: query, description: "how long a page waits for a change, up to 5m", schema: {type: string}}
+        - {name: durable, in: query, description: "false stores nothing; the cursor ends with a restart or a move", schema: {type: boolean, default: true}}
+      responses:
+        "200":
+          description: a page, or a stream of changes and cursors
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [changes, cursor, cluster, more]
+                properties:
+                  changes: {type: array, items: {type: object}, description: "entries of a list, or key with deleted and expired"}
+                  cursor: {type: string}
+                  cluster: {type: string}
+                  more: {type: boolean}
+                  delayed: {type: string, description: why changes of some keys cannot be read now}
+            application/x-ndjson: {schema: {type: object}}
+            text/event-stream: {schema: {type: string}}
         default: {$ref: "#/components/responses/Problem"}
   /kv:batch:
     post:

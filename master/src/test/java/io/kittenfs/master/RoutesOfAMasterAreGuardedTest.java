@@ -165,6 +165,7 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /history",
             "GET /kv",
             "GET /kv/{key}",
+            "GET /kv:changes",
             "GET /map",
             "GET /metrics",
             "GET /minio/health/cluster",

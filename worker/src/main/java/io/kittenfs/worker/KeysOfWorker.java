@@ -11,6 +11,9 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
+import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
@@ -24,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -124,5 +128,15 @@ record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder reques
         : Stream.concat(keys, listing.prefixes().stream().map(ListedKey::ofPrefix))
             .sorted(Comparator.comparing(ListedKey::key))
             .toList();
+  }
+
+  @Override
+  public FeedPage changes(int group, FeedRequest request) throws IOException {
+    return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.feed().page(request));
+  }
+
+  @Override
+  public CompletableFuture<ChangeHints> hints(int group, long after) throws IOException {
+    return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.feed().hints(after));
   }
 }

@@ -6,9 +6,11 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
@@ -22,15 +24,19 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.StoreAccess;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.Content;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +94,8 @@ final class PeerRoutes {
             KvProtocol.HOLD,
             KvProtocol.HELD)
         .getKey("/local/explain", answering(this::explain))
+        .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
+        .getLater("/local/hints", this::hints)
         .get("/local/slots", exchange -> answer(exchange, this::slots));
   }
 
@@ -234,5 +242,35 @@ final class PeerRoutes {
     keys.replicas()
         .ofGroup(NamedIds.group(exchange))
         .with(store -> Json.write(exchange, 200, store.slots().all()));
+  }
+
+  private static int group(Exchange exchange) {
+    return NamedIds.group(exchange)
+        .orElseThrow(() -> KittenException.invalid("Name a group with ?group=."));
+  }
+
+  private void changes(Exchange exchange) throws IOException {
+    FeedRequest request =
+        JsonBodies.read(
+            exchange,
+            FeedRequest.class,
+            (int) MAX_PAGE_BYTES,
+            "Only nodes use this route. See GET /kv:changes.");
+    pages.run(() -> Json.write(exchange, 200, keys.changes(group(exchange), request)));
+  }
+
+  private CompletableFuture<?> hints(AsyncExchange exchange) throws IOException {
+    long after = exchange.query().wholeNumber("after").orElse(-1L);
+    try {
+      return keys.hints(group(exchange), after)
+          .thenCompose(
+              hints -> {
+                exchange.begin(200, "application/json");
+                return exchange.send(Content.Source.from(ByteBuffer.wrap(WireJson.write(hints))));
+              });
+    } catch (NotLeaderException e) {
+      problem(e).write(exchange);
+      return NonBlockingRoute.ANSWERED;
+    }
   }
 }

@@ -118,6 +118,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /health",
             "GET /kv",
             "GET /kv/{key}",
+            "GET /kv:changes",
             "GET /map",
             "GET /metrics",
             "GET /minio/health/cluster",

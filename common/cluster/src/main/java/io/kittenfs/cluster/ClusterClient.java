@@ -3,6 +3,7 @@ package io.kittenfs.cluster;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
@@ -196,5 +197,10 @@ public final class ClusterClient {
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
     return new ClusterListing(new GroupPages(client, known, scope, atMost), after, retries);
+  }
+
+  /** The changes of all groups. */
+  public GroupFeeds feeds() {
+    return new LeaderFeeds(client.http(), known);
   }
 }

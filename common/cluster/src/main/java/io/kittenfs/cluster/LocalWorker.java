@@ -3,9 +3,13 @@ package io.kittenfs.cluster;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A worker in this process, whose cluster keys are used without HTTP. Safe for use by many threads.
@@ -32,4 +36,13 @@ public interface LocalWorker {
    */
   ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
       throws IOException;
+
+  /** The next changes of a group. Throws as {@link #page} does. */
+  FeedPage changes(int group, FeedRequest request) throws IOException;
+
+  /**
+   * The keys of a group that have changed after a command, as soon as there are any. Throws as
+   * {@link #page} does.
+   */
+  CompletableFuture<ChangeHints> hints(int group, long after) throws IOException;
 }

@@ -20,6 +20,9 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
@@ -44,6 +47,16 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
   /** The slots of a node that is worker 0, a follower. */
   private static final LocalWorker FIRST =
       new LocalWorker() {
+        @Override
+        public FeedPage changes(int group, FeedRequest request) {
+          throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<ChangeHints> hints(int group, long after) {
+          throw new UnsupportedOperationException();
+        }
+
         @Override
         public boolean answersFor(int slot) {
           return false;

@@ -93,6 +93,10 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker POST /local/groups/{number}/quarantine?checkpoint={number}
       worker POST /local/groups/{number}/scrub?verify=true
       master GET /problems
+      master GET /kv:changes?prefix=a
+      worker GET /kv:changes?since=start
+      worker GET /local/hints?group={number}
+      worker POST /local/changes?group={number} with {}
       master GET /ui
       master GET /ui/
       master GET /whoami

@@ -37,8 +37,11 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
 import java.time.Duration;
@@ -51,6 +54,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -206,6 +210,16 @@ class KeysOfReplicatedGroupsTest {
 
   /** Worker 0 with this copy of every slot, which serves no stale reads and explains nothing. */
   private record OneCopy(boolean answers, ValueRoutes copy) implements LocalKeys {
+    @Override
+    public FeedPage changes(int group, FeedRequest request) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<ChangeHints> hints(int group, long after) {
+      throw new UnsupportedOperationException();
+    }
+
     @Override
     public boolean hasIndex(int worker) {
       return worker == 0;

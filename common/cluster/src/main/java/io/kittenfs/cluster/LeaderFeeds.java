@@ -1,0 +1,115 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Asks the leaders of groups for their changes, and waits for the answers. Thread-safe. */
+final class LeaderFeeds implements GroupFeeds {
+  private static final Duration PAGE_TIME = Duration.ofSeconds(2);
+
+  private final NodeHttp http;
+  private final KnownCluster known;
+
+  LeaderFeeds(NodeHttp http, KnownCluster known) {
+    this.http = http;
+    this.known = known;
+  }
+
+  @Override
+  public Set<Integer> groups() {
+    return known.maps().groups();
+  }
+
+  @Override
+  public int groupOf(Key key) {
+    return known.maps().group(key.slot());
+  }
+
+  @Override
+  public Optional<UUID> cluster() {
+    return http.cluster();
+  }
+
+  @Override
+  public void refresh() {
+    known.refresh();
+  }
+
+  @Override
+  public FeedPage page(int group, FeedRequest request) {
+    return ask(
+        group,
+        new GroupLeaders.Question<>() {
+          @Override
+          public CompletableFuture<FeedPage> locally(LocalWorker worker, int id)
+              throws IOException {
+            return CompletableFuture.completedFuture(worker.changes(id, request));
+          }
+
+          @Override
+          public CompletableFuture<FeedPage> remotely(
+              NodeAddress worker, OptionalInt id, Duration deadline) {
+            return http.ask(
+                http.command(
+                        worker, RequestTarget.of("/local/changes").with(KvProtocol.GROUP, group))
+                    .body(http.body(request)),
+                deadline.plus(PAGE_TIME),
+                FeedPage.class);
+          }
+        });
+  }
+
+  @Override
+  public ChangeHints hints(int group, long after) {
+    return ask(
+        group,
+        new GroupLeaders.Question<>() {
+          @Override
+          public CompletableFuture<ChangeHints> locally(LocalWorker worker, int id)
+              throws IOException {
+            return worker.hints(id, after);
+          }
+
+          @Override
+          public CompletableFuture<ChangeHints> remotely(
+              NodeAddress worker, OptionalInt id, Duration deadline) {
+            return http.ask(
+                http.request(
+                    worker,
+                    "GET",
+                    RequestTarget.of("/local/hints")
+                        .with(KvProtocol.GROUP, group)
+                        .with("after", after)),
+                deadline.plus(ChangeHints.MAX_WAIT),
+                ChangeHints.class);
+          }
+        });
+  }
+
+  private <T> T ask(int group, GroupLeaders.Question<T> question) {
+    try {
+      return http.scheduler().join(new GroupLeaders(known).ask(group, question));
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof KittenException refusal
+          ? refusal
+          : new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e.getCause());
+    }
+  }
+}

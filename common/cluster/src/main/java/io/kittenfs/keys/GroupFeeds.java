@@ -1,0 +1,33 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.model.Key;
+import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedRequest;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** The changes of the groups of a cluster. Thread-safe. */
+public interface GroupFeeds {
+  /** The groups that own slots, as far as is known. */
+  Set<Integer> groups();
+
+  /** The group that owns a key, likewise. */
+  int groupOf(Key key);
+
+  /** The id of the cluster, if it is known. */
+  Optional<UUID> cluster();
+
+  /** Updates the map, because a slot was not where it should be. */
+  void refresh();
+
+  /** The next changes of the slots of a group. Throws a KittenException without an answer. */
+  FeedPage page(int group, FeedRequest request);
+
+  /**
+   * Waits briefly for a command after this index of a group's log; with a negative one, not at all.
+   * Throws a KittenException without an answer.
+   */
+  ChangeHints hints(int group, long after);
+}

@@ -1,0 +1,164 @@
+package io.kittenfs.kv.watch;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.hash.Hashing;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.FeedCursor;
+import io.kittenfs.wire.FeedPage;
+import io.kittenfs.wire.FeedPosition;
+import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.ListedKey;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Reads the changes below a prefix from all groups, a page at a time. Used by one thread at a time.
+ */
+final class FeedReader {
+  private static final int PAGE_KEYS = 500;
+  private static final int MIN_KEYS_PER_GROUP = 10;
+
+  /**
+   * A page, as clients get it.
+   *
+   * @param more whether further changes are there now
+   * @param delayed why changes of some keys cannot be read now; omitted if all can
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Page(List<ListedKey> changes, String cursor, UUID cluster, boolean more, String delayed) {
+    Page withoutChanges() {
+      return new Page(null, cursor, cluster, more, delayed);
+    }
+  }
+
+  private final GroupFeeds feeds;
+  private final String prefix;
+  private final boolean isDurable;
+  private final UUID cluster;
+
+  /** What precedes the positions in a cursor: digests of the cluster and of the question. */
+  private final String head;
+
+  private FeedCursor cursor;
+
+  /**
+   * @throws KittenException GONE for a cursor of another cluster, INVALID_REQUEST for any other
+   *     wrong one
+   */
+  FeedReader(GroupFeeds feeds, String prefix, String since, boolean isDurable) {
+    this.feeds = feeds;
+    this.prefix = prefix;
+    this.isDurable = isDurable;
+    this.cluster =
+        feeds
+            .cluster()
+            .orElseThrow(
+                () ->
+                    new KittenException(
+                        ErrorCode.UNAVAILABLE, "This node is in no cluster yet. Try again."));
+    this.head = digest(cluster.toString()) + "." + digest(isDurable + prefix) + ".";
+    if (since.equals("start") && !isDurable) {
+      throw KittenException.invalid("since=start and durable=false exclude each other.");
+    }
+    this.cursor =
+        switch (since) {
+          case "now" -> FeedCursor.of(FeedPosition.NOW);
+          case "start" -> FeedCursor.of(FeedPosition.START);
+          default -> parse(since);
+        };
+  }
+
+  private static String digest(String text) {
+    return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString().substring(0, 12);
+  }
+
+  private FeedCursor parse(String since) {
+    FeedCursor parsed = FeedCursor.parse(since.substring(Math.min(since.length(), head.length())));
+    if (!since.startsWith(digest(cluster.toString()))) {
+      throw gone("This cursor is of another cluster.");
+    }
+    if (!since.startsWith(head)) {
+      throw KittenException.invalid("This cursor is for another ?prefix= or ?durable=.");
+    }
+    return parsed;
+  }
+
+  private static KittenException gone(String why) {
+    return new KittenException(
+        ErrorCode.GONE,
+        why
+            + " Begin again with since=start, which reports all present keys, but none that were deleted meanwhile.");
+  }
+
+  String prefix() {
+    return prefix;
+  }
+
+  /** Whether all slots have a position. An earlier cursor would mean another "now" each time. */
+  boolean hasBegun() {
+    return cursor.slots().stream().noneMatch(FeedPosition::isNew);
+  }
+
+  /**
+   * Reads the next page. Until {@link #hasBegun}, it has no changes.
+   *
+   * @param only the groups that may have news; empty for all
+   * @throws KittenException GONE when changes are no longer known
+   */
+  Page next(Set<Integer> only) {
+    FeedCursor before = cursor;
+    Set<Integer> groups = only.isEmpty() ? feeds.groups() : only;
+    List<ListedKey> changes = new ArrayList<>();
+    BitSet served = new BitSet();
+    boolean hasMore = false;
+    Optional<String> failure = Optional.empty();
+    // One after the other: a slot that moves meanwhile must not be read at its former owner last.
+    for (int group : groups) {
+      FeedPage page;
+      try {
+        page =
+            feeds.page(
+                group,
+                new FeedRequest(
+                    prefix,
+                    cursor,
+                    isDurable,
+                    Math.max(MIN_KEYS_PER_GROUP, PAGE_KEYS / groups.size())));
+      } catch (KittenException e) {
+        failure = Optional.of("Group " + group + " does not report its changes: " + e.getMessage());
+        continue;
+      }
+      if (page.gone()) {
+        throw gone("This cursor is too old, or the cluster has lost data since.");
+      }
+      cursor = page.cursor();
+      changes.addAll(page.changes());
+      page.served().forEach(range -> served.set(range.from(), range.to() + 1));
+      hasMore |= page.more();
+    }
+    if (!hasBegun()) {
+      cursor = before;
+      changes.clear();
+      hasMore = false;
+    }
+    boolean isDelayed =
+        only.isEmpty() ? served.cardinality() < SlotTable.SLOTS && !hasMore : failure.isPresent();
+    if (isDelayed) {
+      feeds.refresh();
+    }
+    return new Page(
+        changes,
+        head + cursor.text(),
+        cluster,
+        hasMore,
+        isDelayed ? failure.orElse("Slots are moving between workers.") : null);
+  }
+}

@@ -1,0 +1,125 @@
+package io.kittenfs.kv.watch;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskFailures;
+import io.kittenfs.wire.ChangeHints;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+
+/**
+ * Holds one long poll for each group while requests of this node wait, and tells them what may have
+ * changed. Thread-safe.
+ */
+final class HintPolls {
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  /** Lets the changes of a busy group gather. */
+  private static final Duration GATHERING = Duration.ofMillis(10);
+
+  /** Clients that wait in a loop come back at once. */
+  private static final Duration LINGERING = Duration.ofSeconds(10);
+
+  /** Its methods must not block. */
+  interface Listener {
+    boolean isWaiting();
+
+    void changed(int group, ChangeHints hints);
+
+    /** The group does not say what has changed. */
+    void unknown(int group);
+  }
+
+  private final GroupFeeds feeds;
+  private final Scheduler scheduler;
+  private final Executor threads;
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final Set<Integer> polled = ConcurrentHashMap.newKeySet();
+  private volatile Set<Integer> wanted = Set.of();
+  private volatile boolean isStopped;
+
+  // Guarded by this.
+  private boolean isRunning;
+  private long neededAt;
+
+  HintPolls(GroupFeeds feeds, Scheduler scheduler) {
+    this.feeds = feeds;
+    this.scheduler = scheduler;
+    this.threads = scheduler.threads("change-hints");
+  }
+
+  void add(Listener listener) {
+    listeners.add(listener);
+  }
+
+  /** Call this after a request has begun to wait. A new poll begins with a gap. */
+  synchronized void start() {
+    neededAt = scheduler.nanoTime();
+    if (!isRunning) {
+      isRunning = true;
+      threads.execute(this::supervise);
+    }
+  }
+
+  void stop() {
+    isStopped = true;
+  }
+
+  boolean isStopped() {
+    return isStopped;
+  }
+
+  private void supervise() {
+    while (isNeeded(listeners.stream().anyMatch(Listener::isWaiting))) {
+      TaskFailures.logging(
+          () -> {
+            wanted = feeds.groups();
+            wanted.stream()
+                .filter(polled::add)
+                .forEach(group -> threads.execute(() -> TaskFailures.logging(() -> poll(group))));
+          });
+      scheduler.sleepUninterruptibly(PAUSE);
+    }
+  }
+
+  private synchronized boolean isNeeded(boolean isAnyWaiting) {
+    if (isAnyWaiting) {
+      neededAt = scheduler.nanoTime();
+    }
+    isRunning = !isStopped && scheduler.nanoTime() - neededAt < LINGERING.toNanos();
+    if (!isRunning) {
+      wanted = Set.of();
+    }
+    return isRunning;
+  }
+
+  private void poll(int group) {
+    try {
+      for (long index = -1; wanted.contains(group) && !isStopped; ) {
+        index = pollOnce(group, index);
+      }
+    } finally {
+      polled.remove(group);
+    }
+  }
+
+  private long pollOnce(int group, long after) {
+    try {
+      ChangeHints hints = feeds.hints(group, after);
+      listeners.forEach(listener -> listener.changed(group, hints));
+      if (hints.keys().size() > 1) {
+        scheduler.sleepUninterruptibly(GATHERING);
+      }
+      return hints.index();
+    } catch (KittenException e) {
+      listeners.forEach(listener -> listener.unknown(group));
+      scheduler.sleepUninterruptibly(PAUSE);
+      return -1;
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.kittenfs.kv.watch;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Key;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.ThreadShare;
+import io.kittenfs.wire.ChangeHints;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+
+/**
+ * Holds reads back until their key exists or has changed. All that wait for one key share each look
+ * at it. Thread-safe.
+ */
+final class KeyWaiters implements HintPolls.Listener {
+  private static final int THREADS_PER_GROUP = 4;
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+  private final ClusterKeys keys;
+  private final GroupFeeds feeds;
+  private final HintPolls polls;
+  private final Scheduler scheduler;
+
+  /** Separate, so that a group without an answer delays only its own keys. */
+  private final Map<Integer, Executor> threads = new ConcurrentHashMap<>();
+
+  /** Guarded by this, with all in it. */
+  private final Map<String, Watched> watched = new HashMap<>();
+
+  private static final class Watched {
+    final Key key;
+    final Set<Waiter> waiters = new LinkedHashSet<>();
+    boolean isDue;
+
+    Watched(Key key) {
+      this.key = key;
+    }
+  }
+
+  private static final class Waiter {
+    final ReadOptions options;
+    final Runnable answer;
+    Scheduler.Timer timeout;
+
+    Waiter(ReadOptions options, Runnable answer) {
+      this.options = options;
+      this.answer = answer;
+    }
+
+    /** A client with a validator has a value, so its removal is news. */
+    boolean isNews(Optional<ValueInfo> now) {
+      return now.map(value -> options.check(value) != ReadOptions.Verdict.NOT_MODIFIED)
+          .orElse(options.ifNoneMatch().isPresent() || options.ifModifiedSince().isPresent());
+    }
+  }
+
+  KeyWaiters(ClusterKeys keys, GroupFeeds feeds, HintPolls polls, Scheduler scheduler) {
+    this.keys = keys;
+    this.feeds = feeds;
+    this.polls = polls;
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * Does not block.
+   *
+   * @param answer runs once, when there is news or the time is over, on a thread that may wait
+   *     briefly
+   */
+  synchronized void await(Key key, ReadOptions options, Duration atMost, Runnable answer) {
+    Watched entry = watched.computeIfAbsent(key.text(), unused -> new Watched(key));
+    Waiter waiter = new Waiter(options, answer);
+    entry.waiters.add(waiter);
+    waiter.timeout =
+        scheduler.after(
+            polls.isStopped() ? Duration.ZERO : atMost, () -> answerSoon(entry, waiter));
+    polls.start();
+    lookSoon(entry);
+  }
+
+  private void execute(Watched entry, Runnable task) {
+    threads
+        .computeIfAbsent(
+            feeds.groupOf(entry.key),
+            group -> new ThreadShare(scheduler.threads("waiters"), THREADS_PER_GROUP))
+        .execute(task);
+  }
+
+  private synchronized void lookSoon(Watched entry) {
+    if (!entry.isDue && !entry.waiters.isEmpty()) {
+      entry.isDue = true;
+      execute(entry, () -> look(entry));
+    }
+  }
+
+  private void look(Watched entry) {
+    List<Waiter> waiters;
+    synchronized (this) {
+      entry.isDue = false;
+      // Later ones may know a newer value than this look finds.
+      waiters = List.copyOf(entry.waiters);
+    }
+    try {
+      Optional<ValueInfo> now = keys.head(entry.key);
+      waiters.stream()
+          .filter(waiter -> waiter.isNews(now))
+          .forEach(waiter -> answerSoon(entry, waiter));
+    } catch (KittenException e) {
+      retryLater(entry);
+    }
+  }
+
+  private synchronized void retryLater(Watched entry) {
+    if (!entry.isDue && !entry.waiters.isEmpty()) {
+      entry.isDue = true;
+      scheduler.after(RETRY_PAUSE, () -> execute(entry, () -> look(entry)));
+    }
+  }
+
+  private synchronized void answerSoon(Watched entry, Waiter waiter) {
+    if (entry.waiters.remove(waiter)) {
+      waiter.timeout.cancel();
+      if (entry.waiters.isEmpty()) {
+        watched.remove(entry.key.text());
+      }
+      execute(entry, waiter.answer);
+    }
+  }
+
+  /** Answers all now. */
+  synchronized void stop() {
+    for (Watched entry : List.copyOf(watched.values())) {
+      List.copyOf(entry.waiters).forEach(waiter -> answerSoon(entry, waiter));
+    }
+  }
+
+  @Override
+  public synchronized boolean isWaiting() {
+    return !watched.isEmpty();
+  }
+
+  @Override
+  public synchronized void changed(int group, ChangeHints hints) {
+    hints.keys().stream().map(watched::get).filter(Objects::nonNull).forEach(this::lookSoon);
+    if (hints.gap() || !hints.slots().isEmpty()) {
+      Set<Integer> arrived = Set.copyOf(hints.slots());
+      watched.values().stream()
+          .filter(entry -> hints.gap() || arrived.contains(entry.key.slot()))
+          .forEach(this::lookSoon);
+    }
+  }
+
+  @Override
+  public synchronized void unknown(int group) {
+    watched.values().stream()
+        .filter(entry -> feeds.groupOf(entry.key) == group)
+        .forEach(this::lookSoon);
+  }
+}

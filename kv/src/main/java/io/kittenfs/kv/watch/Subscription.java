@@ -1,0 +1,213 @@
+package io.kittenfs.kv.watch;
+
+import com.google.common.collect.Comparators;
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Failures;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.ChangeHints;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import org.eclipse.jetty.io.Content;
+
+/**
+ * One request for changes. It reads a page only when the last one is sent, and holds no thread in
+ * between. Thread-safe.
+ */
+final class Subscription {
+  private static final Duration HEARTBEAT = Duration.ofSeconds(15);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+  /**
+   * After so many changes of other keys it reads, so that its cursor stays within the memory of the
+   * stores.
+   */
+  private static final int MAX_UNREAD = 2_000;
+
+  /** What all subscriptions of a node share. */
+  record Node(
+      AccessControl control, Scheduler scheduler, Executor threads, BooleanSupplier isStopping) {}
+
+  private final Node node;
+  private final AsyncExchange exchange;
+  private final FeedReader reader;
+  private final FeedFormat format;
+  private final Duration wait;
+  private final long begunAt;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  /** When the stream needs its next cursor, since the beginning. Used only by steps. */
+  private Duration heartbeatAt = Duration.ZERO;
+
+  /** What the last cursor of the stream said. Likewise. */
+  private boolean wasBehind;
+
+  // Guarded by this.
+  private final Set<Integer> dueGroups = new TreeSet<>();
+  private boolean areAllDue;
+  private boolean isBusy;
+  private boolean wasDelayed;
+  private int unread;
+  private Scheduler.Timer timer = () -> {};
+
+  /**
+   * @param wait how long a page waits for a change
+   */
+  Subscription(Node node, AsyncExchange exchange, FeedReader reader, Duration wait) {
+    this.node = node;
+    this.exchange = exchange;
+    this.reader = reader;
+    this.format = FeedFormat.of(exchange);
+    this.wait = wait;
+    this.begunAt = node.scheduler().nanoTime();
+  }
+
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  synchronized void changed(int group, ChangeHints hints) {
+    unread += hints.keys().size();
+    if (hints.gap() || !hints.slots().isEmpty() || unread > MAX_UNREAD) {
+      readAll();
+    } else if (hints.keys().stream().anyMatch(key -> key.startsWith(reader.prefix()))) {
+      dueGroups.add(group);
+      stepSoon();
+    }
+  }
+
+  /** Asks all groups soon. */
+  synchronized void readAll() {
+    areAllDue = true;
+    stepSoon();
+  }
+
+  private synchronized void stepSoon() {
+    if (isBusy || (!areAllDue && dueGroups.isEmpty())) {
+      return;
+    }
+    Set<Integer> only = areAllDue || wasDelayed ? Set.of() : new TreeSet<>(dueGroups);
+    unread = only.isEmpty() ? 0 : unread;
+    isBusy = true;
+    areAllDue = false;
+    dueGroups.clear();
+    timer.cancel();
+    node.threads().execute(() -> step(only));
+  }
+
+  private Duration elapsed() {
+    return Duration.ofNanos(node.scheduler().nanoTime() - begunAt);
+  }
+
+  private void step(Set<Integer> only) {
+    try {
+      // The token may have been deleted meanwhile.
+      node.control().require(exchange, Access.PER_KEY, reader.prefix());
+      boolean isDue = elapsed().compareTo(heartbeatAt) >= 0;
+      heartbeatAt = isDue ? elapsed().plus(HEARTBEAT) : heartbeatAt;
+      FeedReader.Page page = reader.next(isDue ? Set.of() : only);
+      if (!reader.hasBegun()) {
+        if (elapsed().compareTo(ClusterClient.TIMEOUT) > 0) {
+          throw new KittenException(
+              ErrorCode.UNAVAILABLE,
+              page.delayed()
+                  + " A feed begins only while all keys can be read, and all workers are upgraded.");
+        }
+        heartbeatAt = Duration.ZERO;
+        rest(page);
+      } else if (format == FeedFormat.PAGE) {
+        answerOrRest(page);
+      } else {
+        stream(page, isDue);
+      }
+    } catch (RuntimeException | Error e) {
+      fail(e);
+    }
+  }
+
+  private void answerOrRest(FeedReader.Page page) {
+    if (page.changes().isEmpty()
+        && !page.more()
+        && elapsed().compareTo(wait) < 0
+        && !node.isStopping().getAsBoolean()) {
+      rest(page);
+    } else {
+      begin();
+      after(
+          exchange.send(Content.Source.from(ByteBuffer.wrap(Json.bytes(page, exchange.query())))),
+          () -> ended.complete(null));
+    }
+  }
+
+  private void stream(FeedReader.Page page, boolean isDue) {
+    boolean isLast = node.isStopping().getAsBoolean();
+    FeedReader.Page rest = page.withoutChanges();
+    boolean isBehind = page.more() || page.delayed() != null;
+    if (page.changes().isEmpty() && !isDue && !isLast && isBehind == wasBehind) {
+      rest(rest);
+      return;
+    }
+    wasBehind = isBehind;
+    begin();
+    after(
+        exchange.sendPiece(format.piece(page)),
+        isLast ? () -> ended.complete(null) : () -> rest(rest));
+  }
+
+  private void begin() {
+    if (!exchange.committed()) {
+      exchange.begin(200, format.type);
+      exchange.header("Cache-Control", "no-store");
+      // nginx would keep events until its buffer is full.
+      exchange.header("X-Accel-Buffering", "no");
+    }
+  }
+
+  private void after(CompletableFuture<?> sent, Runnable next) {
+    Future<?> unused =
+        sent.whenComplete(
+            (nothing, failure) -> {
+              if (failure == null) {
+                next.run();
+              } else {
+                ended.completeExceptionally(failure);
+              }
+            });
+  }
+
+  /** Plans the next step. */
+  private synchronized void rest(FeedReader.Page last) {
+    isBusy = false;
+    wasDelayed = last.delayed() != null;
+    areAllDue |= last.more();
+    Duration next = format == FeedFormat.PAGE ? Comparators.min(wait, heartbeatAt) : heartbeatAt;
+    timer =
+        node.scheduler()
+            .after(
+                wasDelayed ? RETRY_PAUSE : Comparators.max(Duration.ZERO, next.minus(elapsed())),
+                this::readAll);
+    stepSoon();
+  }
+
+  private void fail(Throwable failure) {
+    if (exchange.committed()) {
+      after(
+          exchange.sendPiece(
+              format.piece(Failures.problem(exchange, failure), exchange.requestId())),
+          () -> ended.complete(null));
+    } else {
+      ended.completeExceptionally(failure);
+    }
+  }
+}
