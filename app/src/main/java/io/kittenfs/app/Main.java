@@ -18,6 +18,8 @@ import io.kittenfs.app.client.Undo;
 import io.kittenfs.app.cp.Cp;
 import io.kittenfs.app.cp.Mv;
 import io.kittenfs.app.home.Certificate;
+import io.kittenfs.app.mirror.Mirror;
+import io.kittenfs.app.mirror.Watch;
 import io.kittenfs.app.serve.Serve;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
@@ -97,6 +99,8 @@ public final class Main {
             .addSubcommand(new Undo(environment))
             .addSubcommand(new Share(environment))
             .addSubcommand(new Public(environment))
+            .addSubcommand(new Watch(environment))
+            .addSubcommand(new Mirror(environment))
             .addSubcommand(new Backup(environment))
             .addSubcommand(new Restore(environment))
             .addSubcommand(TokenCommands.all(environment))

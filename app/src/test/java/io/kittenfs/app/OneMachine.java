@@ -16,6 +16,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 
 /** A cluster in this process, on which commands can be run. */
@@ -41,9 +42,16 @@ public final class OneMachine implements Closeable {
 
   /** Runs a command and returns its exit code. */
   public int run(String... arguments) {
+    return run(Map.of(), arguments);
+  }
+
+  /** The same with further variables. */
+  public int run(Map<String, String> variables, String... arguments) {
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.put("KITTEN_URL", "http://localhost:" + port);
     out = new StringWriter();
     messages = new StringWriter();
-    return Main.commandLine(Map.of("KITTEN_URL", "http://localhost:" + port))
+    return Main.commandLine(environment)
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(messages, true))
         .execute(arguments);

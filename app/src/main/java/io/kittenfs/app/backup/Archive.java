@@ -4,17 +4,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.app.client.StandardOutput;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.RepresentationFields;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -47,13 +44,6 @@ final class Archive {
 
   /** Prefix of the extended headers that hold the metadata of a value. */
   static final String FIELD = "KITTENFS.";
-
-  /** The fields of a response that are saved under that prefix. */
-  static final ImmutableList<String> FIELDS =
-      ImmutableList.<String>builder()
-          .addAll(RepresentationFields.NAMES)
-          .add(ValueHeaders.STORED)
-          .build();
 
   static final String KEY = FIELD + "key";
   static final String ETAG = FIELD + "etag";

@@ -5,6 +5,7 @@ import com.google.common.io.CountingOutputStream;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
+import io.kittenfs.app.client.StoredFields;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class ArchiveWriter implements Closeable {
     if (value.header("Expires") != null) {
       entry.addPaxHeader(Archive.EXPIRES, value.header("Expires"));
     }
-    for (String name : Archive.FIELDS) {
+    for (String name : StoredFields.NAMES) {
       if (value.header(name) != null) {
         entry.addPaxHeader(Archive.FIELD + name, value.header(name));
       }

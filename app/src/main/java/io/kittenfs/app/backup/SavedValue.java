@@ -1,16 +1,14 @@
 package io.kittenfs.app.backup;
 
-import com.google.common.base.CharMatcher;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
+import io.kittenfs.app.client.StoredFields;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.RepresentationFields;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +16,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,11 +56,8 @@ record SavedValue(
    */
   static SavedValue read(Archive.Line line, TarArchiveEntry entry, InputStream content)
       throws IOException {
-    Map<String, String> fields = new HashMap<>();
-    for (String name : Archive.FIELDS) {
-      Optional.ofNullable(entry.getExtraPaxHeader(Archive.FIELD + name))
-          .ifPresent(value -> fields.put(name, asSent(name, value)));
-    }
+    Map<String, String> fields =
+        StoredFields.read(name -> entry.getExtraPaxHeader(Archive.FIELD + name));
     GivenTimes times =
         line.times().isEmpty()
             ? new GivenTimes(
@@ -96,26 +90,9 @@ record SavedValue(
     return asNew != Outcome.THERE || isOnlyMissing || isStored(keys) ? asNew : put(keys, Map.of());
   }
 
-  private static String asSent(String name, String value) {
-    boolean isUtf8 =
-        name.equals(RepresentationFields.DISPOSITION)
-            && value.indexOf(0xfffd) < 0
-            && CharMatcher.javaIsoControl().matchesNoneOf(value);
-    return isUtf8 ? value : RepresentationFields.inAscii(value);
-  }
-
   private Outcome put(RemoteKeys keys, Map<String, String> condition) throws IOException {
-    Map<String, String> headers = new HashMap<>(fields);
-    // Nodes return this default for values without the field.
-    if (headers.remove(ValueHeaders.STORED) == null) {
-      headers.remove("Cache-Control", "no-cache");
-    }
-    headers.put("Kitten-Body", "raw");
+    Map<String, String> headers = StoredFields.ofPut(fields, body.contentLength());
     headers.putAll(condition);
-    if (body.contentLength() > 64 << 10) {
-      // Large values are sent only if the cluster wants them.
-      headers.put("Expect", "100-continue");
-    }
     try {
       keys.put(key, body, headers, RemoteKeys.parameters(times));
       return Outcome.RESTORED;
@@ -134,7 +111,7 @@ record SavedValue(
   private boolean isStored(RemoteKeys keys) throws IOException {
     try (Response present = keys.send("GET", key)) {
       boolean isSame =
-          Stream.concat(Archive.FIELDS.stream(), Stream.of(DIGEST))
+          Stream.concat(StoredFields.NAMES.stream(), Stream.of(DIGEST))
                   .allMatch(name -> Objects.equals(present.header(name), fields.get(name)))
               && Archive.httpDate(present.header("Expires"))
                   .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));

@@ -1,12 +1,15 @@
 package io.kittenfs.app.client;
 
 import com.google.common.base.CharMatcher;
+import io.kittenfs.cli.EnvironmentDefaults;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -65,7 +68,7 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   /** Standard output, for results that programs may read. */
-  final PrintWriter out() {
+  public final PrintWriter out() {
     return command.commandLine().getOut();
   }
 
@@ -100,7 +103,7 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   /** Text of users that cannot control the terminal. */
-  static String printable(String text) {
+  public static String printable(String text) {
     return CharMatcher.javaIsoControl().replaceFrom(text, '?');
   }
 
@@ -110,5 +113,23 @@ public abstract class ClientCommand implements Callable<Integer> {
     messages().flush();
     String answer = answers.readLine();
     return answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
+  }
+
+  /**
+   * The second cluster, which the variables {@code KITTEN_TO_…} name. It never gets the token of
+   * the first.
+   */
+  protected final RemoteKeys targetCluster() throws IOException {
+    Map<String, String> all = UserConfig.with(environment, warning -> {});
+    Map<String, String> own = new HashMap<>();
+    for (String name : List.of("URL", "TOKEN", "TLS_CA")) {
+      EnvironmentDefaults.read(all, "KITTEN_TO_" + name)
+          .ifPresent(value -> own.put("KITTEN_" + name, value));
+    }
+    if (!own.containsKey("KITTEN_URL")) {
+      throw wrong(
+          "Set KITTEN_TO_URL to the second cluster, and KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA if it needs them.");
+    }
+    return new RemoteKeys(own);
   }
 }

@@ -60,6 +60,11 @@ public final class CommandFailure extends IOException {
         done + " " + getMessage(), exitCode == UNAVAILABLE ? FAILED : exitCode, status);
   }
 
+  /** A failure that has changed nothing, and may end by itself. */
+  public static CommandFailure unavailable(String message) {
+    return new CommandFailure(message, UNAVAILABLE);
+  }
+
   /** The failure to connect to a node. */
   static CommandFailure unreachable(String message) {
     return new CommandFailure(message, UNAVAILABLE, UNREACHABLE);
@@ -103,6 +108,20 @@ public final class CommandFailure extends IOException {
         failure instanceof IOException && failure.getMessage() != null
             ? failure.getMessage()
             : failure.toString());
+  }
+
+  /**
+   * Whether the cause is a node, a disk or the network, and may end by itself. A proxy answers 502
+   * then.
+   */
+  public boolean mayPass() {
+    return exitCode == UNAVAILABLE || exitCode == UNKNOWN || is(ErrorCode.BAD_GATEWAY);
+  }
+
+  /** The same failure, of the cluster that {@code KITTEN_TO_URL} names. */
+  public CommandFailure ofTarget() {
+    return new CommandFailure(
+        getMessage().replaceAll("KITTEN_(?=URL|TOKEN|TLS_CA)", "KITTEN_TO_"), exitCode, status);
   }
 
   /** Whether the cluster has answered with the status of this code. */

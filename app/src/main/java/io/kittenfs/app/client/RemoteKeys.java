@@ -1,5 +1,6 @@
 package io.kittenfs.app.client;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
@@ -142,7 +143,7 @@ public final class RemoteKeys {
             .addQueryParameter("prefix", prefix)
             .addQueryParameter("limit", Integer.toString(PAGE));
     after.ifPresent(key -> url.addQueryParameter("after", key));
-    parameters.forEach(url::addQueryParameter);
+    parameters.forEach(url::setQueryParameter);
     JsonNode page = read(url);
     if (!page.path("keys").isArray()) {
       throw new CommandFailure(
@@ -237,12 +238,9 @@ public final class RemoteKeys {
     String folder = folder(key);
     if (!folder.equals(key)) {
       try {
-        JsonNode first =
-            read(url("/kv").addQueryParameter("prefix", key).addQueryParameter("limit", "1"))
-                .path("keys")
-                .path(0);
-        if (first.path("key").asText().equals(key)) {
-          reader.read(entry(first));
+        Optional<Entry> itself = find(key);
+        if (itself.isPresent()) {
+          reader.read(itself.get());
         }
       } catch (CommandFailure e) {
         // A token may be for the folder alone.
@@ -254,19 +252,51 @@ public final class RemoteKeys {
     list(folder, reader);
   }
 
+  /** The entry of a key. By a list, because a 404 may also come from a proxy. */
+  public Optional<Entry> find(String key) throws IOException {
+    return page(key, Optional.empty(), Map.of("limit", "1"))
+        .path("keys")
+        .valueStream()
+        .map(RemoteKeys::entry)
+        .filter(entry -> entry.key().equals(key))
+        .findAny();
+  }
+
+  /** As {@link #find}, but faster for a key that exists. */
+  public boolean exists(String key) throws IOException {
+    try {
+      send("HEAD", key).close();
+      return true;
+    } catch (CommandFailure e) {
+      return find(key).isPresent();
+    }
+  }
+
+  /** Whether no key has this prefix. */
+  public boolean isEmpty(String prefix) throws IOException {
+    return page(prefix, Optional.empty(), Map.of("limit", "1")).path("keys").isEmpty();
+  }
+
   /** The prefix of all keys below a folder. */
   public static String folder(String key) {
     return key.isEmpty() || key.endsWith("/") ? key : key + "/";
   }
 
   /** As {@link #ask(String)}, but waits for an election or a takeover. */
-  JsonNode read(HttpUrl.Builder url) throws IOException {
-    try (Response answer = sendWithRetries(request("GET", url))) {
-      return JSON.readTree(answer.body().byteStream());
+  public JsonNode read(HttpUrl.Builder url) throws IOException {
+    Response answer = sendWithRetries(request("GET", url));
+    try (answer) {
+      return JSON.readTree(answer.body().bytes());
+    } catch (JsonProcessingException e) {
+      throw new CommandFailure(node.url("/") + " does not answer with JSON. Check KITTEN_URL.");
+    } catch (IOException e) {
+      throw CommandFailure.unreachable(
+          "The answer of " + node.node() + " broke off: " + e.getMessage());
     }
   }
 
-  static Entry entry(JsonNode listed) {
+  /** An entry of a list, or of the feed. */
+  public static Entry entry(JsonNode listed) {
     return new Entry(
         listed.path("key").asText(),
         listed.path("size").asLong(),

@@ -9,7 +9,7 @@ public final class StandardOutput extends OutputStream {
   public static final String NAME = "-";
 
   /** Throws if anything could not be written so far. */
-  static void check() throws IOException {
+  public static void check() throws IOException {
     if (System.out.checkError()) {
       throw new IOException(
           "Standard output cannot be written: its disk is full, or its reader has ended.");

@@ -52,9 +52,12 @@ public final class UserConfig {
             name ->
                 EnvironmentDefaults.read(environment, name)
                     .ifPresent(value -> all.put(name, value)));
-    all.computeIfPresent(
-        "KITTEN_TLS_CA",
-        (name, path) -> HOME.matcher(path).replaceFirst(Matcher.quoteReplacement(home.toString())));
+    for (String variable : List.of("KITTEN_TLS_CA", "KITTEN_TO_TLS_CA")) {
+      all.computeIfPresent(
+          variable,
+          (name, path) ->
+              HOME.matcher(path).replaceFirst(Matcher.quoteReplacement(home.toString())));
+    }
     return all;
   }
 

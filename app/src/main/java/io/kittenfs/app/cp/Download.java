@@ -17,7 +17,7 @@ import okhttp3.Response;
  * @param root the file must be inside this directory, even if links lead elsewhere; empty for a
  *     file that the user has named
  */
-record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> root, Path file)
+public record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> root, Path file)
     implements Transfers.Transfer {
   @Override
   public String name() {
@@ -30,7 +30,7 @@ record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> root, Pa
   }
 
   /** Whether a key marks a folder, as S3 programs do. */
-  static boolean isFolder(RemoteKeys.Entry entry) {
+  public static boolean isFolder(RemoteKeys.Entry entry) {
     return entry.key().endsWith("/") && entry.size() == 0;
   }
 

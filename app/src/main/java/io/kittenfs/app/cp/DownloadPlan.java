@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the keys that {@code cp} downloads, and their files. */
-record DownloadPlan(RemoteKeys keys, FailureLog failures) {
+public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
   /**
    * @param source a key or a folder
    * @param to as the user wrote it, because a final slash means a folder
@@ -73,7 +73,7 @@ record DownloadPlan(RemoteKeys keys, FailureLog failures) {
   }
 
   /** The file for a key below a folder; null if the key is not a valid relative path. */
-  private static Path place(Path folder, String key) {
+  public static Path place(Path folder, String key) {
     Path file = folder;
     for (String part : Splitter.on('/').split(key)) {
       try {

@@ -2,6 +2,7 @@ package io.kittenfs.app.cp;
 
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.Spool;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.AccessDeniedException;
@@ -55,18 +56,32 @@ final class TargetFile {
   }
 
   private static Path beside(Path file) {
-    Path part = file.resolveSibling(".kittenfs-" + UUID.randomUUID() + ".part");
-    part.toFile().deleteOnExit();
-    return part;
+    return file.resolveSibling(".kittenfs-" + UUID.randomUUID() + ".part");
+  }
+
+  /**
+   * Deletes a file when the result is closed, or the process ends. Unlike deleteOnExit, keeps
+   * nothing in memory.
+   */
+  private static Closeable temporary(Path part) {
+    Thread atExit =
+        new Thread(
+            () -> {
+              boolean unused = part.toFile().delete();
+            });
+    Runtime.getRuntime().addShutdownHook(atExit);
+    return () -> {
+      Files.deleteIfExists(part);
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    };
   }
 
   private static void create(Path file, Content content) throws IOException {
     Path part = beside(file);
-    try {
+    Closeable cleanup = temporary(part);
+    try (cleanup) {
       writeInto(part, content);
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(part);
     }
   }
 
@@ -83,13 +98,12 @@ final class TargetFile {
                 beside(real),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
             : Spool.create();
-    try {
+    Closeable cleanup = temporary(part);
+    try (cleanup) {
       writeInto(part, content);
       if (!isBeside || !tryToRename(part, file)) {
         writeInto(file, out -> Files.copy(part, out));
       }
-    } finally {
-      Files.deleteIfExists(part);
     }
   }
 

@@ -1,0 +1,58 @@
+package io.kittenfs.app.client;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableList;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.model.RepresentationFields;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The header fields that are stored with a value, for programs that store it again exactly as it
+ * was.
+ */
+public final class StoredFields {
+  /** Those of a response that show them. */
+  public static final ImmutableList<String> NAMES =
+      ImmutableList.<String>builder()
+          .addAll(RepresentationFields.NAMES)
+          .add(ValueHeaders.STORED)
+          .build();
+
+  private StoredFields() {}
+
+  /** Reads them from a source that returns null for a missing one. */
+  public static Map<String, String> read(UnaryOperator<String> source) {
+    Map<String, String> fields = new HashMap<>();
+    NAMES.forEach(
+        name ->
+            Optional.ofNullable(source.apply(name))
+                .ifPresent(value -> fields.put(name, asSent(name, value))));
+    return fields;
+  }
+
+  private static String asSent(String name, String value) {
+    boolean isUtf8 =
+        name.equals(RepresentationFields.DISPOSITION)
+            && value.indexOf(0xfffd) < 0
+            && CharMatcher.javaIsoControl().matchesNoneOf(value);
+    return isUtf8 ? value : RepresentationFields.inAscii(value);
+  }
+
+  /** The header of a PUT that stores a value of this size with them. */
+  public static Map<String, String> ofPut(Map<String, String> fields, long size) {
+    Map<String, String> headers = new HashMap<>(fields);
+    // Nodes return this default for values without the field.
+    if (headers.remove(ValueHeaders.STORED) == null) {
+      headers.remove("Cache-Control", "no-cache");
+    }
+    headers.put("Kitten-Body", "raw");
+    if (size > 64 << 10) {
+      // Large values are sent only if the cluster wants them.
+      headers.put("Expect", "100-continue");
+    }
+    return headers;
+  }
+}

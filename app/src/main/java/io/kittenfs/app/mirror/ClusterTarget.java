@@ -1,0 +1,166 @@
+package io.kittenfs.app.mirror;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.StoredFields;
+import io.kittenfs.app.cp.Download;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Metadata;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import okhttp3.Headers;
+import okhttp3.MediaType;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+import okio.BufferedSink;
+
+/** A copy below a prefix of a cluster, with all stored fields and times. */
+record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
+  private interface Call<T> {
+    T run() throws IOException;
+  }
+
+  private static <T> T there(Call<T> call) throws IOException {
+    try {
+      return call.run();
+    } catch (CommandFailure e) {
+      throw e.ofTarget();
+    }
+  }
+
+  @Override
+  public boolean copy(RemoteKeys source, RemoteKeys.Entry entry, String name) throws IOException {
+    String key = prefix + name;
+    if (key.isEmpty() && Download.isFolder(entry)) {
+      return false;
+    }
+    Optional<Headers> present = head(key);
+    if (present
+        .filter(
+            it ->
+                Metadata.reprDigestOf(HashCode.fromString(entry.digest()))
+                    .equals(it.get(ValueHeaders.DIGEST)))
+        .isPresent()) {
+      try (Response wanted = source.send("HEAD", entry.key())) {
+        if (describe(wanted.headers()).equals(describe(present.get()))) {
+          return false;
+        }
+      }
+    }
+    try (Response value = source.send("GET", entry.key())) {
+      // The feed has milliseconds, but the key may have changed since.
+      GivenTimes times =
+          entry.etag().equals(value.header("ETag"))
+              ? entry.times()
+              : new GivenTimes(
+                  Optional.ofNullable(value.headers().getInstant("Last-Modified")),
+                  Optional.ofNullable(value.headers().getInstant("Expires")));
+      Map<String, String> headers =
+          StoredFields.ofPut(StoredFields.read(value::header), value.body().contentLength());
+      headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST, ""));
+      return there(
+          () -> {
+            keys.put(key, new Relay(value), headers, RemoteKeys.parameters(times));
+            return true;
+          });
+    }
+  }
+
+  private static List<Object> describe(Headers value) {
+    return List.of(
+        StoredFields.read(value::get),
+        Stream.of(ValueHeaders.DIGEST, "Last-Modified", "Expires").map(value::values).toList());
+  }
+
+  private Optional<Headers> head(String key) throws IOException {
+    try (Response answer = there(() -> keys.send("HEAD", key))) {
+      return Optional.of(answer.headers());
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** Passes a value from one cluster to the other. */
+  private static final class Relay extends RequestBody {
+
+    private final Response value;
+    private boolean isSpent;
+
+    Relay(Response value) {
+      this.value = value;
+    }
+
+    @Override
+    public MediaType contentType() {
+      return null;
+    }
+
+    @Override
+    public long contentLength() {
+      return value.body().contentLength();
+    }
+
+    @Override
+    public boolean isOneShot() {
+      return isSpent;
+    }
+
+    @Override
+    public void writeTo(BufferedSink sink) throws IOException {
+      isSpent = true;
+      try {
+        RemoteKeys.copy(value, sink.outputStream());
+      } catch (CommandFailure e) {
+        // After an IOException OkHttp would wait for a response.
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  @Override
+  public boolean delete(String name) throws IOException {
+    if ((prefix + name).isEmpty() || head(prefix + name).isEmpty()) {
+      return false;
+    }
+    there(() -> keys.send("DELETE", prefix + name)).close();
+    return true;
+  }
+
+  @Override
+  public void list(Names names) throws IOException {
+    keys.list(prefix, entry -> names.accept(entry.key().substring(prefix.length())));
+  }
+
+  @Override
+  public Optional<byte[]> readState() throws IOException {
+    if (there(() -> keys.find(prefix + MirrorState.NAME)).isEmpty()) {
+      return Optional.empty();
+    }
+    try (Response state = there(() -> keys.send("GET", prefix + MirrorState.NAME))) {
+      return Optional.of(state.body().bytes());
+    }
+  }
+
+  @Override
+  public void writeState(byte[] state) throws IOException {
+    try {
+      keys.put(
+          prefix + MirrorState.NAME,
+          RequestBody.create(state, MediaType.get("application/json")),
+          Map.of(),
+          Map.of());
+    } catch (CommandFailure e) {
+      throw e.ofTarget();
+    }
+  }
+}

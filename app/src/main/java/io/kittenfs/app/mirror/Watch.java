@@ -1,0 +1,116 @@
+package io.kittenfs.app.mirror;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.StandardOutput;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.files.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import okhttp3.HttpUrl;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints changes, or posts them. */
+@Command(
+    name = "watch",
+    description = {
+      "Prints the keys with a prefix as they are stored, deleted or expire, until Ctrl-C.",
+      "Each change comes at least once; quick changes of one key may come as one."
+    })
+public final class Watch extends ClientCommand {
+  @Parameters(paramLabel = "kv:PREFIX", description = "Such as kv:photos/.")
+  private String place;
+
+  @Option(names = "--all", description = "Without a saved cursor, begin with all present keys.")
+  private boolean wantsAll;
+
+  @Option(names = "--json", description = "Print a line of JSON for each change.")
+  private boolean isJson;
+
+  @Option(
+      names = "--cursor",
+      paramLabel = "FILE",
+      description = "Save the position in this file, and continue there.")
+  private Path file;
+
+  @Option(
+      names = "--post",
+      paramLabel = "URL",
+      description =
+          "Post each change as JSON, again and again until the answer is a 2xx. Needs --cursor.")
+  private String webhook;
+
+  public Watch(Map<String, String> environment) {
+    super(environment);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (webhook != null && (file == null || HttpUrl.parse(webhook) == null)) {
+      throw wrong(
+          "--post needs a URL with http:// or https://, and --cursor FILE, so that a restart loses no change.");
+    }
+    Retries retries = new Retries(messages());
+    Optional<Webhook> receiver =
+        Optional.ofNullable(webhook).map(url -> new Webhook(HttpUrl.get(url), retries));
+    Feed feed = new Feed(keys, key(place));
+    String since =
+        file != null && Files.exists(file)
+            ? TextFile.read(file).strip()
+            : wantsAll ? Feed.START : "now";
+    for (boolean hasBegun = false; ; hasBegun = true) {
+      Feed.Page page = next(feed, since, hasBegun, retries);
+      if (!hasBegun) {
+        messages().println("Watching kv:" + printable(feed.prefix()));
+      }
+      page.delayed().ifPresent(messages()::println);
+      for (JsonNode change : page.changes()) {
+        receiver.ifPresent(it -> it.deliver(change));
+        out().println(isJson ? change.toString() : describe(change));
+      }
+      out().flush();
+      StandardOutput.check();
+      if (file != null && !page.cursor().equals(since)) {
+        SyncedFile.replace(file, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
+      }
+      since = page.cursor();
+    }
+  }
+
+  private Feed.Page next(Feed feed, String since, boolean hasBegun, Retries retries)
+      throws IOException {
+    while (true) {
+      try {
+        Feed.Page page = feed.next(since, hasBegun);
+        retries.succeeded();
+        return page;
+      } catch (CommandFailure e) {
+        if (e.is(ErrorCode.GONE) || (file != null && e.is(ErrorCode.INVALID_REQUEST))) {
+          throw new CommandFailure(
+              e.getMessage()
+                  + " To start over, "
+                  + (file == null ? "" : "delete " + file + " and ")
+                  + "add --all.");
+        }
+        if (!hasBegun || !e.mayPass()) {
+          throw e;
+        }
+        retries.failed(e.getMessage());
+      }
+    }
+  }
+
+  private static String describe(JsonNode change) {
+    String what = change.has("expired") ? "expired" : change.has("deleted") ? "deleted" : "stored ";
+    return what + "  kv:" + printable(change.path("key").asText());
+  }
+}
