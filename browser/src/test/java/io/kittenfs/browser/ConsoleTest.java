@@ -151,4 +151,14 @@ class ConsoleTest {
     page.press("Drain: worker 0");
     page.awaitText("No other worker is up");
   }
+
+  @Test
+  void theListFollowsChanges() {
+    cluster.put("inbox/a", "a");
+    page.open("keys/inbox/");
+    page.awaitNames("a");
+    cluster.put("inbox/b", "b");
+    cluster.master().send("DELETE", "/kv/inbox/a");
+    page.awaitNames("b");
+  }
 }

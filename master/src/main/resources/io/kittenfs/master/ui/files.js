@@ -8,6 +8,7 @@ import {ask, pages, url} from './api.js';
 import {covers, may} from './login.js';
 import {MAX_ITEMS, folderOf, itemsOf, linkTo, usage} from './folder.js';
 import {Listing} from './listing.js';
+import {follow} from './live.js';
 import {details} from './details.js';
 import {remove, restore} from './deletion.js';
 import {uploadControls} from './upload.js';
@@ -122,7 +123,7 @@ export async function files(visit) {
   }
   show(page, heading(breadcrumbs(path, 'Files', 'keys'), access,
     mayWrite && [button('New folder', () => newFolder(folder)), uploadControls(folder, page, draw)]), listing.element);
-  await draw();
+  await (covers(caller, path) ? follow(path, left, draw) : draw());
 }
 
 /** @param {Visit} visit */

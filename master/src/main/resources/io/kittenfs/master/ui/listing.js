@@ -57,6 +57,8 @@ export class Listing {
    * @param {boolean} isComplete false while more are being read; until then, not all can be selected
    */
   set(items, isComplete) {
+    const measured = new Map(this.#items.filter(item => item.usage).map(item => [item.key, item.usage]));
+    if (measured.size) items.forEach(item => Object.assign(item, {usage: measured.get(item.key)}));
     this.#items = sorted(items, this.#order);
     this.#isComplete = isComplete;
     this.#match(this.#first);

@@ -1,0 +1,35 @@
+// Follows the changes of a folder, without letting the cluster store anything for that.
+
+import {isInUse} from './dom.js';
+import {ask, url} from './api.js';
+
+/** @param {number} milliseconds */
+const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
+
+/**
+ * Draws a folder now, and again after changes. A large or busy one takes at most a tenth of the time.
+ * @type {(prefix: string, left: AbortSignal, draw: () => Promise<void>) => Promise<void>}
+ */
+export const follow = async (prefix, left, draw) => {
+  /** @type {(since: string, wait: string, signal: AbortSignal) => Promise<{changes: unknown[], cursor: string} | null>} */
+  const next = (since, wait, signal) => ask('GET', url('/kv:changes', {prefix, since, wait, durable: false}), undefined, {signal}).catch(() => null);
+  const timedDraw = async () => {
+    // Before the list, so that nothing falls between the two.
+    const page = await next('now', '0s', AbortSignal.timeout(1000));
+    const began = performance.now();
+    await draw();
+    return {cursor: page?.cursor, rest: Math.max(page ? 1000 : 10_000, 10 * (performance.now() - began))};
+  };
+  let last = await timedDraw();
+  (async () => {
+    while (!left.aborted) {
+      await pause(last.rest);
+      // A browser has only six connections to a node, so a hidden tab holds none.
+      if (left.aborted || document.hidden || isInUse()) continue;
+      const page = last.cursor ? await next(last.cursor, '10s', left) : null;
+      if (page?.changes.length === 0) last = {cursor: page.cursor, rest: 250};
+      // The frame shows it if the node does not answer.
+      else if (!left.aborted && !isInUse()) last = await timedDraw().catch(() => ({cursor: undefined, rest: 10_000}));
+    }
+  })();
+};
