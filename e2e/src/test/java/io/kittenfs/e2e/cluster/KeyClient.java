@@ -1,13 +1,16 @@
 package io.kittenfs.e2e.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.history.Answer;
 import io.kittenfs.e2e.history.Condition;
 import io.kittenfs.e2e.history.Request;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
@@ -105,5 +108,20 @@ final class KeyClient implements KeySender, AutoCloseable {
   public void close() {
     http.dispatcher().executorService().shutdown();
     http.connectionPool().evictAll();
+  }
+
+  /** As {@link FeedMirror.Reader#get}. */
+  Optional<JsonNode> json(String node, String target) {
+    try (Response response =
+        http.newCall(new okhttp3.Request.Builder().url(node + target).build()).execute()) {
+      byte[] body = response.body().bytes();
+      if (response.code() != 200 && response.code() != 503) {
+        throw new UnexpectedAnswer(node, target, new Request.Get(), response.code(), body);
+      }
+      return Optional.of(WireJson.read(body, JsonNode.class))
+          .filter(unused -> response.code() == 200);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 }

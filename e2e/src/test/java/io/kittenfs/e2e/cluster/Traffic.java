@@ -50,6 +50,7 @@ public final class Traffic implements AutoCloseable {
   private final ListingLoad listings;
   private final ExpiringLoad expiring;
   private final ArchiveLoad archive;
+  private final FeedMirror mirror = new FeedMirror(patient::json, "");
 
   /** The sender that the clients use. */
   private volatile KeySender sender = patient;
@@ -135,6 +136,25 @@ public final class Traffic implements AutoCloseable {
     }
     Random random = new Random(seed);
     clients.repeat("listing", () -> listings.turn(nodes.get(), random));
+  }
+
+  /** Starts a consumer of the feed. All workers must run this release. */
+  public void follow(Supplier<List<String>> nodes, long seed) {
+    Random random = new Random(seed);
+    clients.repeat(
+        "feed",
+        () -> {
+          mirror.turn(nodes.get(), random);
+          patient.pause(Duration.ofMillis(random.nextInt(10) == 0 ? 5_000 : 300));
+        });
+  }
+
+  /** Fails unless that consumer ends up with the list of keys. */
+  public void checkFeed(String node) {
+    await()
+        .atMost(RECOVERY)
+        .untilAsserted(
+            () -> assertThat(mirror.differences(node)).as("the feed and the list").isEmpty());
   }
 
   /** Each client mostly uses one node, so that some can continue whichever node fails. */

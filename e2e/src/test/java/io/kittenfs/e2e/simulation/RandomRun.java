@@ -12,6 +12,8 @@ import io.kittenfs.e2e.history.LinearizabilityChecker;
 import io.kittenfs.e2e.history.Operation;
 import io.kittenfs.e2e.history.Request;
 import io.kittenfs.e2e.history.Violation;
+import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +48,8 @@ final class RandomRun {
   private int carriedOut;
 
   RandomRun(long seed) {
-    this.simulation = new Simulation(seed);
+    this.simulation =
+        new Simulation(seed, seed % 2 == 0 ? RebalanceRules.DEFAULT_GROUPS : SlotTable.SLOTS);
     this.simulator = simulation.simulator();
     this.history = new History(simulator::now);
     this.copies = simulator.random().nextInt(3) == 0 ? 1 : 3;
@@ -73,6 +76,8 @@ final class RandomRun {
                 client -> CompletableFuture.runAsync(() -> use(cluster, requests, client), threads))
             .toList();
     CompletableFuture<Void> archiving = CompletableFuture.runAsync(() -> archive(cluster), threads);
+    FeedConsumers consumers = new FeedConsumers(cluster);
+    probes.addAll(consumers.start(() -> sent < REQUESTS));
     Administrator administrator = new Administrator(cluster);
     for (int i = 0; hasStandbys && i < ADMINISTRATORS; i++) {
       probes.add(CompletableFuture.runAsync(() -> administer(cluster, administrator), threads));
@@ -92,6 +97,7 @@ final class RandomRun {
     causes.awaitEnd();
     cluster.awaitRest();
     check(cluster, requests);
+    consumers.check();
     cluster.masters().forEach(administrator::check);
   }
 
@@ -157,7 +163,10 @@ final class RandomRun {
     List<String> present = readAll(cluster, requests);
     SimulatedClient.Reply list = cluster.client().ask(cluster.master(), "GET", "/kv?limit=1000");
     assertThat(list.status()).as("%s", list).isEqualTo(200);
-    List<String> listed = list.json().findValuesAsText("key");
+    List<String> listed =
+        list.json().findValuesAsText("key").stream()
+            .filter(key -> !key.startsWith("once/"))
+            .toList();
     if (!listed.equals(present)) {
       // A write that got no answer may have been stored between the reads and the list.
       present = readAll(cluster, requests);

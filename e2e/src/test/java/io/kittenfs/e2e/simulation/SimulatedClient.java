@@ -129,6 +129,11 @@ final class SimulatedClient implements KeySender {
     return ask(request(host.url(), method, target), headers);
   }
 
+  /** Sends a GET to a URL. */
+  Reply get(String node, String target) {
+    return ask(request(NodeUrl.parse(node), "GET", target));
+  }
+
   /** Reads the events of a feed until it ends. */
   Reply follow(Host host, String target) {
     return ask(host, "GET", target, "Accept: text/event-stream");

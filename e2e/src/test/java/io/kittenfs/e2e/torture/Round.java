@@ -74,6 +74,7 @@ final class Round {
       name(cluster);
       traffic.fill(urls(cluster));
       traffic.start(() -> urls(cluster), seed);
+      traffic.follow(() -> urls(cluster), seed);
       Optional<SmallValues> filling =
           fillsDisks() ? Optional.of(new SmallValues(cluster, machines)) : Optional.empty();
       torture(cluster, machines, traffic, filling, random, faults);
@@ -84,6 +85,7 @@ final class Round {
       reservations.check();
       progress.accept("reading all keys");
       traffic.checkAll(urls(cluster));
+      traffic.checkFeed(urls(cluster).get(0));
       compareCopies(cluster, traffic);
       if (filling.isPresent()) {
         filling.get().check();
