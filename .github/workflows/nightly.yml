@@ -185,7 +185,7 @@ jobs:
         run: |
           for patch in e2e/src/test/planted/*.patch; do
             # These need the precise timing of the simulation.
-            [[ $patch != */masters-* ]] || continue
+            [[ $patch != */masters-* && $patch != */feed-* ]] || continue
             status=0
             sudo --preserve-env=KITTEN_HOME,JAVA_HOME env "PATH=$PATH" scripts/torture.sh --patch "$patch" --minutes 15 || status=$?
             [ "$status" -eq 3 ] || { echo "error: $patch was not found" >&2; exit 1; }
