@@ -52,12 +52,12 @@ final class Archive {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Path name;
+  private final String name;
   private final Path file;
   private final Path list;
   private final FileTime written;
 
-  private Archive(Path name, Path file, Path list, FileTime written) {
+  private Archive(String name, Path file, Path list, FileTime written) {
     this.name = name;
     this.file = file;
     this.list = list;
@@ -103,12 +103,13 @@ final class Archive {
   /**
    * Reads the list of a backup.
    *
-   * @param name of a file or a pipe; a dash for standard input
+   * @param path of a file or a pipe; a dash for standard input
    * @throws CommandFailure if it has no list, because it was cut off or is something else
    */
-  static Archive read(Path name) throws IOException {
-    Path file =
-        name.toString().equals(StandardOutput.NAME) ? Spool.of(System.in) : Spool.rereadable(name);
+  static Archive read(Path path) throws IOException {
+    boolean isPiped = path.toString().equals(StandardOutput.NAME);
+    String name = isPiped ? "standard input" : path.toString();
+    Path file = isPiped ? Spool.of(System.in) : Spool.rereadable(path);
     String why = "its end is missing";
     try (TarArchiveInputStream tar = open(file)) {
       for (TarArchiveEntry entry = next(tar); entry != null; entry = next(tar)) {
@@ -158,7 +159,7 @@ final class Archive {
 
   @Override
   public String toString() {
-    return name.toString();
+    return name;
   }
 
   /** The values in a backup. Look them up in ascending order of their keys. Not thread-safe. */
