@@ -3,6 +3,7 @@ package io.kittenfs.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.http.Reply;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,5 +69,13 @@ class BucketRulesTest {
   })
   void lifecycles(String part, String other) {
     assertRefused("/box?lifecycle", RULE, RULE.replace(part, other));
+  }
+
+  @Test
+  void aPolicyThatOpensNothing() {
+    assertRefused(
+        "/box?policy",
+        POLICY,
+        POLICY.replace("GetObject", "GetBucketLocation").replace("/pub/*", ""));
   }
 }
