@@ -223,9 +223,9 @@ class HealthSentenceIT {
   void theStoreOfTheMasterIsClosed() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       assertThat(cluster.master().send("POST", "/close").status()).isEqualTo(200);
-      assertThat(sentence(cluster, "master-closed")).endsWith("POST / on the master opens it.");
+      assertThat(sentence(cluster, "master-closed")).endsWith("Restart the master to open it.");
 
-      assertThat(cluster.master().send("POST", "/").status()).isEqualTo(200);
+      cluster.master().restart();
       awaitNoProblem(cluster);
     }
   }

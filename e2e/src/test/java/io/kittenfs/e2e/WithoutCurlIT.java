@@ -1,8 +1,12 @@
 package io.kittenfs.e2e;
 
+import static org.awaitility.Awaitility.await;
+
 import io.kittenfs.e2e.cluster.Cluster;
 import io.kittenfs.e2e.doors.Programs;
 import io.kittenfs.fixture.LeasedPorts;
+import io.kittenfs.master.ClientSetup;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -33,29 +37,46 @@ class WithoutCurlIT {
 
   @Test
   void eachConfigurationWorksAsItIsPrinted() throws Exception {
-    run(
-        "restic rclone aws minio mc",
-        """
-        "${program[@]}" serve --host 127.0.0.2 --port %d >log 2>&1 &
-        trap "kill -9 $!" EXIT
-        timeout 120 sh -c 'until grep -qs "token create" log; do sleep 0.2; done'
+    Process server =
+        AppJar.command(Map.of(), "serve", "--host=127.0.0.2", "--port=" + LeasedPorts.next())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("log").toFile())
+            .start();
+    try {
+      await().until(() -> Files.readString(directory.resolve("log")).contains("token create"));
+      run(
+          "restic rclone aws minio mc",
+          """
         mkdir -p .config/kittenfs
         grep -E '^ *KITTEN_(URL|TOKEN|TLS_CA)=' log >.config/kittenfs/config
-        for name in restic rclone aws mc kittenfs; do
-          kittenfs token create $name --bucket backups --for $name | sed 's/^# Then: //' >$name.sh
-          (. ./$name.sh) >listed
-          grep -E 'created restic repository|config$' listed
-        done
+        """);
+      for (String program : ClientSetup.PROGRAMS) {
+        run(
+            "bash",
+            """
+        name=%s
+        kittenfs token create $name --bucket backups --for $name | sed 's/^# Then: //' >$name.sh
+        . ./$name.sh >listed
+        grep -E 'created restic repository|config$' listed
+        """
+                .formatted(program));
+      }
+      run(
+          "curl",
+          """
         (
           . ./kittenfs.sh
           fails kittenfs ls kv:other/
           curl -fsS --cacert "$KITTEN_TLS_CA" "$KITTEN_URL/ca.pem" | diff - "$KITTEN_TLS_CA"
         )
-        kittenfs token ls | grep 'rclone .* backups/'
+        kittenfs token ls | grep 'rclone.* backups/'
         kittenfs token rm kittenfs
         fails . ./kittenfs.sh
-        """
-            .formatted(LeasedPorts.next()));
+        """);
+    } finally {
+      server.destroyForcibly().waitFor();
+    }
   }
 
   @Test
