@@ -15,6 +15,9 @@ const MAX_HASHED_BYTES = 64 << 20;
 const MAX_UNASKED_BYTES = 64 << 10;
 const MAX_NAMED_FAILURES = 100;
 
+/** Reading the size of a file blocks the page until the disk answers, so the progress of more counts only files. */
+const MAX_SUMMED_FILES = 200;
+
 /** @type {(entry: FileSystemEntry, folder: string, found: Upload[]) => Promise<void>} */
 const collect = async (entry, folder, found) => {
   if (entry.isFile) {
@@ -74,17 +77,17 @@ const describe = failures => failures.slice(0, MAX_NAMED_FAILURES)
 
 /** @type {(uploads: Upload[], stored: () => Promise<void>) => Promise<void>} */
 const run = async (uploads, stored) => {
-  const total = uploads.reduce((sum, {file}) => sum + file.size, 0);
+  const total = uploads.length > MAX_SUMMED_FILES ? 0 : uploads.reduce((sum, {file}) => sum + file.size, 0);
   /** @type {{upload: Upload, cause: unknown}[]} */
   const failures = [];
   const stop = new AbortController();
-  const [bar, text] = [h('progress', {max: total || 1, value: 0, 'aria-label': 'Upload'}), h('span', {}, 'Uploading…')];
+  const [bar, text] = [h('progress', {max: total || uploads.length, value: 0, 'aria-label': 'Upload'}), h('span', {}, 'Uploading…')];
   const place = h('div.card.stack', {}, h('div.row.apart', {}, text, button('Cancel', () => stop.abort(new Error('cancelled')))), bar);
   byId('uploads').append(place);
   let [done, bytes] = [0, 0];
   const drawing = setInterval(() => {
-    bar.value = bytes;
-    text.textContent = `${number(done)} of ${counted(uploads.length, 'file')}, ${size(bytes)} of ${size(total)}`;
+    bar.value = total ? bytes : done + failures.length;
+    text.textContent = `${number(done)} of ${counted(uploads.length, 'file')}, ${size(bytes)}${total ? ` of ${size(total)}` : ''}`;
   }, 250);
   addEventListener('beforeunload', event => event.preventDefault(), {signal: stop.signal});
   await inParallel(uploads, async upload => {
