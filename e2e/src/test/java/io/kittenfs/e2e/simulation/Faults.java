@@ -271,7 +271,7 @@ final class Faults {
               file -> {
                 cluster.note(host + " has a damaged file " + file.getFileName());
                 happened.accept("damaged values");
-                simulator.journal().allowErrors("is damaged");
+                simulator.journal().allowErrors("is damaged", "does not match its checksum");
                 BitRot.flip(file);
                 mayLoseDisk = false;
               });
