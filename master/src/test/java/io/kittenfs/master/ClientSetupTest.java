@@ -16,10 +16,11 @@ class ClientSetupTest {
   @Test
   void whateverItContains() throws IOException {
     String prefix = "box/it's $(echo a)\necho b `echo c` %s/";
-    String lines =
+    ClientSetup setup =
         new ClientSetup(
-                "https://[::1]:3000", Optional.of("/my ca.pem"), "t", "a", "s", List.of(prefix))
-            .of("restic");
+            "https://[::1]:3000", Optional.of("/my ca.pem"), "t", "a", "s", List.of(prefix));
+    // That of aws has the prefix in its comment.
+    String lines = setup.of("restic") + setup.of("aws");
     Process shell =
         new ProcessBuilder(
                 "sh", "-c", lines + "printf '%s|' \"$RESTIC_REPOSITORY\" \"$RESTIC_CACERT\"")
