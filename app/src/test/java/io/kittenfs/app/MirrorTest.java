@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ObjectArrays;
 import io.kittenfs.fixture.FilesBelow;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,5 +117,22 @@ class MirrorTest {
     assertThat(files()).containsExactly("a", "b/c");
     first.client().send("DELETE", "/kv?key=m/../out");
     assertThat(mirror(first)).isZero();
+  }
+
+  @Test
+  void anUnfinishedUploadIsLeftOut() {
+    String upload = PartKey.PREFIX + "a".repeat(32);
+    first.put(upload, "box/large");
+    first.put(upload + "/00001-7", "part");
+    assertThat(first.run("mirror", "kv:", copy.toString())).as(first::messages).isZero();
+    assertThat(copy.resolve(upload)).doesNotExist();
+  }
+
+  @Test
+  void aKeyThatBecomesTooLongIsNamed() {
+    first.put("k".repeat(Key.MAX_BYTES), "x");
+    Map<String, String> to = Map.of("KITTEN_TO_URL", "http://localhost:" + second.client().port());
+    assertThat(first.run(to, "mirror", "kv:", "kv:x/")).isOne();
+    assertThat(first.messages()).contains("1 to 1088 bytes", "3 copied");
   }
 }

@@ -8,9 +8,11 @@ import io.kittenfs.app.cp.Download;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,9 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
     String key = prefix + name;
     if (key.isEmpty() && Download.isFolder(entry)) {
       return false;
+    }
+    if (!isKey(key)) {
+      throw new CommandFailure("its key in the copy must have 1 to " + Key.MAX_BYTES + " bytes");
     }
     Optional<Headers> present = head(key);
     if (present
@@ -71,6 +76,10 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
             return true;
           });
     }
+  }
+
+  private static boolean isKey(String text) {
+    return !text.isEmpty() && text.getBytes(StandardCharsets.UTF_8).length <= Key.MAX_BYTES;
   }
 
   private static List<Object> describe(Headers value) {
@@ -129,7 +138,7 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
 
   @Override
   public boolean delete(String name) throws IOException {
-    if ((prefix + name).isEmpty() || head(prefix + name).isEmpty()) {
+    if (!isKey(prefix + name) || head(prefix + name).isEmpty()) {
       return false;
     }
     there(() -> keys.send("DELETE", prefix + name)).close();

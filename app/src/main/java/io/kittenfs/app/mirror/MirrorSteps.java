@@ -5,6 +5,7 @@ import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
 
 /**
  * Brings a copy up to date, a page of changes at a time, and saves its state after each. Used by
@@ -33,6 +35,8 @@ final class MirrorSteps implements AutoCloseable {
   private static final int PARALLELISM = 8;
   private static final int MAX_FAILED = 1_000;
   private static final int PRUNED_AT_ONCE = 500;
+  private static final Pattern UPLOAD =
+      Pattern.compile(Pattern.quote(PartKey.PREFIX) + "(done/)?[0-9a-f]{32}(/.*)?");
 
   private final Feed feed;
   private final MirrorTarget target;
@@ -124,13 +128,16 @@ final class MirrorSteps implements AutoCloseable {
     }
   }
 
-  private static boolean isOwn(String name) {
-    return name.equals(MirrorState.NAME) || name.equals(MirrorState.NAME + ".next");
+  /** The state of the mirror, and S3 uploads, whose objects come when they are complete. */
+  private boolean isSkipped(String name) {
+    return name.equals(MirrorState.NAME)
+        || name.equals(MirrorState.NAME + ".next")
+        || UPLOAD.matcher(feed.prefix() + name).matches();
   }
 
   /** Deletions come first: a file may have become a folder. */
   private void apply(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
-    changes.keySet().removeIf(MirrorSteps::isOwn);
+    changes.keySet().removeIf(this::isSkipped);
     forEach(
         Maps.filterValues(changes, Optional::isEmpty).keySet(),
         name -> deleted.add(deletes && target.delete(name) ? 1 : 0));
@@ -196,7 +203,7 @@ final class MirrorSteps implements AutoCloseable {
     List<String> batch = new ArrayList<>();
     target.list(
         name -> {
-          if (!isOwn(name) && !feed.keys().exists(feed.prefix() + name)) {
+          if (!isSkipped(name) && !feed.keys().exists(feed.prefix() + name)) {
             found.increment();
             if (isSafe && batch.add(name) && batch.size() == PRUNED_AT_ONCE) {
               deleteExtras(batch, cursor);
