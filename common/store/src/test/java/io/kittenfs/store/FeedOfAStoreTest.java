@@ -125,7 +125,8 @@ class FeedOfAStoreTest {
     delete("a/1");
     assertThat(readAll()).hasSize(1);
     now.set(now.get().plus(Duration.ofDays(8)));
-    await().until(() -> page(before).gone());
+    await().until(() -> store.slots().status(Key.of("a/1").slot()).aside() == 0);
+    assertThat(page(before).gone()).isTrue();
     assertThat(readAll()).isEmpty();
   }
 
