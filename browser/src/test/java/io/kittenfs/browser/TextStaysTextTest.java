@@ -75,7 +75,9 @@ class TextStaysTextTest {
     assertThat(names)
         .containsExactlyInAnyOrderElementsOf(TEXTS.stream().map(it -> shown(it)).toList());
     for (int row = 1; row <= names.size(); row++) {
-      page.find("tbody tr:nth-child(" + row + ") button").click();
+      // In one step, because the list may be drawn again.
+      browser.executeScript(
+          "document.querySelector(arguments[0]).click()", "tbody tr:nth-child(" + row + ") button");
       assertThat(shown(page.find("dialog[open] pre").getDomProperty("textContent")))
           .isEqualTo(names.get(row - 1));
       assertThat(page.texts("dialog[open] h2")).containsExactly(names.get(row - 1));

@@ -59,6 +59,13 @@ export function show(element, ...children) {
 /** Whether new content would take a dialog's opener or a selection of text from the user. */
 export const isInUse = () => Boolean(document.querySelector('dialog, [aria-busy=true]') || String(getSelection()));
 
+/** Waits up to a second while a control is held down: replacing it would swallow the click. */
+export async function released() {
+  for (let waited = 0; waited < 1000 && document.querySelector('main :active'); waited += 50) {
+    await new Promise(done => setTimeout(done, 50));
+  }
+}
+
 /**
  * Repeats a task until the user leaves a page, and while they see it.
  * @param {number} seconds

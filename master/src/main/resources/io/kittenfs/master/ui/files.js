@@ -1,6 +1,6 @@
 // The pages of files: those of a folder, and the deleted ones.
 
-import {h, show} from './dom.js';
+import {h, released, show} from './dom.js';
 import {button, confirm, empty, field, heading, select} from './controls.js';
 import {number, visible} from './format.js';
 import {icon} from './icons.js';
@@ -52,6 +52,8 @@ const reader = (listing, {caller, path, left}, isDeleted) => {
         if (page.next && read === 1) show(remark, `Reading the folder: ${number(items.length)} so far…`);
       }
     }
+    await released();
+    if (read !== reads) return;
     show(remark);
     listing.set(items, true);
   };
@@ -105,10 +107,8 @@ export async function files(visit) {
       ? button(content, () => details(value, caller, isBelow(open.read, key), draw), {className: 'text item'})
       : h('a.item', {href: linkTo(key)}, content)),
     isPublic: ({key}) => isBelow(open.read, key) && !isBelow(open.read, folder),
-    measure: async item => {
-      item.usage = [...(await usage(item.key, left)).values()]
-        .reduce((all, one) => ({keys: all.keys + one.keys, bytes: all.bytes + one.bytes}), {keys: 0, bytes: 0});
-    },
+    measure: async key => [...(await usage(key, left)).values()]
+      .reduce((all, one) => ({keys: all.keys + one.keys, bytes: all.bytes + one.bytes}), {keys: 0, bytes: 0}),
     actions: mayWrite && (items => button([icon('trash'), 'Delete'], () => remove(items, draw))),
     nothing: () => empty('folder', path ? 'This folder is empty' : 'No files yet', mayWrite
       && h('p', {}, 'Drop files or folders here, or copy them with ', h('code', {}, 'kittenfs cp'), ' or any S3 program.')),
@@ -134,7 +134,7 @@ export async function deletedFiles(visit) {
     isDeleted: true,
     opener: (_, content) => h('div.item', {}, content),
     isPublic: () => false,
-    measure: async () => {},
+    measure: async () => undefined,
     actions: may(visit.caller, 'write') && (items => button([icon('undo'), 'Restore'], () => restore(items).finally(read), {className: 'primary'})),
     nothing: () => empty('trash', 'No deleted files', h('p', {}, 'Deleted files wait here for a while. To get a replaced version back, open its file.')),
   }, visit.left);

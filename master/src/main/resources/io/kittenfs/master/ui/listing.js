@@ -16,7 +16,7 @@ import {Thumbnails} from './pictures.js';
  * @property {boolean} isDeleted
  * @property {(item: Item, content: Child) => HTMLElement} opener
  * @property {(item: Item) => boolean} isPublic
- * @property {(item: Item) => Promise<void>} measure sets the usage of a folder
+ * @property {(key: string) => Promise<Item['usage']>} measure a folder
  * @property {((items: Item[]) => Child) | false} actions for a selection
  * @property {() => Child} nothing is shown without items
  */
@@ -131,11 +131,19 @@ export class Listing {
     }, {className: 'text'}));
   };
 
+  /** @param {string} key of a folder, whose item may be replaced meanwhile */
+  async #measure(key) {
+    const usage = await this.#behaviour.measure(key);
+    const present = this.#items.find(item => item.key === key);
+    if (present) present.usage = usage;
+    this.#draw();
+  }
+
   /** @param {Item} item */
   #size(item) {
     if (item.value) return size(item.value.size);
     const label = item.usage ? size(item.usage.bytes) : 'Measure';
-    return button(label, () => this.#behaviour.measure(item).then(() => this.#draw()),
+    return button(label, () => this.#measure(item.key),
       {className: item.usage ? 'text' : 'text dotted', title: item.usage && counted(item.usage.keys, 'file'), 'aria-label': `Measure ${this.#name(item)}`, 'aria-description': item.usage && label});
   }
 

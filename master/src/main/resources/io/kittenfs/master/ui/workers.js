@@ -1,6 +1,6 @@
 // The workers page: workers, the number of copies, and slots.
 
-import {h, show} from './dom.js';
+import {h, released, show} from './dom.js';
 import {button, card, confirm, copyable, dialog, heading, legend, notice, table} from './controls.js';
 import {counted, number, size, time} from './format.js';
 import {icon} from './icons.js';
@@ -100,6 +100,7 @@ export async function workers({page, caller, left}) {
   async function draw() {
     /** @type {[WorkerStatus[], Rebalance, ClusterStatus, {slots: (number | null)[]}]} */
     const [all, rebalance, status, map] = await Promise.all([ask('GET', '/workers'), ask('GET', '/rebalance'), ask('GET', '/'), ask('GET', '/map')]);
+    await released();
     show(verdict, status.problems.length > 0 && health(status));
     show(body, progress(rebalance),
       table([['Worker', 'name'], ['State'], ['Since'], ['Data', 'number'], ['Disk'], ['Actions', 'actions']], all.map(worker => [
