@@ -127,7 +127,6 @@ class PackageArrowsTest {
         .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
         .from(
             "kv.watch",
-            "cluster",
             "keys",
             "http.server",
             "http.access",

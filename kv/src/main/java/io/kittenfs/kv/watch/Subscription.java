@@ -1,7 +1,6 @@
 package io.kittenfs.kv.watch;
 
 import com.google.common.collect.Comparators;
-import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
@@ -28,6 +27,9 @@ import org.eclipse.jetty.io.Content;
 final class Subscription {
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+  /** How long a new consumer waits until all slots can be read. */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * After so many changes of other keys it reads, so that its cursor stays within the memory of the
@@ -118,7 +120,7 @@ final class Subscription {
       heartbeatAt = isDue ? elapsed().plus(HEARTBEAT) : heartbeatAt;
       FeedReader.Page page = reader.next(isDue ? Set.of() : only);
       if (!reader.hasBegun()) {
-        if (elapsed().compareTo(ClusterClient.TIMEOUT) > 0) {
+        if (elapsed().compareTo(START_TIMEOUT) > 0) {
           throw new KittenException(
               ErrorCode.UNAVAILABLE,
               page.delayed()
