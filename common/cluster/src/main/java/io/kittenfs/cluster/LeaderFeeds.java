@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 
 /** Asks the leaders of groups for their changes, and waits for the answers. Thread-safe. */
 final class LeaderFeeds implements GroupFeeds {
@@ -26,10 +27,12 @@ final class LeaderFeeds implements GroupFeeds {
 
   private final NodeHttp http;
   private final KnownCluster known;
+  private final Executor threads;
 
   LeaderFeeds(NodeHttp http, KnownCluster known) {
     this.http = http;
     this.known = known;
+    this.threads = http.scheduler().threads("change-hints");
   }
 
   @Override
@@ -84,7 +87,10 @@ final class LeaderFeeds implements GroupFeeds {
           @Override
           public CompletableFuture<ChangeHints> locally(LocalWorker worker, int id)
               throws IOException {
-            return worker.hints(id, after);
+            // It fails on the thread of the timer or the log, which must not ask the next member.
+            return worker
+                .hints(id, after)
+                .exceptionallyComposeAsync(CompletableFuture::failedFuture, threads);
           }
 
           @Override
