@@ -151,7 +151,8 @@ class CommandsTest {
     try {
       assertThat(run("status")).isNotZero();
       assertThat(cluster.messages())
-          .contains("The master's store is closed. POST / on the master opens it.");
+          .contains(
+              "The master's store is closed. Restart the master to open it. POST / does that, too.");
     } finally {
       assertThat(cluster.client().send("POST", "/").status()).isEqualTo(200);
       await().until(() -> cluster.client().send("GET", "/ready").status() == 200);

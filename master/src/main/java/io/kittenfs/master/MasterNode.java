@@ -59,7 +59,7 @@ final class MasterNode implements Closeable {
             () ->
                 new KittenException(
                     ErrorCode.UNAVAILABLE,
-                    "The master's store is closed. POST / on the master opens it."));
+                    "The master's store is closed. Restart the master to open it. POST / does that, too."));
   }
 
   /**
