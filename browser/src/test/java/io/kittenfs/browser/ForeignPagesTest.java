@@ -80,8 +80,11 @@ class ForeignPagesTest {
   private static List<String> state() {
     return Stream.of("/", "/tokens", "/kv", "/get?key=own", "/getindex")
         .flatMap(path -> nodes().stream().map(node -> node.send("GET", path, bearer(token)).text()))
-        // A late heartbeat is not the effect of a request.
-        .map(text -> text.replaceAll("\"request_id\":\"\\w+\"|\"workers\":\\{[^}]*}", ""))
+        // Late heartbeats and free space are not the effect of a request.
+        .map(
+            text ->
+                text.replaceAll(
+                    "\"request_id\":\"\\w+\"|\"workers\":\\{[^}]*}|\"usable_bytes\":\\d+", ""))
         .toList();
   }
 
