@@ -70,11 +70,8 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
       Map<String, String> headers =
           StoredFields.ofPut(StoredFields.read(value::header), value.body().contentLength());
       headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST, ""));
-      return there(
-          () -> {
-            keys.put(key, new Relay(value), headers, RemoteKeys.parameters(times));
-            return true;
-          });
+      put(key, new Relay(value), headers, times);
+      return true;
     }
   }
 
@@ -162,12 +159,17 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
 
   @Override
   public void writeState(byte[] state) throws IOException {
+    put(
+        prefix + MirrorState.NAME,
+        RequestBody.create(state, MediaType.get("application/json")),
+        Map.of(),
+        GivenTimes.NONE);
+  }
+
+  private void put(String key, RequestBody body, Map<String, String> headers, GivenTimes times)
+      throws IOException {
     try {
-      keys.put(
-          prefix + MirrorState.NAME,
-          RequestBody.create(state, MediaType.get("application/json")),
-          Map.of(),
-          Map.of());
+      keys.put(key, body, headers, RemoteKeys.parameters(times));
     } catch (CommandFailure e) {
       throw e.ofTarget();
     }

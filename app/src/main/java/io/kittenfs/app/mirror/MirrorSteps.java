@@ -165,34 +165,30 @@ final class MirrorSteps implements AutoCloseable {
     AtomicReference<CommandFailure> common = new AtomicReference<>();
     List<CompletableFuture<Void>> running =
         names.stream()
-            .map(
-                name ->
-                    CompletableFuture.runAsync(
-                        () -> {
-                          try {
-                            if (common.get() == null) {
-                              action.accept(name);
-                              failed.remove(name);
-                            }
-                          } catch (IOException | RuntimeException e) {
-                            CommandFailure failure = CommandFailure.of(e);
-                            if (failure.mayPass()
-                                || failure.concernsAllKeys()
-                                || failed.size() >= MAX_FAILED) {
-                              common.set(failure);
-                            } else {
-                              failed.add(name);
-                              messages.println(
-                                  ClientCommand.printable(
-                                      "kv:" + feed.prefix() + name + ": " + failure.getMessage()));
-                            }
-                          }
-                        },
-                        threads))
+            .map(name -> CompletableFuture.runAsync(() -> attempt(name, action, common), threads))
             .toList();
     running.forEach(CompletableFuture::join);
     if (common.get() != null) {
       throw common.get();
+    }
+  }
+
+  private void attempt(
+      String name, MirrorTarget.Names action, AtomicReference<CommandFailure> common) {
+    try {
+      if (common.get() == null) {
+        action.accept(name);
+        failed.remove(name);
+      }
+    } catch (IOException | RuntimeException e) {
+      CommandFailure failure = CommandFailure.of(e);
+      if (failure.mayPass() || failure.concernsAllKeys() || failed.size() >= MAX_FAILED) {
+        common.set(failure);
+      } else {
+        failed.add(name);
+        messages.println(
+            ClientCommand.printable("kv:" + feed.prefix() + name + ": " + failure.getMessage()));
+      }
     }
   }
 
