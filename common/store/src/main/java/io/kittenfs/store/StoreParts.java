@@ -148,11 +148,10 @@ final class StoreParts implements Closeable {
                 damage));
     LiveMoves moves = new LiveMoves();
     this.view = new StoreView(database::get);
-    this.feed =
-        new StoreFeed(
-            database, recent, new Horizons(log, view, options, clock), !peers.hasOthers());
+    Horizons horizons = new Horizons(log, view, options, clock);
+    this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
-    this.janitor = new Janitor(slotReader, options, log, pins, moves, clock);
+    this.janitor = new Janitor(slotReader, options, log, pins, moves, horizons, clock);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
         new StoreReserve(database, log, janitor, reaper, reclaimer, peers, clock, space, upkeep);

@@ -62,6 +62,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final LiveMoves moves;
   private final SlotReader slots;
   private final StoreClock clock;
+  private final Horizons horizons;
 
   /** Values that were deleted up to this time must go early, in milliseconds. */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
@@ -94,6 +95,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       CommandLog log,
       ExportPins pins,
       LiveMoves moves,
+      Horizons horizons,
       StoreClock clock) {
     this.database = slots.database();
     this.options = options;
@@ -102,6 +104,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.moves = moves;
     this.slots = slots;
     this.clock = clock;
+    this.horizons = horizons;
     this.changing = new Mutex(clock.scheduler());
   }
 
@@ -115,7 +118,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       return;
     }
     submit(new FormatCommand(options.slots(), options.owned()));
-    new Horizons(log, new StoreView(database::get), options, clock).accountForRecovery();
+    horizons.accountForRecovery();
     abortImports();
     endDeadMoves();
     Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
