@@ -16,7 +16,9 @@ import java.util.OptionalInt;
  */
 public record LogStatus(
     Role role, long term, OptionalInt leader, long applied, long committed, long leaseMillis) {
-  /** A recovered group goes on so many terms later. */
+  /**
+   * A recovered group goes on so many terms later: more than its elections between two recoveries.
+   */
   public static final long TERMS_PER_RECOVERY = 1_000_000_000;
 
   /** The status of the only copy. */

@@ -34,9 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaStorage {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaStorage.class);
 
-  /** More than the number of elections of a group between two recoveries. */
-  private static final long TERMS = LogStatus.TERMS_PER_RECOVERY;
-
   private final ReplicaDirectories directories;
   private final ConsensusNode node;
   private final VotingNodes nodes;
@@ -195,7 +192,7 @@ public final class ReplicaStorage {
   public void recover(Group former, Group successor) throws IOException {
     directories.keepAside(former.id(), node.directoryOf(former.uuid()));
     // Later terms than any before, so that an earlier leader is never taken for the present one.
-    node.beginVoting(successor.uuid(), successor.recoveries() * TERMS);
+    node.beginVoting(successor.uuid(), successor.recoveries() * LogStatus.TERMS_PER_RECOVERY);
     forget(successor.id());
     directories.save(new GroupFile(successor, self, incarnation, false));
   }
