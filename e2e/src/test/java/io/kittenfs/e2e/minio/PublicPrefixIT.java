@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Without a token, nothing but the present values below a public prefix can be reached. */
 class PublicPrefixIT {
   /** In all other values, and in the names of keys that no request guesses. */
-  private static final String PRIVATE = "hush";
+  private static final String PRIVATE = "hush-and-hide";
 
   private static final List<String> HOSTS =
       List.of(
@@ -99,20 +99,21 @@ class PublicPrefixIT {
             "box/other",
             "box/pub",
             "box/public",
-            "box/hush",
-            "box/zhush",
+            "box/hush-and-hide",
+            "box/zhush-and-hide",
             "box2/pub/cat",
             "box/pub/gone",
-            "box/pub/hush",
+            "box/pub/hush-and-hide",
             "box/pub/cat")) {
       change("PUT", "/kv/" + key, PRIVATE);
     }
     change("DELETE", "/kv/box/pub/gone", "");
-    change("DELETE", "/kv/box/pub/hush", "");
+    change("DELETE", "/kv/box/pub/hush-and-hide", "");
     change("PUT", "/kv/box/pub/cat", "meow");
     change("PUT", "/kv/box/pub/unlinked", "meow");
-    change("POST", "/tokens", "{\"name\": \"hush\", \"rights\": [\"read\"]}");
-    assertThat(server.root().s3("POST", "/box/pub/hush?uploads", "").status()).isEqualTo(200);
+    change("POST", "/tokens", "{\"name\": \"hush-and-hide\", \"rights\": [\"read\"]}");
+    assertThat(server.root().s3("POST", "/box/pub/hush-and-hide?uploads", "").status())
+        .isEqualTo(200);
     upload = SigningClient.uploadId(server.root().s3("POST", "/box/pub/upload?uploads", ""));
     assertThat(
             server
