@@ -59,10 +59,13 @@ export function show(element, ...children) {
 /** Whether new content would take a dialog's opener or a selection of text from the user. */
 export const isInUse = () => Boolean(document.querySelector('dialog, [aria-busy=true]') || String(getSelection()));
 
+/** @param {number} milliseconds */
+export const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
+
 /** Waits up to a second while a control is held down: replacing it would swallow the click. */
 export async function released() {
   for (let waited = 0; waited < 1000 && document.querySelector('main :active'); waited += 50) {
-    await new Promise(done => setTimeout(done, 50));
+    await pause(50);
   }
 }
 

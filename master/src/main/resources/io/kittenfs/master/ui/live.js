@@ -1,10 +1,7 @@
 // Follows the changes of a folder, without letting the cluster store anything for that.
 
-import {isInUse} from './dom.js';
+import {isInUse, pause} from './dom.js';
 import {ask, url} from './api.js';
-
-/** @param {number} milliseconds */
-const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
 
 /**
  * Draws a folder now, and again after changes. A large or busy one takes at most a tenth of the time.
