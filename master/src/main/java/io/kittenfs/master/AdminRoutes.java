@@ -71,8 +71,7 @@ final class AdminRoutes {
         .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
     routes
         .openTo(Access.READERS)
-        .getOrPage(
-            "/", proxy.toActing(here -> Json.write(here, 200, statusNow())), () -> Console.PATH)
+        .getOrPage("/", this::status, () -> Console.PATH)
         .getMetrics("/metrics", this::clusterFigures);
     Routes forwarded = routes.wrappedBy(proxy::toActing);
     forwarded
@@ -120,6 +119,10 @@ final class AdminRoutes {
         });
   }
 
+  private void status(Exchange exchange) throws IOException {
+    proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
+  }
+
   private MasterStatus statusNow() {
     return node.find(MasterStore::status).orElse(MasterStatus.CLOSED);
   }
@@ -135,7 +138,7 @@ final class AdminRoutes {
               + " POST / again.",
           e);
     }
-    proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
+    status(exchange);
   }
 
   private void close(Exchange exchange) throws IOException {
