@@ -104,7 +104,7 @@ final class ClusterProblems {
             "copies-missing",
             text,
             isAnyDown
-                ? "A lost worker is replaced after the time in `--replace-after`, or at once if you drain it."
+                ? "A lost worker is replaced after the time in --replace-after, or at once if you drain it."
                 : "`kittenfs status --watch` shows the progress.",
             isPlanned));
   }
