@@ -278,6 +278,10 @@ keeps_nodes_together() {
   "$scripts/start-master.sh" "$own" >/dev/null
   refuses "Stop them first" env KITTEN_BASE_PORT="$own" "$scripts/up.sh" 1 --secure
   refuses "Stop them first" env KITTEN_BASE_PORT="$own" "$scripts/up.sh" 1 --tls
+  refuses "Stop them first" env KITTEN_BASE_PORT="$own" KITTEN_CLUSTER_SECRET="$(printf %032d 7)" "$scripts/up.sh" 1
+  refuses "no file" env KITTEN_BASE_PORT="$own" "$scripts/up.sh" 1 --cluster-secret-file missing
+  (umask 077 && printf %032d 7 >"$KITTEN_HOME/elsewhere")
+  refuses "Stop them first" env KITTEN_BASE_PORT="$own" "$scripts/up.sh" 1 --cluster-secret-file "$KITTEN_HOME/elsewhere"
   [ "$(status_for "$(url_of "$own")/map")" = 200 ] || fail "the master has changed"
 }
 

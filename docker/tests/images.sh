@@ -17,6 +17,8 @@ takes_flags() {
 }
 check "an image runs its node with flags" takes_flags
 
+needs_token() { [ "$(curl -sk -m 30 -o /dev/null -w '%{http_code}' -X PUT -d x "$1")" = 401 ]; } # URL
+
 serves_alone() {
   local image=$cluster-alone id
   quietly docker build --tag "$image" --file "$ROOT/docker/Dockerfile" \
@@ -26,9 +28,13 @@ serves_alone() {
   await "that it stores a value" put "http://$(address_of "$id" 3000)/kv/mood" happy
   has "http://$(address_of "$id" 3000)/kv/mood" happy || fail "the value is gone"
   docker rm -f -v "$id" >/dev/null
+  id=$(docker run --detach --publish 127.0.0.1::3000 --env KITTEN_CLUSTER_SECRET=the-secret-of-one-test-container "$image")
+  await "that it refuses a PUT without a token" needs_token "https://$(address_of "$id" 3000)/kv/mood"
+  contains "$(docker logs "$id" 2>&1)" "with tokens, with TLS"
+  docker rm -f -v "$id" >/dev/null
   docker rmi "$image" >/dev/null
 }
-check "the image for a single container stores a value" serves_alone
+check "the image for a single container stores a value, and is closed with a secret" serves_alone
 
 archive_fits() { # ROLE
   quietly docker run --rm --entrypoint java "kittenfs-$1:$KITTEN_TAG" -XX:+UseSerialGC -Xshare:on \

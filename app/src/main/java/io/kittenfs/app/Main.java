@@ -85,7 +85,7 @@ public final class Main {
     EnvironmentDefaults defaults = new EnvironmentDefaults(environment, Map.of());
     CommandLine all =
         NodeOptions.commandLine(new Main(), defaults)
-            .addSubcommand(NodeOptions.commandLine(new Serve(environment), defaults))
+            .addSubcommand(Serve.commandLine(environment))
             .addSubcommand(NodeOptions.commandLine(new Up(environment), defaults))
             .addSubcommand(NodeOptions.commandLine(new Start(environment), defaults))
             .addSubcommand(NodeOptions.commandLine(new Down(environment), defaults))

@@ -69,6 +69,8 @@ final class Start implements Callable<Integer> {
     checkPort(port);
     options.checkReplicas(replicas);
     Background background = options.background(environment);
+    background.keepGivenSecret();
+    background.requireProtection();
     BackgroundNode node = background.node(role == Role.MASTER ? "master" : "worker", port);
     if (role == Role.WORKER && master == null) {
       master = background.earlierMaster(node).orElse(null);

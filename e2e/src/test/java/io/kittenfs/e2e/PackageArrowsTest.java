@@ -367,6 +367,7 @@ class PackageArrowsTest {
             "app.background",
             "app.client",
             "app.home",
+            "cli",
             "master",
             "http.server",
             "http",

@@ -96,6 +96,24 @@ class ServeIT {
     assertThat(client.send("GET", "/kv/mood").text()).isEqualTo("happy");
   }
 
+  @Test
+  void behindAProxyOnlyThePrintedTokenOpensTheStore() throws Exception {
+    String said =
+        serve(
+            directory.resolve("data"),
+            "--host=127.0.0.1",
+            "--plain-http",
+            "--max-value=5",
+            "--port=" + port);
+    String token = "Authorization: Bearer " + said.replaceAll("(?s).* -u 'me:(\\S+)' .*", "$1");
+
+    assertThat(said)
+        .startsWith("Reachable from this machine only (127.0.0.1), with tokens, without TLS.");
+    assertThat(client.sendText("PUT", "/kv/mood", "happy").status()).isEqualTo(401);
+    assertThat(client.sendText("PUT", "/kv/mood", "happy", token).status()).isEqualTo(201);
+    assertThat(client.sendText("PUT", "/kv/mood", "too long", token).status()).isEqualTo(413);
+  }
+
   /** 127.0.0.2 and 127.0.0.3 stand for two machines. */
   @Test
   @Tag("full")
@@ -267,14 +285,12 @@ class ServeIT {
     Map<String, String> given = Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET + "\r");
     String[] open = {"serve", home.toString(), "--host=127.0.0.2", "--port=" + port};
 
-    run(given, "serve", home.toString(), "--port=" + port);
-    assertThat(log(home.toString()))
-        .content()
-        .contains("KITTEN_CLUSTER_SECRET is ignored: only this machine");
-    assertThat(stored).doesNotExist();
+    assertThat(run(given, "serve", home.toString(), "--port=" + port))
+        .contains("KITTEN_TOKEN=kfs_");
+    assertThat(client.sendText("PUT", "/kv/mood", "happy").status()).isEqualTo(401);
     stop();
 
-    assertThat(run(given, open)).contains("KITTEN_TOKEN=kfs_").doesNotContain(GuardedRoutes.SECRET);
+    assertThat(run(given, open)).contains("with TLS").doesNotContain(GuardedRoutes.SECRET);
     assertThat(log(home.toString())).content().doesNotContain("is ignored");
     stop();
 

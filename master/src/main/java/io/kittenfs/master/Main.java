@@ -20,9 +20,11 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** Starts a master from the command line. */
@@ -132,9 +134,16 @@ public final class Main implements Callable<Integer> {
     return main.settings();
   }
 
+  /** The flags of a master. */
+  public static List<OptionSpec> options() {
+    return commandLine(new Main(), Map.of()).getCommandSpec().options();
+  }
+
   @Override
   public Integer call() throws IOException, InterruptedException {
-    MasterServer server = MasterServer.start(settings(), InstantSource.system());
+    MasterServer.Settings settings = settings();
+    LoggerFactory.getLogger(Main.class).info(options.protection().describe(settings.http().host()));
+    MasterServer server = MasterServer.start(settings, InstantSource.system());
     NodeProcess.closeAtExit(server);
     new CountDownLatch(1).await();
     return CommandLine.ExitCode.OK;

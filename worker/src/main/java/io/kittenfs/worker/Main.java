@@ -11,6 +11,7 @@ import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Starts a worker from the command line. */
 @Command(
@@ -71,6 +73,11 @@ public final class Main implements Callable<Integer> {
     return line.<Main>getCommand().settings();
   }
 
+  /** The flags of a worker. */
+  public static List<OptionSpec> options() {
+    return commandLine(Map.of(), MoveObserver.NONE).getCommandSpec().options();
+  }
+
   /** The settings from the flags. */
   WorkerSettings settings() {
     return options.settings(home);
@@ -80,10 +87,12 @@ public final class Main implements Callable<Integer> {
   public Integer call() throws IOException {
     Rehearsal.ifRequested();
     Logger logger = LoggerFactory.getLogger(Main.class);
+    WorkerSettings settings = settings();
+    logger.info(options.protection().describe(settings.http().host()));
     CompletableFuture<Integer> end = new CompletableFuture<>();
     WorkerServer server =
         WorkerServer.start(
-            settings(),
+            settings,
             InstantSource.system(),
             reason -> {
               logger.error("This worker must stop: {}", reason);

@@ -3,6 +3,7 @@ package io.kittenfs.worker;
 import com.google.common.base.Ascii;
 import io.kittenfs.cli.ByteSize;
 import io.kittenfs.cli.NodeOptions;
+import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.files.Directories;
 import io.kittenfs.model.NodeUrl;
@@ -173,9 +174,13 @@ final class WorkerOptions {
         logKept,
         verifyRate,
         startWithoutMaster,
-        node.trustsNetwork(),
+        node.protection().trustsNetwork(),
         HEARTBEAT,
         Optional.ofNullable(zone).map(Ascii::toLowerCase));
+  }
+
+  NodeProtection protection() {
+    return node.protection();
   }
 
   private DataDirectory dataPlace() {

@@ -3,11 +3,15 @@ package io.kittenfs.app.background;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
+import io.kittenfs.app.home.Protection;
 import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.cli.NodeProtection;
+import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +35,7 @@ import java.util.stream.Stream;
 /** Starts and stops the nodes of one home, each as a process that outlives this one. */
 public final class Background {
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  static final String HOST = "127.0.0.1";
 
   private static final Pattern PID_FILE = Pattern.compile("(master|worker)-([0-9]{1,5})\\.pid");
   private static final int LAST_LINES = 20;
@@ -75,7 +81,7 @@ public final class Background {
 
   /** The URL of a node on this machine. */
   public String url(int port) {
-    return home.url("127.0.0.1", port);
+    return home.url(HOST, port);
   }
 
   /** URL of the master in this home, if the worker has joined a cluster before. */
@@ -106,6 +112,37 @@ public final class Background {
     boolean isUsual = Files.exists(usual) && Files.isSameFile(usual, home.directory());
     String place = isUsual ? "" : " --home " + ThisProgram.quoted(home.directory());
     return ThisProgram.name() + " " + words + place;
+  }
+
+  /** Stores the secret of the environment, unless the home has one. */
+  public void keepGivenSecret() throws IOException {
+    if (home.hasOwnSecretFile() && !Files.exists(home.secret())) {
+      Optional<String> given = NodeProtection.givenSecret(environment);
+      if (given.isPresent()) {
+        refuseRunningNodes("a secret");
+        Protection.keepSecret(home, given.get());
+      }
+    }
+  }
+
+  /** The protection of the nodes. Fails if they need a secret, and have none or run without it. */
+  @CanIgnoreReturnValue
+  public NodeProtection requireProtection() throws IOException {
+    Set<Fact> facts = NodeProtection.factsOf(environment);
+    facts.addAll(home.facts());
+    facts.add(Fact.SINGLE_NODE);
+    NodeProtection protection = NodeProtection.decide(facts);
+    if (protection.hasTokens() && !Files.exists(home.secret())) {
+      throw new CommandFailure(
+          "The nodes need a secret, and there is no file %s. kittenfs up --secure creates it."
+              .formatted(home.secret()));
+    }
+    for (BackgroundNode node : running()) {
+      if (protection.hasTokens() && node.runsWithoutSecret()) {
+        refuseRunningNodes("a secret");
+      }
+    }
+    return protection;
   }
 
   /** Fails if nodes run: they could not communicate with new nodes that have this protection. */
@@ -178,7 +215,7 @@ public final class Background {
     List<String> all = new ArrayList<>(List.of(node.role()));
     all.addAll(
         Arrays.asList(
-            NodeFlags.plain(home, "127.0.0.1")
+            NodeFlags.plain(home, HOST)
                 .with(new Home.Node(node.data(), node.port()), own.toArray(String[]::new))));
     return all.toArray(String[]::new);
   }

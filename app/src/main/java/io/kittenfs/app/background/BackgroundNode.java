@@ -81,6 +81,14 @@ public record BackgroundNode(Home home, String role, int port) {
     return line.contains(" " + mark() + " ") || line.contains(" --data " + data() + " ");
   }
 
+  /** Whether its command line, where that is visible, shows that it was given no secret. */
+  boolean runsWithoutSecret() throws IOException {
+    return process()
+        .flatMap(process -> process.info().commandLine())
+        .filter(line -> line.contains(" --data=") && !line.contains(" --cluster-secret-file="))
+        .isPresent();
+  }
+
   /** Whether any program on this machine listens on the port of the node. */
   boolean isPortTaken() {
     try (Socket socket = new Socket()) {

@@ -59,10 +59,17 @@ public final class Up implements Callable<Integer> {
               + " [KITTEN_REPLICAS]")
   private Integer replicas;
 
-  @Option(names = "--secure", description = "Create a secret: the cluster then requires a token.")
+  // Without a fallback value, picocli would flip a flag that its variable has set.
+  @Option(
+      names = "--secure",
+      fallbackValue = "true",
+      description = "Create a secret: the cluster then requires a token.")
   private boolean isSecure;
 
-  @Option(names = "--tls", description = "Create certificates: the nodes then use TLS.")
+  @Option(
+      names = "--tls",
+      fallbackValue = "true",
+      description = "Create certificates: the nodes then use TLS.")
   private boolean hasTls;
 
   @Mixin private BackgroundOptions options = new BackgroundOptions();
@@ -128,6 +135,7 @@ public final class Up implements Callable<Integer> {
 
   private void protect(Background background) throws IOException, GeneralSecurityException {
     Home home = background.home();
+    background.keepGivenSecret();
     if (isSecure && !Files.exists(home.secret())) {
       background.refuseRunningNodes("a secret");
       Protection.addSecret(home);
@@ -136,6 +144,7 @@ public final class Up implements Callable<Integer> {
       background.refuseRunningNodes("certificates");
       Protection.addCertificate(home, Certificate.namesOfThisMachine());
     }
+    background.out().println(background.requireProtection().describe(Background.HOST));
   }
 
   private void explain(Background background) throws IOException {

@@ -54,7 +54,7 @@ public final class RemoteKeys {
    * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
    * name.
    */
-  RemoteKeys(Map<String, String> environment) throws IOException {
+  public RemoteKeys(Map<String, String> environment) throws IOException {
     node = new Endpoint(environment);
   }
 

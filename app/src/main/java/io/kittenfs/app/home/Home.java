@@ -1,5 +1,6 @@
 package io.kittenfs.app.home;
 
+import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.cli.UserHome;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
@@ -7,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,6 +41,30 @@ public record Home(Path directory, Path secret) {
   /** The default {@code KITTEN_HOME}. */
   public static Path usual(Map<String, String> environment) {
     return UserHome.of(environment).resolve(".kittenfs");
+  }
+
+  /** Whether the secret belongs in this directory, because no other file was named. */
+  public boolean hasOwnSecretFile() {
+    return equals(new Home(directory));
+  }
+
+  /** An empty file, which records that a start had its secret in a file elsewhere. */
+  public Path tokensRequired() {
+    return directory.resolve("tokens-required");
+  }
+
+  /** What this home contributes to the decision about tokens and TLS. */
+  public Set<Fact> facts() {
+    Set<Fact> facts = EnumSet.noneOf(Fact.class);
+    if (!hasOwnSecretFile()) {
+      facts.add(Fact.SECRET_FILE);
+    } else if (Files.exists(secret) || Files.exists(tokensRequired())) {
+      facts.add(Fact.STORED_SECRET);
+    }
+    if (hasCertificate()) {
+      facts.add(Fact.STORED_CERTIFICATE);
+    }
+    return facts;
   }
 
   /** The directory with the certificates of this machine, if it has any. */

@@ -23,15 +23,14 @@ public record NodeFlags(Home home, String host, String address, boolean hasOwnCe
   }
 
   /**
-   * Flags of nodes that other machines reach. Creates the secret of the cluster if it is missing,
-   * and a certificate signed by the authority of the cluster.
+   * Flags of nodes that other machines reach. Creates a certificate signed by the authority of the
+   * cluster.
    *
    * @param host address to listen on
    * @param address at which other machines reach this one
    */
   public static NodeFlags open(Home home, String host, String address, List<String> furtherNames)
       throws IOException, GeneralSecurityException {
-    Protection.addSecret(home);
     Set<String> names = new LinkedHashSet<>(Certificate.namesOfThisMachine());
     names.add(address);
     names.addAll(furtherNames);

@@ -32,6 +32,13 @@ public final class Protection {
     PrivateFile.write(home.secret(), (secret + "\n").getBytes(StandardCharsets.US_ASCII));
   }
 
+  /** Keeps a later start that lacks the secret from opening the store. */
+  public static void requireTokens(Home home) throws IOException {
+    if (!Files.exists(home.tokensRequired())) {
+      PrivateFile.write(home.tokensRequired(), new byte[0]);
+    }
+  }
+
   /**
    * Creates a certificate, signed by the authority of the home. A new authority is derived from the
    * secret of the cluster, if there is one, so that all machines of the cluster have the same

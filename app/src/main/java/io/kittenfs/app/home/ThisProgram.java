@@ -1,5 +1,6 @@
 package io.kittenfs.app.home;
 
+import io.kittenfs.cli.NodeProtection;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
@@ -82,6 +83,8 @@ public final class ThisProgram {
     ProcessBuilder builder = new ProcessBuilder(line);
     // They are among the options of this Java already.
     builder.environment().keySet().removeAll(JVM_VARIABLES);
+    // A node gets the secret of its home as a file.
+    builder.environment().remove(NodeProtection.SECRET);
     return builder;
   }
 

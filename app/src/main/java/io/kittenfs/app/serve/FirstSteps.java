@@ -3,6 +3,7 @@ package io.kittenfs.app.serve;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.wire.ClusterView;
 import java.io.IOException;
@@ -10,15 +11,18 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Explains how to use a cluster from other machines, and how they join it. */
+/** Explains how to use a cluster, and how other machines join it. */
 final class FirstSteps {
   private final PrintWriter out;
   private final NodeFlags flags;
+  private final Map<String, String> variables;
 
-  FirstSteps(PrintWriter out, NodeFlags flags) {
+  FirstSteps(PrintWriter out, NodeSettings nodes) {
     this.out = out;
-    this.flags = flags;
+    this.flags = nodes.flags();
+    this.variables = nodes.variables();
   }
 
   /**
@@ -29,17 +33,27 @@ final class FirstSteps {
    * @param isFirst whether the cluster is new: then a token is created, and shown once
    */
   void printUse(String url, String urls, boolean isFirst) throws IOException {
-    String authority = flags.home().tls().resolve("ca.pem").toAbsolutePath().toString();
-    String token = isFirst ? newToken(RemoteKeys.withAllRights(flags.home(), url)) : "YOUR_TOKEN";
-    out.println("Save these lines as ~/.config/kittenfs/config, here or on another machine:");
+    Optional<String> authority = authority();
+    String token = isFirst ? newToken(url) : "YOUR_TOKEN";
+    if (!isFirst) {
+      out.printf(
+          "Clients need a token. The secret in %s works as one, and creates others.%n",
+          flags.home().secret().toAbsolutePath());
+    }
+    out.printf(
+        "Save these lines as ~/.config/kittenfs/config%s:%n",
+        flags.isOpen() ? ", here or on another machine" : "");
     out.println("  KITTEN_URL=" + urls);
     out.println("  KITTEN_TOKEN=" + token);
-    out.println("  KITTEN_TLS_CA=" + authority);
+    authority.ifPresent(file -> out.println("  KITTEN_TLS_CA=" + file));
     out.println("Then store a file with one of these commands:");
     out.println("  kittenfs cp FILE kv:");
     out.printf(
-        "  %s --cacert '%s' -u 'me:%s' -T FILE %s/kv/%n",
-        ThisProgram.curl(), authority, token, url);
+        "  %s %s-u 'me:%s' -T FILE %s/kv/%n",
+        ThisProgram.curl(),
+        authority.map(file -> "--cacert " + ThisProgram.quoted(Path.of(file)) + " ").orElse(""),
+        token,
+        url);
     out.println("For restic and other S3 programs, log in at " + url + "/ui, or run:");
     out.printf("  kittenfs token create laptop --bucket backups --for restic%n%n");
   }
@@ -87,15 +101,28 @@ final class FirstSteps {
   void printRoot(String url, String user) {
     out.printf("S3 clients use the endpoint %s, the access key %s and its password.%n", url, user);
     out.printf("So does the console: %s/ui%n", url);
-    if (flags.home().hasCertificate()) {
-      out.printf("They must trust %s%n", flags.home().tls().resolve("ca.pem").toAbsolutePath());
-    }
+    authority().ifPresent(file -> out.printf("They must trust %s%n", file));
     out.println();
   }
 
-  private String newToken(RemoteKeys cluster) {
+  /** The file with the CA that clients must trust; empty without TLS, or for a public CA. */
+  private Optional<String> authority() {
+    Optional<Path> file =
+        flags.home().hasCertificate()
+            ? Optional.of(flags.home().tls().resolve("ca.pem"))
+            : EnvironmentDefaults.read(variables, "KITTEN_TLS_CA").map(Path::of);
+    return file.filter(any -> flags.hasTls()).map(path -> path.toAbsolutePath().toString());
+  }
+
+  private String newToken(String url) {
     Map<String, Object> wanted = Map.of("name", "owner", "rights", List.of("admin"));
     try {
+      RemoteKeys cluster =
+          new RemoteKeys(
+              Map.of(
+                  "KITTEN_URL", url,
+                  "KITTEN_TOKEN", TextFile.read(flags.home().secret()),
+                  "KITTEN_TLS_CA", authority().orElse("")));
       return cluster.post("/tokens", wanted).path("token").asText();
     } catch (IOException e) {
       out.println("No token was created: " + e.getMessage() + " The secret works as a token, too.");

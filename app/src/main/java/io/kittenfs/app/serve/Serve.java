@@ -3,7 +3,9 @@ package io.kittenfs.app.serve;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
+import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
@@ -14,14 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -37,21 +40,13 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "",
-      "The variables of a master and a worker also work here, such as KITTEN_MAX_VALUE."
+      "Each flag has a variable, named in brackets; the flag wins. KITTEN_CLUSTER_SECRET,"
+          + " KITTEN_ROOT_USER and KITTEN_ROOT_PASSWORD have no flags, which other users could see."
     },
-    mixinStandardHelpOptions = true)
+    mixinStandardHelpOptions = true,
+    abbreviateSynopsis = true,
+    sortOptions = false)
 public final class Serve implements Callable<Integer> {
-  /** Variables of a single node, which cannot apply to all nodes of this process. */
-  private static final List<String> SINGLE_NODE_VARIABLES =
-      List.of(
-          "KITTEN_PORT",
-          "KITTEN_DATA",
-          "KITTEN_MASTER",
-          "KITTEN_ADVERTISE",
-          "KITTEN_NEW_CLUSTER",
-          "KITTEN_JOIN",
-          ServeProtection.SECRET);
-
   @Parameters(
       arity = "0..1",
       paramLabel = "DIR",
@@ -70,8 +65,8 @@ public final class Serve implements Callable<Integer> {
       names = "--host",
       paramLabel = "ADDRESS",
       description =
-          "Address at which other machines reach this one. Turns on TLS and tokens, and explains"
-              + " how to use them. [KITTEN_HOST]")
+          "Address at which other machines reach this one. Turns on TLS and tokens, unless it"
+              + " is localhost, 127.0.0.1 or ::1. [KITTEN_HOST]")
   private String host;
 
   @Option(
@@ -82,33 +77,11 @@ public final class Serve implements Callable<Integer> {
               + " and the same KITTEN_CLUSTER_SECRET: they found a cluster. [KITTEN_JOIN]")
   private String join;
 
-  @Option(
-      names = "--replicas",
-      paramLabel = "N",
-      description =
-          "Copies of each value in a new cluster: 1 or 3. By default 3 if --join names three or more"
-              + " machines. [KITTEN_REPLICAS]")
-  private String replicas;
-
-  @Option(
-      names = "--zone",
-      paramLabel = "NAME",
-      description =
-          "What fails together with this machine, such as its rack. Copies lie in different zones."
-              + " [KITTEN_ZONE]")
-  private String zone;
-
-  @Option(
-      names = "--allowed-host",
-      paramLabel = "NAME,...",
-      description =
-          "Further names by which clients reach this machine, such as one for the whole cluster."
-              + " [KITTEN_ALLOWED_HOST]")
-  private String allowedHosts;
-
+  // Without a fallback value, picocli would flip a flag that its variable has set.
   @Option(
       names = "--minio",
       arity = "0",
+      fallbackValue = "true",
       description =
           "Take the place of MinIO: --host 0.0.0.0 --port 9000 --plain-http --strict-buckets, and the"
               + " root user of MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. [KITTEN_MINIO]")
@@ -117,120 +90,103 @@ public final class Serve implements Callable<Integer> {
   @Option(
       names = "--plain-http",
       arity = "0",
+      fallbackValue = "true",
       description =
-          "Create no certificates with --host or --join. Tokens are still required. [KITTEN_PLAIN_HTTP]")
+          "Require tokens, and create no certificates: for use behind a proxy. [KITTEN_PLAIN_HTTP]")
   private boolean isPlain;
-
-  @Mixin private S3Options s3;
 
   @Spec private CommandSpec command;
 
   private final Map<String, String> environment;
 
-  public Serve(Map<String, String> environment) {
+  /** Printed after the first line. */
+  private final List<String> warnings = new ArrayList<>();
+
+  private Serve(Map<String, String> environment) {
     this.environment = new HashMap<>(environment);
   }
+
+  /** The command with its own flags and those of a master and a worker. */
+  public static CommandLine commandLine(Map<String, String> environment) {
+    CommandSpec serve = CommandSpec.forAnnotatedObject(new Serve(environment));
+    NodeSettings.addFlagsTo(serve);
+    return NodeOptions.commandLine(serve, new EnvironmentDefaults(environment, Map.of()));
+  }
+
+  /** A start whose secret and certificates exist, and whose nodes do not run yet. */
+  record Plan(
+      Placement placement, NodeProtection protection, NodeSettings nodes, Startup.Before before) {}
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
     Rehearsal.ifRequested();
-    passOn("KITTEN_REPLICAS", replicas);
-    passOn("KITTEN_ZONE", zone);
-    passOn("KITTEN_ALLOWED_HOST", allowedHosts);
-    environment.putAll(s3.asVariables());
-    prepareS3();
-    ForeignData.ofMinio(directory)
-        .or(() -> ForeignData.ofSingleNode(directory))
-        .ifPresent(message -> command.commandLine().getErr().println("Warning: " + message));
-    Placement placement = placement();
-    ServeProtection protection =
-        new ServeProtection(environment, placement, isPlain, command.commandLine().getErr());
-    Home home = protection.home(directory);
-    boolean hadSecret = Files.exists(home.secret());
-    boolean isNew = new Home(directory).isNew();
-    protection.useGivenSecret(home);
-    Startup.Before before =
-        new Startup.Before(
-            isNew,
-            home.isNew(),
-            hadSecret,
-            home.hasJoined(),
-            !hadSecret && !protection.isSecretGiven());
+    Plan plan;
+    try {
+      plan = plan();
+      command
+          .commandLine()
+          .getOut()
+          .println(plan.protection().describe(plan.nodes().flags().host()));
+    } catch (KittenException e) {
+      throw wrong(NodeSettings.namingFlags(e.getMessage(), command));
+    } finally {
+      warnings.forEach(command.commandLine().getErr()::println);
+    }
     ProcessNodes running = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
     NodeProcess.closeAtExit(running);
-    Startup startup =
-        new Startup(
-            placement,
-            flags(protection, home),
-            variablesOfNodes(placement, home),
-            running,
-            command.commandLine());
+    Placement placement = plan.placement();
+    Startup startup = new Startup(placement, plan.nodes(), running, command.commandLine());
     if (join == null || placement.hasList()) {
-      startup.serve(master(home, placement), before);
+      startup.serve(master(plan.nodes().flags().home(), placement), plan.before());
     } else {
       startup.join(isPlain);
     }
     return startup.awaitEnd();
   }
 
-  /** Applies --minio, and checks the root user before anything is written. */
-  private void prepareS3() {
-    // Picocli flips a flag that its variable has set.
-    isMinio |= command.commandLine().getParseResult().hasMatchedOption("--minio");
-    isPlain |= isMinio || command.commandLine().getParseResult().hasMatchedOption("--plain-http");
-    try {
-      if (isMinio) {
-        replaceMinio();
-      }
-      Optional<ChosenKeys> unused = S3Options.root(environment);
-    } catch (KittenException e) {
-      throw wrong(e.getMessage());
+  /**
+   * Checks the settings, and creates the secret and the certificates that they need.
+   *
+   * @throws KittenException with a message for the user
+   */
+  Plan plan() throws IOException, GeneralSecurityException {
+    environment.putAll(NodeSettings.flagsAsVariables(command));
+    if (isMinio) {
+      replaceMinio();
     }
+    Optional<ChosenKeys> unused = S3Options.root(environment);
+    ForeignData.ofMinio(directory)
+        .or(() -> ForeignData.ofSingleNode(directory))
+        .ifPresent(message -> warnings.add("Warning: " + message));
+    Placement placement =
+        Placement.of(host, port, join, isMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
+    ServeProtection files =
+        new ServeProtection(directory, environment, placement, isPlain, warnings::add);
+    Home home = files.home();
+    Startup.Before before =
+        new Startup.Before(
+            new Home(directory).isNew(),
+            Files.exists(home.secret()),
+            home.hasJoined(),
+            !files.hasSecret());
+    NodeProtection protection = NodeProtection.decide(files.facts());
+    NodeFlags flags = files.provide(protection);
+    return new Plan(
+        placement,
+        protection,
+        NodeSettings.of(flags, protection, placement, environment, command),
+        before);
   }
 
   private void replaceMinio() {
     Optional<String> old = ForeignData.ofMinio(directory);
     if (old.isPresent()) {
-      throw wrong("Nothing was changed: " + old.get());
+      throw KittenException.invalid("Nothing was changed: " + old.get());
     }
-    environment.putAll(
-        MinioVariables.translate(environment, command.commandLine().getErr()::println));
+    environment.putAll(MinioVariables.translate(environment, warnings::add));
+    environment.put("KITTEN_MINIO", "true");
+    isPlain = true;
     host = Objects.requireNonNullElse(host, "0.0.0.0");
-  }
-
-  private void passOn(String variable, String value) {
-    if (value != null) {
-      environment.put(variable, value);
-    }
-  }
-
-  private Placement placement() throws IOException {
-    try {
-      return Placement.of(host, port, join, isMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
-    } catch (KittenException e) {
-      throw wrong(e.getMessage());
-    }
-  }
-
-  private NodeFlags flags(ServeProtection protection, Home home)
-      throws IOException, GeneralSecurityException {
-    try {
-      return protection.flags(home);
-    } catch (KittenException e) {
-      throw wrong(e.getMessage());
-    }
-  }
-
-  private Map<String, String> variablesOfNodes(Placement placement, Home home) throws IOException {
-    Map<String, String> nodes = new HashMap<>(environment);
-    SINGLE_NODE_VARIABLES.forEach(nodes::remove);
-    // A known port, for firewalls.
-    if (placement.hasList()
-        && home.workers(0).size() == 1
-        && EnvironmentDefaults.read(nodes, "KITTEN_RAFT_PORT").isEmpty()) {
-      nodes.put("KITTEN_RAFT_PORT", Integer.toString(placement.workerPort() + 1));
-    }
-    return nodes;
   }
 
   private Home.Node master(Home home, Placement placement) throws IOException {

@@ -1,15 +1,19 @@
 package io.kittenfs.app.serve;
 
+import static io.kittenfs.cli.NodeProtection.CERTIFICATE;
+import static io.kittenfs.cli.NodeProtection.SECRET;
+import static io.kittenfs.cli.NodeProtection.SECRET_FILE;
+
 import com.google.common.base.Splitter;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.Protection;
 import io.kittenfs.cli.EnvironmentDefaults;
-import io.kittenfs.cli.S3Options;
+import io.kittenfs.cli.NodeProtection;
+import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -17,135 +21,165 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Chooses the secret and the certificates of {@code kittenfs serve}. */
+/**
+ * Collects the facts from which {@link NodeProtection} decides for {@code kittenfs serve}, and
+ * provides the secret and the certificates that the decision needs.
+ */
 final class ServeProtection {
-  /** The secret of the cluster that this machine founds or joins. */
-  static final String SECRET = "KITTEN_CLUSTER_SECRET";
-
-  private static final String SECRET_FILE = "KITTEN_CLUSTER_SECRET_FILE";
-  private static final String CERTIFICATE = "KITTEN_TLS_CERT";
-
+  private final Home home;
   private final Map<String, String> environment;
   private final Placement placement;
   private final boolean isPlain;
-  private final PrintWriter warnings;
+  private final Consumer<String> warnings;
 
   ServeProtection(
-      Map<String, String> environment, Placement placement, boolean isPlain, PrintWriter warnings) {
-    this.isPlain = isPlain;
+      Path directory,
+      Map<String, String> environment,
+      Placement placement,
+      boolean isPlain,
+      Consumer<String> warnings) {
     this.environment = environment;
     this.placement = placement;
+    this.isPlain = isPlain;
     this.warnings = warnings;
+    Home own = new Home(directory);
+    this.home =
+        variable(SECRET_FILE)
+            .filter(file -> placement.hasList() || !Files.exists(own.secret()))
+            .map(file -> new Home(directory, Path.of(file)))
+            .orElse(own);
   }
 
-  /** The home in a directory. With a list of machines, a secret may stay in a file elsewhere. */
-  Home home(Path directory) {
-    return variable(SECRET_FILE)
-        .filter(file -> placement.hasList())
-        .map(file -> new Home(directory, Path.of(file)))
-        .orElse(new Home(directory));
+  /** The directory, with the file that has or will have the secret. */
+  Home home() {
+    return home;
   }
 
-  /** Whether the user has chosen the secret. */
-  boolean isSecretGiven() {
-    return variable(SECRET).or(() -> variable(SECRET_FILE)).isPresent();
+  /** Whether a secret is given or stored. */
+  boolean hasSecret() {
+    return variable(SECRET).isPresent() || Files.exists(home.secret());
   }
 
-  /** Stores a given secret where one is needed. Otherwise warns, unless it is in use. */
-  void useGivenSecret(Home home) throws IOException {
-    Optional<String> given = variable(SECRET);
-    if (given.isEmpty()
-        || (Files.exists(home.secret())
-            && TextFile.read(home.secret()).strip().equals(given.get()))) {
-      return;
+  Set<Fact> facts() {
+    Set<Fact> facts = NodeProtection.factsOf(environment);
+    facts.addAll(home.facts());
+    if (isPlain) {
+      facts.add(Fact.PLAIN_HTTP);
     }
-    Optional<String> objection = objection(home);
-    if (objection.isPresent()) {
-      warnings.println("Warning: " + SECRET + " is ignored: " + objection.get());
-    } else {
-      Protection.keepSecret(home, given.get());
+    if (placement.hasList()) {
+      facts.add(Fact.MACHINE_LIST);
     }
+    if (placement.isBeyondThisMachine() || joinsWithSecret()) {
+      facts.add(Fact.NETWORK);
+    }
+    return facts;
   }
 
-  private boolean needsSecretForRoot() {
-    return variable(S3Options.ROOT_USER).isPresent() && variable(SECRET_FILE).isEmpty();
-  }
-
-  private Optional<String> objection(Home home) throws IOException {
-    if (placement.hasList() && variable(SECRET_FILE).isPresent()) {
-      return Optional.of(SECRET_FILE + " is set.");
-    }
-    boolean joins = placement.join().isPresent();
-    // A mistyped secret can be corrected until the machine has joined.
-    if (Files.exists(home.secret()) && (!joins || home.hasJoined())) {
-      return Optional.of("it differs from " + home.secret() + ", which stays in use.");
-    }
-    if (joins || needsSecretForRoot()) {
-      return Optional.empty();
-    }
-    return ownProtection()
-        .map(name -> name + " is set. Name a secret with " + SECRET_FILE + " then.")
-        .or(
-            () ->
-                placement.isBeyondThisMachine()
-                    ? Optional.empty()
-                    : Optional.of(
-                        "only this machine reaches the store, and it needs no token. --host changes that."));
+  private boolean joinsWithSecret() {
+    return placement.host() == null && placement.join().isPresent() && hasSecret();
   }
 
   /**
    * The flags that all nodes of this process share. Creates what they need.
    *
-   * @throws KittenException if machines that should found a cluster have no common secret
+   * @throws KittenException if the nodes cannot have this protection
    */
-  NodeFlags flags(Home home) throws IOException, GeneralSecurityException {
+  NodeFlags provide(NodeProtection protection) throws IOException, GeneralSecurityException {
+    if (protection.hasTokens()) {
+      provideSecret();
+    } else if (variable("MINIO_ROOT_USER").isPresent()) {
+      warn("MINIO_ROOT_USER has no effect without --minio.");
+    }
+    if (home.hasCertificate() && (isPlain || variable(CERTIFICATE).isPresent())) {
+      warn(
+          "the certificate in %s stays in use. Delete that directory to use %s."
+              .formatted(home.tls(), isPlain ? "plain HTTP" : "the given one"));
+    }
     String host = placement.host();
-    boolean isOpen =
-        placement.isBeyondThisMachine()
-            || (host == null && placement.join().isPresent() && Files.exists(home.secret()));
-    if (needsSecretForRoot()) {
-      requireCommonSecret(home);
-      Protection.addSecret(home);
+    if (protection.issuesCertificate()) {
+      String address = placement.address();
+      return NodeFlags.open(home, host == null ? address : host, address, furtherNames());
     }
-    if (!isOpen || ownProtection().isPresent()) {
-      return withoutNewCertificate(home, placement.hasList());
+    boolean joinsUnencrypted =
+        placement.join().isPresent()
+            && facts().contains(Fact.NETWORK)
+            && !protection.hasTls()
+            && !protection.trustsNetwork();
+    if (joinsUnencrypted) {
+      warn(
+          "without TLS, three copies need KITTEN_INSECURE=true, and a firewall that opens the Raft"
+              + " port only to these machines.");
     }
-    requireCommonSecret(home);
-    if (isPlain && !home.hasCertificate()) {
-      if (placement.join().isPresent()) {
-        warnings.println(
-            "Warning: without TLS, three copies need KITTEN_INSECURE=true, and a firewall that opens the"
-                + " Raft port only to these machines.");
-      }
-      Protection.addSecret(home);
-      return withoutNewCertificate(home, placement.join().isPresent());
-    }
-    String address = placement.address();
-    return NodeFlags.open(home, host == null ? address : host, address, furtherNames());
-  }
-
-  private NodeFlags withoutNewCertificate(Home home, boolean isInCluster) throws IOException {
     boolean hasAddress =
-        isInCluster || (placement.isBeyondThisMachine() && placement.hasSingleAddress());
+        placement.hasList()
+            || (joinsUnencrypted && isPlain)
+            || (placement.isBeyondThisMachine() && placement.hasSingleAddress());
     String address = hasAddress ? placement.address() : null;
     return new NodeFlags(
         home,
-        Objects.requireNonNullElse(placement.host(), hasAddress ? address : "127.0.0.1"),
+        Objects.requireNonNullElse(host, hasAddress ? address : "127.0.0.1"),
         address,
         variable(CERTIFICATE).isPresent());
   }
 
-  private void requireCommonSecret(Home home) {
-    if (placement.join().isPresent() && !Files.exists(home.secret())) {
-      throw KittenException.invalid(
-          variable(SECRET_FILE).isPresent()
-              ? SECRET_FILE + " names no file: " + home.secret()
-              : "All machines need the same secret in "
-                  + SECRET
-                  + ". For a new cluster, make one with: openssl rand -hex 32");
+  private void provideSecret() throws IOException {
+    if (!home.hasOwnSecretFile()) {
+      if (!Files.exists(home.secret())) {
+        throw KittenException.invalid(SECRET_FILE + " names no file: " + home.secret());
+      }
+      Protection.requireTokens(home);
+    } else if (variable(SECRET).isPresent() && maySecretChange()) {
+      Protection.keepSecret(home, NodeProtection.givenSecret(environment).orElseThrow());
+    } else if (!Files.exists(home.secret())) {
+      generateSecret();
     }
+    String used = read(home.secret());
+    String ignored = " is ignored: it differs from " + home.secret() + ", which stays in use.";
+    if (variable(SECRET).filter(given -> !given.equals(used)).isPresent()) {
+      warn(SECRET + ignored);
+    }
+    if (variable(SECRET_FILE).filter(file -> !read(Path.of(file)).equals(used)).isPresent()) {
+      warn(SECRET_FILE + ignored);
+    }
+  }
+
+  /** A mistyped secret can be corrected until the machine has joined. */
+  private boolean maySecretChange() throws IOException {
+    return !Files.exists(home.secret()) || (placement.join().isPresent() && !home.hasJoined());
+  }
+
+  private void generateSecret() throws IOException {
+    if (Files.exists(home.tokensRequired())) {
+      throw KittenException.invalid(
+          "This store had a secret at an earlier start. Give it again with --cluster-secret-file,"
+              + " or delete "
+              + home.tokensRequired()
+              + " to start without it.");
+    }
+    if (placement.join().isPresent()) {
+      throw KittenException.invalid(
+          "All machines need the same secret in "
+              + SECRET
+              + ". For a new cluster, make one with: openssl rand -hex 32");
+    }
+    Protection.addSecret(home);
+  }
+
+  /** Empty if the file cannot be read. A node that needs the file reports the cause. */
+  private static String read(Path secret) {
+    try {
+      return TextFile.read(secret).strip();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  private void warn(String sentence) {
+    warnings.accept("Warning: " + sentence);
   }
 
   /** The allowed hosts and those of buckets, as far as a certificate can name them. */
@@ -159,14 +193,6 @@ final class ServeProtection {
 
   private Stream<String> names(String variable) {
     return Splitter.on(',').trimResults().splitToStream(variable(variable).orElse(""));
-  }
-
-  /** The variable with which the user configures the protection, if any. */
-  private Optional<String> ownProtection() {
-    return Stream.of("KITTEN_INSECURE", SECRET_FILE, CERTIFICATE)
-        .filter(name -> !(name.equals(SECRET_FILE) && placement.hasList()))
-        .filter(name -> variable(name).isPresent())
-        .findFirst();
   }
 
   private Optional<String> variable(String name) {

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -40,7 +39,7 @@ final class Startup {
   private final Placement placement;
   private final NodeFlags flags;
   private final Home home;
-  private final Map<String, String> environment;
+  private final NodeSettings nodes;
   private final ProcessNodes running;
   private final PrintWriter out;
   private final PrintWriter errors;
@@ -48,19 +47,11 @@ final class Startup {
   /** Completed with the exit code when a worker must stop. */
   private final CompletableFuture<Integer> end = new CompletableFuture<>();
 
-  /**
-   * @param environment the variables of all nodes
-   */
-  Startup(
-      Placement placement,
-      NodeFlags flags,
-      Map<String, String> environment,
-      ProcessNodes running,
-      CommandLine command) {
+  Startup(Placement placement, NodeSettings nodes, ProcessNodes running, CommandLine command) {
     this.placement = placement;
-    this.flags = flags;
+    this.flags = nodes.flags();
     this.home = flags.home();
-    this.environment = environment;
+    this.nodes = nodes;
     this.running = running;
     this.out = command.getOut();
     this.errors = command.getErr();
@@ -70,21 +61,14 @@ final class Startup {
    * What the directory had before this start.
    *
    * @param isNew whether it had nothing
-   * @param isNewCluster whether, besides, no secret was given, with which it could replace a
-   *     machine
    * @param generatesSecret whether it had no secret, and none was given
    */
-  record Before(
-      boolean isNew,
-      boolean isNewCluster,
-      boolean hadSecret,
-      boolean hadJoined,
-      boolean generatesSecret) {}
+  record Before(boolean isNew, boolean hadSecret, boolean hadJoined, boolean generatesSecret) {}
 
   /** Runs a master and workers, and returns when they serve all keys. */
   void serve(Home.Node place, Before before) throws IOException {
     Optional<String> list = placement.join().map(join -> join.flag(flags.hasTls()));
-    MasterServer master = startMaster(place, list, before.isNewCluster());
+    MasterServer master = startMaster(place, list, before.isNew());
     String url = flags.url(NodeUrl.parse(master.url()).port());
     if (placement.own().isPresent() && !before.hadJoined()) {
       await(
@@ -104,29 +88,24 @@ final class Startup {
     out.printf(
         "Data is in %s%s%n%n",
         home.directory().toAbsolutePath().normalize(), before.isNew() ? " (new)" : "");
-    FirstSteps steps = new FirstSteps(out, flags);
+    FirstSteps steps = new FirstSteps(out, nodes);
     if (list.isPresent()) {
       steps.printCopies(master.view(), url);
     }
-    Optional<ChosenKeys> root = S3Options.root(environment);
+    Optional<ChosenKeys> root = S3Options.root(nodes.variables());
     if (root.isPresent()) {
       steps.printRoot(url, root.get().accessKey());
-      if (flags.isOpen() && home.hasCertificate()) {
-        steps.printJoin(list.orElse(url), before.generatesSecret());
-      }
-    } else if (flags.isOpen() && home.hasCertificate()) {
+    } else if (Files.exists(home.secret())) {
       boolean needsToken =
           (!before.hadSecret() || !before.hadJoined())
               && master.role().kind() == Role.Kind.ACTING
               && master.view().tokens().isEmpty();
       steps.printUse(url, list.orElse(url), before.generatesSecret() || needsToken);
-      steps.printJoin(list.orElse(url), before.generatesSecret());
-    } else if (Files.exists(home.secret())) {
-      out.printf(
-          "Clients need a token. The secret in %s works as one, and creates others.%n%n",
-          home.secret().toAbsolutePath());
     } else {
       out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
+    }
+    if (flags.isOpen() && home.hasCertificate() && Files.exists(home.secret())) {
+      steps.printJoin(list.orElse(url), before.generatesSecret());
     }
   }
 
@@ -136,7 +115,9 @@ final class Startup {
         placement
             .join()
             .orElseThrow()
-            .flag(flags.hasTls() || (!isPlain && Files.exists(home.secret())));
+            .flag(
+                flags.hasTls()
+                    || (!isPlain && home.hasOwnSecretFile() && Files.exists(home.secret())));
     List<Home.Node> workers = home.workers(placement.workerPort());
     List<WorkerServer> started = new ArrayList<>();
     for (Home.Node worker : workers) {
@@ -159,7 +140,7 @@ final class Startup {
         worker -> out.printf("A worker at %s joins %s.%n", flags.url(worker.port()), master));
     standby.ifPresent(url -> out.printf("This machine answers everything at %s/%n", url));
     out.println();
-    new FirstSteps(out, flags).printCopies(started.get(0).view(), standby.orElse(master));
+    new FirstSteps(out, nodes).printCopies(started.get(0).view(), standby.orElse(master));
   }
 
   /** After the workers, so that they keep their ports. */
@@ -181,10 +162,8 @@ final class Startup {
   private MasterServer startMaster(Home.Node place, Optional<String> join, boolean isNewCluster)
       throws IOException {
     MasterServer.Settings settings =
-        io.kittenfs.master.Main.settings(
-            environment,
-            flags.with(
-                place, join.map(urls -> "--join=" + urls).orElse("--new-cluster=" + isNewCluster)));
+        nodes.master(
+            place, join.map(urls -> "--join=" + urls).orElse("--new-cluster=" + isNewCluster));
     return running.startMaster(
         join.isPresent() ? settings : settings.withTimes(MasterTimes.ONE_MACHINE));
   }
@@ -192,7 +171,7 @@ final class Startup {
   @CanIgnoreReturnValue
   private WorkerServer startWorker(Home.Node worker, String masters) throws IOException {
     return running.startWorker(
-        io.kittenfs.worker.Main.settings(environment, flags.with(worker, "--master=" + masters)),
+        nodes.worker(worker, masters),
         reason -> {
           errors.println("This worker must stop: " + reason);
           end.complete(ExitCode.USAGE);

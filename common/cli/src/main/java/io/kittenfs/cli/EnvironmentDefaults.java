@@ -29,7 +29,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_BASE_PORT",
           "KITTEN_BUILD_IMAGE",
           "KITTEN_CLUSTER",
-          "KITTEN_CLUSTER_SECRET",
+          NodeProtection.SECRET,
           "KITTEN_DATA_POOL",
           "KITTEN_HOME",
           "KITTEN_IMPORT_DIR",
@@ -136,7 +136,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
 
   @Override
   public String defaultValue(ArgSpec argument) {
-    if (!(argument instanceof OptionSpec option)) {
+    if (!(argument instanceof OptionSpec option) || option.usageHelp() || option.versionHelp()) {
       return null;
     }
     String flag = option.longestName();

@@ -1,5 +1,6 @@
 package io.kittenfs.cli;
 
+import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
@@ -15,8 +16,11 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -110,6 +114,7 @@ public final class NodeOptions {
       arity = "0..1",
       defaultValue = "false",
       fallbackValue = "true",
+      converter = Switch.Insecure.class,
       paramLabel = "true|false",
       description =
           "Allow addresses other than loopback without authentication, and Raft without TLS."
@@ -159,6 +164,8 @@ public final class NodeOptions {
     return new CommandLine(command)
         .setDefaultValueProvider(defaults)
         .setCaseInsensitiveEnumValuesAllowed(true)
+        .registerConverter(Boolean.class, new Switch())
+        .registerConverter(boolean.class, new Switch())
         .setParameterExceptionHandler(new UsageErrors(defaults))
         .setExecutionExceptionHandler((failure, line, parsed) -> report(failure, line));
   }
@@ -207,24 +214,46 @@ public final class NodeOptions {
           tlsKey == null ? "--tls-cert" : "--tls-key",
           "cannot be used alone. Give both --tls-cert and --tls-key, or neither.");
     }
+    Set<Fact> facts = facts();
+    if (NodeProtection.decide(facts).hasTokens()
+        && !facts.contains(Fact.SECRET)
+        && !facts.contains(Fact.SECRET_FILE)) {
+      throw facts.contains(Fact.ROOT_USER)
+          ? new ParameterException(
+              line,
+              S3Options.ROOT_USER
+                  + " needs --cluster-secret-file: without a secret, no password is checked.")
+          : wrong(
+              "--host",
+              host
+                  + " can be reached from other machines, where anyone could read and change"
+                  + " everything. Add --cluster-secret-file to require a token, or --insecure to"
+                  + " allow this.");
+    }
+  }
+
+  private Set<Fact> facts() {
+    Map<String, String> settings = new HashMap<>(environment().variables());
+    settings.put(NodeProtection.SECRET_FILE, Objects.toString(clusterSecretFile, ""));
+    settings.put(NodeProtection.CERTIFICATE, Objects.toString(tlsCertificate, ""));
+    if (isMatched("--insecure")) {
+      settings.put(NodeProtection.INSECURE, Boolean.toString(insecure));
+    }
+    Set<Fact> facts = NodeProtection.factsOf(settings);
+    facts.add(Fact.SINGLE_NODE);
     try {
-      boolean isOpen = clusterSecretFile == null && !insecure;
-      if (isOpen && !InetAddress.getByName(host).isLoopbackAddress()) {
-        throw wrong(
-            "--host",
-            host
-                + " can be reached from other machines, where anyone could read and change"
-                + " everything. Add --cluster-secret-file to require a token, or --insecure to"
-                + " allow this.");
+      if (!InetAddress.getByName(host).isLoopbackAddress()) {
+        facts.add(Fact.NETWORK);
       }
     } catch (UnknownHostException e) {
       throw wrong("--host", host + " is not an address of this machine.");
     }
+    return facts;
   }
 
-  /** Whether {@code --insecure} was given: all who reach the node may do everything. */
-  public boolean trustsNetwork() {
-    return insecure;
+  /** Whether this node has tokens and TLS. */
+  public NodeProtection protection() {
+    return NodeProtection.decide(facts());
   }
 
   /**
@@ -294,22 +323,25 @@ public final class NodeOptions {
 
   private S3Settings s3() {
     try {
-      S3Settings settings = s3.settings(environment().variables());
-      if (settings.root().isPresent() && clusterSecretFile == null) {
-        throw KittenException.invalid(
-            S3Options.ROOT_USER
-                + " needs --cluster-secret-file: without a secret, no password is checked.");
-      }
-      return settings;
+      return s3.settings(environment().variables());
     } catch (KittenException e) {
       throw new ParameterException(command.commandLine(), e.getMessage());
     }
   }
 
   private Optional<ClusterSecret> secret() {
-    return Optional.ofNullable(clusterSecretFile)
-        .map(
-            file -> parse("--cluster-secret-file", file.toString(), text -> SecretFile.read(file)));
+    if (clusterSecretFile != null) {
+      return Optional.of(
+          parse(
+              "--cluster-secret-file",
+              clusterSecretFile.toString(),
+              text -> SecretFile.read(clusterSecretFile)));
+    }
+    try {
+      return NodeProtection.givenSecret(environment().variables()).map(ClusterSecret::of);
+    } catch (KittenException e) {
+      throw new ParameterException(command.commandLine(), e.getMessage());
+    }
   }
 
   private TlsFiles tls() {

@@ -1,0 +1,163 @@
+package io.kittenfs.app.serve;
+
+import io.kittenfs.app.home.Home;
+import io.kittenfs.app.home.NodeFlags;
+import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.cli.NodeProtection;
+import io.kittenfs.master.MasterServer;
+import io.kittenfs.worker.WorkerSettings;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Model.ArgGroupSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * The settings of the nodes of {@code kittenfs serve}. It takes each flag of a master or a worker,
+ * and passes it on as its variable.
+ *
+ * @param flags the address and protection that {@code serve} has chosen
+ * @param variables all other settings
+ * @param command {@code serve}, whose flags are named in errors
+ */
+record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec command) {
+  /** Flags of a single node, which cannot apply to all nodes of a process. */
+  private static final List<String> OF_SINGLE_NODE =
+      List.of("--port", "--data", "--master", "--advertise", "--new-cluster", "--join");
+
+  /** The help lists these first. */
+  private static final List<String> COMMON =
+      List.of(
+          "--allowed-host",
+          "--replicas",
+          "--keep-deleted",
+          "--min-free",
+          "--max-value",
+          "--cluster-secret-file",
+          "--tls-cert",
+          "--tls-key",
+          "--tls-ca");
+
+  /** Adds the flags of a master and a worker that the command lacks. */
+  static void addFlagsTo(CommandSpec serve) {
+    Map<String, OptionSpec> missing = new LinkedHashMap<>();
+    Stream.of(io.kittenfs.worker.Main.options(), io.kittenfs.master.Main.options())
+        .flatMap(List::stream)
+        .filter(option -> serve.findOption(option.longestName()) == null)
+        .forEach(option -> missing.putIfAbsent(option.longestName(), copy(option)));
+    missing.keySet().removeAll(OF_SINGLE_NODE);
+    missing.remove("--data-pool");
+    serve.addArgGroup(group("Common settings", COMMON.stream().map(missing::remove).toList()));
+    serve.addArgGroup(group("Further settings", List.copyOf(missing.values())));
+  }
+
+  /** The same flag, without the field that it sets in its node. */
+  private static OptionSpec copy(OptionSpec option) {
+    return OptionSpec.builder(option.names())
+        .type(option.type())
+        .auxiliaryTypes(option.auxiliaryTypes())
+        .converters(option.converters())
+        .arity(option.arity())
+        .splitRegex(option.splitRegex())
+        .fallbackValue(option.fallbackValue())
+        .defaultValue(option.defaultValue())
+        .showDefaultValue(option.defaultValue() == null ? Visibility.NEVER : Visibility.ALWAYS)
+        .paramLabel(option.paramLabel())
+        .description(option.description())
+        .build();
+  }
+
+  private static ArgGroupSpec group(String heading, List<OptionSpec> options) {
+    ArgGroupSpec.Builder group =
+        ArgGroupSpec.builder().validate(false).heading("%n" + heading + ":%n");
+    options.forEach(group::addArg);
+    return group.build();
+  }
+
+  /** Those of the added flags that were given. */
+  static Map<String, String> flagsAsVariables(CommandSpec serve) {
+    Map<String, String> given = new HashMap<>();
+    for (OptionSpec option : givenFlags(serve)) {
+      String value =
+          option.typeInfo().isBoolean()
+              ? String.valueOf(option.<Object>getValue())
+              : String.join(",", option.stringValues());
+      // As a variable it would mean the default, such as no secret.
+      if (value.isBlank()) {
+        throw new ParameterException(serve.commandLine(), option.longestName() + " needs a value.");
+      }
+      given.put(EnvironmentDefaults.variable(option.longestName()), value);
+    }
+    return given;
+  }
+
+  private static List<OptionSpec> givenFlags(CommandSpec serve) {
+    return serve.commandLine().getParseResult().matchedOptions().stream()
+        .filter(option -> option.group() != null)
+        .toList();
+  }
+
+  /** A message about variables, with the flags that the user gave in their place. */
+  static String namingFlags(String message, CommandSpec serve) {
+    String named = message;
+    for (OptionSpec option : givenFlags(serve)) {
+      String flag = option.longestName();
+      named = named.replaceAll(EnvironmentDefaults.variable(flag) + "\\b", flag);
+    }
+    return named;
+  }
+
+  /**
+   * @param environment the variables of {@code serve}, with its flags among them
+   */
+  static NodeSettings of(
+      NodeFlags flags,
+      NodeProtection protection,
+      Placement placement,
+      Map<String, String> environment,
+      CommandSpec command)
+      throws IOException {
+    Map<String, String> variables = new HashMap<>(environment);
+    OF_SINGLE_NODE.forEach(flag -> variables.remove(EnvironmentDefaults.variable(flag)));
+    variables.remove(NodeProtection.SECRET);
+    variables.put(NodeProtection.INSECURE, Boolean.toString(protection.trustsNetwork()));
+    // A known port, for firewalls.
+    if (placement.hasList()
+        && flags.home().workers(0).size() == 1
+        && EnvironmentDefaults.read(variables, "KITTEN_RAFT_PORT").isEmpty()) {
+      variables.put("KITTEN_RAFT_PORT", Integer.toString(placement.workerPort() + 1));
+    }
+    return new NodeSettings(flags, variables, command);
+  }
+
+  /**
+   * @param cluster the flag by which the master founds or joins a cluster
+   */
+  MasterServer.Settings master(Home.Node place, String cluster) {
+    return parse(() -> io.kittenfs.master.Main.settings(variables, flags.with(place, cluster)));
+  }
+
+  /**
+   * @param masters their URLs, with commas between them
+   */
+  WorkerSettings worker(Home.Node place, String masters) {
+    return parse(
+        () ->
+            io.kittenfs.worker.Main.settings(variables, flags.with(place, "--master=" + masters)));
+  }
+
+  private <T> T parse(Supplier<T> settings) {
+    try {
+      return settings.get();
+    } catch (ParameterException e) {
+      throw new ParameterException(command.commandLine(), namingFlags(e.getMessage(), command), e);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.kittenfs.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.ObjectArrays;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.master.MasterServer;
+import io.kittenfs.worker.WorkerSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** {@code serve} takes each setting of its nodes as a flag. */
+class FlagsOfServeTest {
+  @TempDir private Path directory;
+
+  private NodeSettings nodes(Map<String, String> variables, String... flags)
+      throws IOException, GeneralSecurityException {
+    CommandLine line = Serve.commandLine(variables);
+    line.parseArgs(ObjectArrays.concat(flags, directory.toString()));
+    return line.<Serve>getCommand().plan().nodes();
+  }
+
+  private WorkerSettings worker(NodeSettings nodes) {
+    return nodes.worker(new Home.Node(directory, 0), "localhost:3000");
+  }
+
+  @Test
+  void onlyTheFlagsOfASingleNodeAreMissing() {
+    CommandLine serve = Serve.commandLine(Map.of());
+    assertThat(
+            Stream.of(io.kittenfs.master.Main.options(), io.kittenfs.worker.Main.options())
+                .flatMap(List::stream)
+                .map(OptionSpec::longestName)
+                .filter(flag -> serve.getCommandSpec().findOption(flag) == null))
+        .containsOnly("--data", "--data-pool", "--master", "--advertise", "--new-cluster");
+    assertThat(serve.getUsageMessage())
+        .containsSubsequence("--host", "Common settings", "--keep-deleted", "Further", "--engine");
+  }
+
+  @Test
+  void flagsReachTheNodesAndWinOverVariables() throws Exception {
+    NodeSettings nodes =
+        nodes(
+            Map.of("KITTEN_KEEP_DELETED", "1h", "KITTEN_MOVE_RATE", "2MB"),
+            "--keep-deleted=14d",
+            "--min-free",
+            "1GB",
+            "--allowed-host=a,b",
+            "--allowed-host=c",
+            "--auto-rebalance=false",
+            "--start-without-master");
+    MasterServer.Settings master = nodes.master(new Home.Node(directory, 0), "--new-cluster");
+    WorkerSettings worker = worker(nodes);
+
+    assertThat(master.keepDeleted()).isEqualTo(Duration.ofDays(14));
+    assertThat(master.autoRebalance()).isFalse();
+    assertThat(List.of(master.minFree(), worker.minFree())).containsOnly(1_000_000_000L);
+    assertThat(worker.http().allowedHosts()).containsOnly("a", "b", "c");
+    assertThat(worker.moveRate()).isEqualTo(2_000_000);
+    assertThat(worker.startWithoutMaster()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--min-free=much, --min-free",
+    "--move-rate=1, --move-rate must",
+    "--tls-cert=cert.pem, --tls-cert cannot be used alone",
+    "--cluster-secret-file=, --cluster-secret-file needs a value"
+  })
+  void anErrorNamesTheFlag(String flag, String message) {
+    assertThatThrownBy(() -> worker(nodes(Map.of(), flag))).hasMessageContaining(message);
+  }
+}

@@ -1,0 +1,139 @@
+package io.kittenfs.cli;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ClusterSecret;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * Whether a node has tokens and TLS. {@link #decide} is the only place that decides it; a node that
+ * cannot get what was decided must not start.
+ *
+ * @param hasTokens whether clients need a token, for which the node needs a secret
+ * @param hasTls whether the node accepts only TLS
+ * @param issuesCertificate whether the node makes its own certificate from the secret
+ * @param trustsNetwork whether replicated groups may run without TLS beyond loopback
+ */
+public record NodeProtection(
+    boolean hasTokens, boolean hasTls, boolean issuesCertificate, boolean trustsNetwork) {
+  /** The variable with the cluster's secret. It has no flag, which other users could see. */
+  public static final String SECRET = "KITTEN_CLUSTER_SECRET";
+
+  public static final String SECRET_FILE = "KITTEN_CLUSTER_SECRET_FILE";
+  public static final String CERTIFICATE = "KITTEN_TLS_CERT";
+  public static final String INSECURE = "KITTEN_INSECURE";
+
+  /** The value of {@link #INSECURE} in the images: true unless a setting asks for a secret. */
+  public static final String WITHOUT_SECRET = "without-secret";
+
+  /** A fact about a start, from its flags, its variables or its data directory. */
+  public enum Fact {
+    SECRET,
+    SECRET_FILE,
+    ROOT_USER,
+    CERTIFICATE,
+    PLAIN_HTTP,
+    INSECURE,
+    INSECURE_WITHOUT_SECRET,
+    /** The directory has a secret, or an earlier start had one. */
+    STORED_SECRET,
+    STORED_CERTIFICATE,
+    /** The address is meant for other machines. */
+    NETWORK,
+    /** {@code --join} names several machines. */
+    MACHINE_LIST,
+    /** A master or a worker alone, which creates neither secrets nor certificates. */
+    SINGLE_NODE
+  }
+
+  /** The facts that variables give. The caller may change the set. */
+  public static Set<Fact> factsOf(Map<String, String> variables) {
+    Set<Fact> facts = EnumSet.noneOf(Fact.class);
+    Map.of(
+            SECRET,
+            Fact.SECRET,
+            SECRET_FILE,
+            Fact.SECRET_FILE,
+            S3Options.ROOT_USER,
+            Fact.ROOT_USER,
+            CERTIFICATE,
+            Fact.CERTIFICATE)
+        .forEach(
+            (name, fact) ->
+                EnvironmentDefaults.read(variables, name).ifPresent(value -> facts.add(fact)));
+    String insecure = EnvironmentDefaults.read(variables, INSECURE).orElse("");
+    if (insecure.equals(WITHOUT_SECRET)) {
+      facts.add(Fact.INSECURE_WITHOUT_SECRET);
+    } else if (isOn(insecure)) {
+      facts.add(Fact.INSECURE);
+    }
+    return facts;
+  }
+
+  private static boolean isOn(String insecure) {
+    try {
+      return new Switch().convert(insecure);
+    } catch (TypeConversionException e) {
+      throw KittenException.invalid(INSECURE + ": " + e.getMessage() + ".");
+    }
+  }
+
+  /**
+   * The secret in {@link #SECRET}, if there is one.
+   *
+   * @throws KittenException if it is no valid secret
+   */
+  public static Optional<String> givenSecret(Map<String, String> variables) {
+    Optional<String> given = EnvironmentDefaults.read(variables, SECRET);
+    try {
+      given.ifPresent(ClusterSecret::of);
+    } catch (KittenException e) {
+      throw KittenException.invalid(SECRET + " cannot be used. " + e.getMessage());
+    }
+    return given;
+  }
+
+  /** Applies the rules of docs/security.md. */
+  public static NodeProtection decide(Set<Fact> facts) {
+    boolean asksForSecret = hasAny(facts, Fact.SECRET, Fact.SECRET_FILE, Fact.PLAIN_HTTP);
+    boolean isImage = facts.contains(Fact.INSECURE_WITHOUT_SECRET);
+    boolean trustsNetwork = facts.contains(Fact.INSECURE) || (isImage && !asksForSecret);
+    boolean isExposed = facts.contains(Fact.NETWORK) && !trustsNetwork;
+    // The clients of these set-ups use plain HTTP unless a certificate is given.
+    boolean isSetUpByHand =
+        !facts.contains(Fact.MACHINE_LIST)
+            && (facts.contains(Fact.SECRET_FILE) || (isImage && facts.contains(Fact.ROOT_USER)));
+    boolean issuesCertificate =
+        isExposed
+            && !isSetUpByHand
+            && !hasAny(facts, Fact.CERTIFICATE, Fact.SINGLE_NODE)
+            && (!facts.contains(Fact.PLAIN_HTTP) || facts.contains(Fact.STORED_CERTIFICATE));
+    return new NodeProtection(
+        asksForSecret || isExposed || hasAny(facts, Fact.ROOT_USER, Fact.STORED_SECRET),
+        issuesCertificate || hasAny(facts, Fact.CERTIFICATE, Fact.STORED_CERTIFICATE),
+        issuesCertificate,
+        trustsNetwork);
+  }
+
+  private static boolean hasAny(Set<Fact> facts, Fact... wanted) {
+    return Stream.of(wanted).anyMatch(facts::contains);
+  }
+
+  /** The first line of a start, for nodes that listen on this address. */
+  public String describe(String host) throws UnknownHostException {
+    boolean isLocal = InetAddress.getByName(host).isLoopbackAddress();
+    return "Reachable from %s (%s), %s tokens, %s TLS%s."
+        .formatted(
+            isLocal ? "this machine only" : "other machines",
+            host,
+            hasTokens ? "with" : "without",
+            hasTls ? "with" : "without",
+            hasTokens || isLocal ? "" : ": anyone there can read and change everything");
+  }
+}
