@@ -72,9 +72,17 @@ final class PrefixOperations {
    * What happens to each key.
    *
    * @param done the same in the past tense, for the response
+   * @param needsHeld whether the held values of the keys matter
    * @param operation changes a key, and returns whether there was something to change
    */
-  private record Change(String done, Predicate<Key> operation) {}
+  private record Change(String done, boolean needsHeld, Predicate<Found> operation) {}
+
+  /**
+   * A key to change.
+   *
+   * @param held the value that it holds beside the present one, if that matters
+   */
+  private record Found(Key key, Optional<ListingEntry> held) {}
 
   /** Answers a request that deletes keys. */
   void delete(Exchange exchange) throws IOException {
@@ -83,13 +91,24 @@ final class PrefixOperations {
         scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
     ChangeOptions options = WriteHeaders.of(exchange, new Precondition.None());
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
-    Instant since = since(exchange).orElse(Instant.MIN);
-    Predicate<ListingEntry> isNew = entry -> !entry.modifiedAt().isBefore(since);
+    Optional<Instant> since = since(exchange);
+    Predicate<ListingEntry> isNew = entry -> since.filter(entry.modifiedAt()::isBefore).isEmpty();
     if (exchange.query().flag(KvProtocol.HELD)) {
-      answer(exchange, new Change("deleted", cluster::forgetHeld), List.of(scope.ofKept()), isNew);
+      answer(
+          exchange,
+          new Change("deleted", false, found -> cluster.forgetHeld(found.key())),
+          List.of(scope.ofKept()),
+          isNew.and(HeldValues::mayBeHeld));
       return;
     }
-    Change change = new Change("deleted", key -> cluster.delete(key, options, forever));
+    // A held value from before that time stays; the present one is then not kept either.
+    Change change =
+        new Change(
+            "deleted",
+            since.isPresent(),
+            found ->
+                cluster.delete(
+                    found.key(), options, forever && found.held().map(isNew::test).orElse(true)));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
     answer(exchange, change, scopes, isNew);
   }
@@ -123,7 +142,7 @@ final class PrefixOperations {
         entry -> since.map(entry.modifiedAt()::isBefore).orElse(true);
     answer(
         exchange,
-        new Change("restored", key -> restore(cluster, key, options)),
+        new Change("restored", false, found -> restore(cluster, found.key(), options)),
         List.of(replaces ? scope.ofKept() : scope.ofDeleted()),
         replaces ? wasChanged.and(wasThere) : wasChanged);
   }
@@ -171,13 +190,18 @@ final class PrefixOperations {
   }
 
   /** Changes a key; returns whether there was something to change. */
-  private static boolean change(Change change, Key key) {
+  private static boolean change(Change change, Found found) {
     try {
-      return change.operation().test(key);
+      return change.operation().test(found);
     } catch (KittenException e) {
       throw new KittenException(
           e.code(),
-          "The key " + key + " failed with status " + e.code().status() + ". " + e.getMessage(),
+          "The key "
+              + found.key()
+              + " failed with status "
+              + e.code().status()
+              + ". "
+              + e.getMessage(),
           e);
     }
   }
@@ -187,15 +211,19 @@ final class PrefixOperations {
     private final Change change;
     private final Iterator<ListScope> scopes;
     private final Predicate<ListingEntry> which;
+    private final Optional<HeldValues> heldValues;
     private KeyListing listing;
     private long found;
     private long bytes;
     private long changed;
+    private long notKept;
 
     Run(Change change, List<ListScope> scopes, Predicate<ListingEntry> which) {
       this.change = change;
       this.scopes = scopes.iterator();
       this.which = which;
+      this.heldValues =
+          change.needsHeld() ? Optional.of(new HeldValues(keys, scopes.get(0))) : Optional.empty();
       nextScope();
     }
 
@@ -203,15 +231,23 @@ final class PrefixOperations {
       listing = keys.list(scopes.next(), Optional.empty(), Integer.MAX_VALUE);
     }
 
-    private List<Key> nextStep() throws IOException {
-      List<Key> step = new ArrayList<>();
+    private Optional<ListingEntry> heldBeside(Key key, ListingEntry entry) throws IOException {
+      return heldValues.isPresent() && entry.deletedAt() == null
+          ? heldValues.get().of(key)
+          : Optional.empty();
+    }
+
+    private List<Found> nextStep() throws IOException {
+      List<Found> step = new ArrayList<>();
       while (step.size() < STEP) {
         Optional<ListedKey> listed = listing.next();
         if (listed.isPresent()) {
           ListingEntry entry = listed.get().entry();
           if (which.test(entry)) {
+            Optional<ListingEntry> held = heldBeside(listed.get().key(), entry);
             bytes += entry.size();
-            step.add(listed.get().key());
+            notKept += held.isPresent() ? 1 : 0;
+            step.add(new Found(listed.get().key(), held));
           }
         } else if (scopes.hasNext()) {
           nextScope();
@@ -233,13 +269,16 @@ final class PrefixOperations {
       Map<String, Object> tally = new LinkedHashMap<>();
       tally.put("keys", found);
       tally.put("bytes", bytes);
+      if (notKept > 0) {
+        tally.put("not_kept", notKept);
+      }
       return tally;
     }
 
     /** Changes the keys, and writes a line after each step. */
     void change(Exchange exchange) throws IOException {
       try {
-        List<Key> step = nextStep();
+        List<Found> step = nextStep();
         do {
           change(step);
           writeProgress(exchange);
@@ -258,7 +297,7 @@ final class PrefixOperations {
       }
     }
 
-    private void change(List<Key> step) {
+    private void change(List<Found> step) {
       List<CompletableFuture<Boolean>> results =
           step.stream()
               .map(

@@ -814,6 +814,7 @@ components:
         modified_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
         deleted_at: {type: string, format: date-time}
+        held: {type: boolean, description: whether a token with safe_write deleted or replaced this value}
     Keys:
       type: object
       required: [keys, next]
@@ -828,6 +829,7 @@ components:
         keys: {type: integer}
         bytes: {type: integer}
         deleted: {type: integer}
+        not_kept: {type: integer, description: "with since: the keys that hold an earlier value, so that undo cannot bring back the deleted one"}
     Restored:
       type: object
       required: [keys, bytes]

@@ -121,7 +121,12 @@ record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder reques
   private static List<ListedKey> inOrder(Listing listing, boolean isOfDeleted) {
     Stream<ListedKey> keys =
         Stream.concat(
-            listing.entries().stream().map(found -> ListedKey.of(found, isOfDeleted)),
+            listing.entries().stream()
+                .map(
+                    found ->
+                        isOfDeleted
+                            ? ListedKey.ofFormer(found, listing.held().contains(found.key()))
+                            : ListedKey.of(found)),
             listing.unread().stream().map(ListedKey::ofName));
     return listing.prefixes().isEmpty()
         ? keys.toList()

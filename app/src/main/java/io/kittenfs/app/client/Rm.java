@@ -89,14 +89,28 @@ public final class Rm extends ClientCommand {
 
     JsonNode found = keys.ask("DELETE", below.newBuilder().addQueryParameter("dry_run", "true"));
     if (found.path("keys").asLong() == 0) {
-      throw new CommandFailure("There is nothing below kv:" + key + ".", CommandFailure.NOT_FOUND);
+      throw nothingBelow(key);
+    }
+    if (found.has("not_kept") && !isForever) {
+      messages()
+          .printf(
+              "%,d of the keys hold an earlier value, so undo cannot bring back their present one.%n",
+              found.path("not_kept").asLong());
     }
     if (!isSure && !isConfirmed(question(found, key))) {
       throw new CommandFailure("Nothing was deleted.");
     }
     if (keys.changeMany("DELETE", below.newBuilder(), "deleted") == 0 && isOnlyHeld) {
-      throw new CommandFailure("Nothing is held below kv:" + key + ".", CommandFailure.NOT_FOUND);
+      throw nothingBelow(key);
     }
+  }
+
+  private CommandFailure nothingBelow(String key) {
+    return new CommandFailure(
+        (isOnlyHeld ? "Nothing is held below kv:" : "There is nothing below kv:")
+            + key
+            + (since == null ? "." : " that was stored in that time."),
+        CommandFailure.NOT_FOUND);
   }
 
   private HttpUrl.Builder url(RemoteKeys keys) {
@@ -113,7 +127,7 @@ public final class Rm extends ClientCommand {
   private String question(JsonNode found, String key) {
     return "Delete %s%,d keys with %,d bytes below kv:%s?"
         .formatted(
-            isOnlyHeld ? "the held values of up to " : "",
+            isOnlyHeld ? "the held values of " : "",
             found.path("keys").asLong(),
             found.path("bytes").asLong(),
             key);

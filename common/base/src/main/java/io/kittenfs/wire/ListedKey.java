@@ -36,8 +36,17 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
     return WireJson.read(json.getBytes(StandardCharsets.UTF_8), ListingEntry.class);
   }
 
-  /** A key with a value, or a deleted one whose value is kept. */
-  public static ListedKey of(Metadata metadata, boolean isDeleted) {
+  /** A key with its present value. */
+  public static ListedKey of(Metadata metadata) {
+    return of(metadata, false, false);
+  }
+
+  /** A key with the value that undo would bring back. */
+  public static ListedKey ofFormer(Metadata metadata, boolean isHeld) {
+    return of(metadata, true, isHeld);
+  }
+
+  private static ListedKey of(Metadata metadata, boolean isDeleted, boolean isHeld) {
     ListingEntry entry =
         new ListingEntry(
             metadata.key().text(),
@@ -49,7 +58,8 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
             metadata.fields().values().get(RepresentationFields.PARTS_MD5),
             metadata.modified(),
             metadata.expires().orElse(null),
-            isDeleted ? metadata.written() : null);
+            isDeleted ? metadata.written() : null,
+            isDeleted ? isHeld : null);
     return new ListedKey(metadata.key(), new String(WireJson.write(entry), StandardCharsets.UTF_8));
   }
 

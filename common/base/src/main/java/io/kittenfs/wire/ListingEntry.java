@@ -17,6 +17,7 @@ import java.time.Instant;
  * @param modifiedAt when its value was stored
  * @param expiresAt when the key expires; null for never
  * @param deletedAt when the key was deleted; null if it exists
+ * @param held whether this former value is held; null for a present one, and from earlier releases
  */
 public record ListingEntry(
     String key,
@@ -28,4 +29,5 @@ public record ListingEntry(
     @JsonInclude(JsonInclude.Include.NON_NULL) String partsMd5,
     Instant modifiedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held) {}

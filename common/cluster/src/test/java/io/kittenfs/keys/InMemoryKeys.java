@@ -271,7 +271,11 @@ public final class InMemoryKeys implements ClusterKeys {
                     scope
                         .beginning(key)
                         .map(ListedKey::ofPrefix)
-                        .orElseGet(() -> ListedKey.of(entry.metadata(), scope.deleted()));
+                        .orElseGet(
+                            () ->
+                                scope.deleted()
+                                    ? ListedKey.ofFormer(entry.metadata(), false)
+                                    : ListedKey.of(entry.metadata()));
                 listed.put(line.key(), line);
               }
             });

@@ -22,6 +22,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -68,15 +70,28 @@ final class Lister {
     List<Name> keys = page.stream().filter(name -> !name.isPrefix()).toList();
     List<Key> prefixes = page.stream().filter(Name::isPrefix).map(Name::key).toList();
     try {
-      return new Listing(entries(scope, keys), List.of(), prefixes, next, states.owned());
+      return new Listing(
+          entries(scope, keys), held(keys), List.of(), prefixes, next, states.owned());
     } catch (KittenException e) {
       if (!scope.salvage() || e.code() != ErrorCode.INTERNAL) {
         throw e;
       }
       // A cursor reads nothing more after a damaged block.
       return new Listing(
-          List.of(), keys.stream().map(Name::key).toList(), prefixes, next, states.owned());
+          List.of(),
+          Set.of(),
+          keys.stream().map(Name::key).toList(),
+          prefixes,
+          next,
+          states.owned());
     }
+  }
+
+  private static Set<Key> held(List<Name> names) {
+    return names.stream()
+        .filter(name -> Layer.of(name.generation()) == Layer.HELD)
+        .map(Name::key)
+        .collect(Collectors.toSet());
   }
 
   /** Reads the records in the order of the database, which is faster than in the order of names. */

@@ -48,7 +48,7 @@ final class ChangedKeys {
       found.put(
           key,
           value
-              .map(record -> ListedKey.of(record.metadata(), false))
+              .map(record -> ListedKey.of(record.metadata()))
               .orElseGet(
                   () -> ListedKey.ofRemoved(key, mark.filter(Mark.EXPIRED::isIn).isPresent())));
       room -= 1 + key.utf8().length / BYTES_PER_KEY;
