@@ -13,8 +13,10 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Precondition;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.time.Instant;
@@ -29,7 +31,7 @@ import java.util.TreeMap;
  * for use by many threads.
  */
 final class Buckets {
-  private static final String PLACE = ".s3/buckets/";
+  private static final String PLACE = InternalKeys.BUCKETS;
   private static final int MAX_BUCKETS = 10_000;
 
   /** That of a bucket that nobody created. Clients need one, and may compare its text. */
@@ -141,7 +143,9 @@ final class Buckets {
     }
     // First, so that a later bucket of this name is never public.
     rules.removeAll(signer, bucket);
-    keys.forRequest(exchange.requestId()).delete(key(bucket), ChangeOptions.NONE, true);
+    ChangeOptions change =
+        new ChangeOptions(new Precondition.None(), Optional.empty(), signer.holds());
+    keys.forRequest(exchange.requestId()).delete(key(bucket), change, !signer.holds());
     exchange.status(204);
   }
 

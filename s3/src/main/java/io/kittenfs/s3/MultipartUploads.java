@@ -2,7 +2,6 @@ package io.kittenfs.s3;
 
 import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
-import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.ByteRange;
@@ -63,7 +62,6 @@ final class MultipartUploads {
   private static final int MAX_TEXT_BYTES = 4096;
 
   private static final int MAX_PARTS = 10_000;
-  private static final int ID_BYTES = 16;
 
   private final ClusterKeys keys;
   private final ObjectRoutes objects;
@@ -110,10 +108,8 @@ final class MultipartUploads {
   }
 
   /** Begins an upload. */
-  void begin(Exchange exchange, Target target) throws IOException {
-    byte[] bytes = new byte[ID_BYTES];
-    random.nextBytes(bytes);
-    String id = BaseEncoding.base16().lowerCase().encode(bytes);
+  void begin(Exchange exchange, Signer signer, Target target) throws IOException {
+    String id = UploadIds.next(random, signer);
     keys.put(
         Key.of(PLACE + id),
         ObjectFields.stored(exchange).withTtl(A_WEEK),
@@ -131,7 +127,7 @@ final class MultipartUploads {
    * @throws S3Error when there is no such upload for this target
    */
   private RepresentationFields fields(String id, Target target) {
-    if (id.matches("[0-9a-f]{32}")) {
+    if (UploadIds.isValid(id)) {
       Optional<Value> upload = keys.get(Key.of(PLACE + id), ReadOptions.NONE);
       if (upload.isPresent() && text(upload.get()).equals(target.text())) {
         return upload.get().info().fields();
@@ -252,7 +248,7 @@ final class MultipartUploads {
 
   /** The ETag of an upload that an earlier request has completed: clients repeat such requests. */
   private Optional<String> etagOfComplete(String id, Target target) {
-    if (!id.matches("[0-9a-f]{32}")) {
+    if (!UploadIds.isValid(id)) {
       return Optional.empty();
     }
     return text(Key.of(COMPLETED + id))

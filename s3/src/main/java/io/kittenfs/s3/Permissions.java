@@ -6,6 +6,7 @@ import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.PublicPrefixes;
+import java.util.Set;
 
 /** The rights that each operation needs. Safe for use by many threads. */
 final class Permissions {
@@ -27,6 +28,9 @@ final class Permissions {
       signer
           .token()
           .ifPresent(token -> require(token, exchange.method(), operation, target, start));
+      if (signer.holds() && !Set.of("GET", "HEAD").contains(exchange.method())) {
+        requireSafe(signer.token().orElseThrow(), operation, parameters);
+      }
     }
   }
 
@@ -66,8 +70,15 @@ final class Permissions {
       case DELETE_BUCKET -> control.require(token, method, target.text());
       default -> control.require(token, method, start);
     }
-    if (operation == Operation.TAGS && !method.equals("GET") && !token.mayDestroy()) {
+  }
+
+  /** Refuses the changes that hold nothing, and so cannot be undone. */
+  private static void requireSafe(AccessToken token, Operation operation, Parameters parameters) {
+    if (operation == Operation.TAGS) {
       throw S3Error.denied("The right safe_write changes no tags, because that cannot be undone.");
+    }
+    if (UploadIds.isOfAnother(parameters.text("uploadId"), token)) {
+      throw S3Error.denied("The right safe_write changes no upload that another token began.");
     }
   }
 

@@ -201,7 +201,7 @@ public final class S3Routes {
       case PUT_OBJECT -> objects.put(exchange, signer, target.key());
       case COPY_OBJECT -> objects.copy(exchange, signer, target);
       case DELETE_OBJECT -> objects.delete(exchange, signer, target);
-      case BEGIN_UPLOAD -> uploads.begin(exchange, target);
+      case BEGIN_UPLOAD -> uploads.begin(exchange, signer, target);
       case PUT_PART -> uploads.put(exchange, signer, target, upload);
       case LIST_PARTS -> uploads.list(exchange, target, upload);
       case COMPLETE_UPLOAD -> uploads.complete(exchange, signer, target, upload);

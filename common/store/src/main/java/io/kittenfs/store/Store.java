@@ -99,8 +99,9 @@ public final class Store implements Closeable {
   }
 
   /**
-   * As {@link #put}, without blocking, for a value of at most {@link #inlineMax} bytes. What
-   * follows the result runs on the thread of the log, and must not block.
+   * As {@link #put}, without blocking, for a value of at most {@link #inlineMax} bytes, and a
+   * request that does not hold. What follows the result runs on the thread of the log, and must not
+   * block.
    */
   public CompletableFuture<Stored> tryPut(Key key, PutRequest request) {
     return parts.writer.begin(key, request);
@@ -253,7 +254,7 @@ public final class Store implements Closeable {
   /**
    * As {@link #delete}, but holds the value: neither a later change nor a full disk displaces it.
    *
-   * @throws KittenException CONFLICT while the key holds another value
+   * @throws KittenException CONFLICT while undo has another value of the key
    */
   public Optional<Metadata> deleteAndHold(
       Key key, Precondition condition, Optional<IdempotencyKey> once) {

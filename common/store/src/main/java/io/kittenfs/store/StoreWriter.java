@@ -2,6 +2,7 @@ package io.kittenfs.store;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.base.Preconditions;
 import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -60,6 +61,7 @@ final class StoreWriter {
   private final Submitter submitter;
   private final SpaceGuard space;
   private final Reclaimer reclaimer;
+  private final SafeWrites safeWrites;
   private final Supplier<Optional<Duration>> keepDeleted;
   private final IntSupplier commonFormat;
 
@@ -80,6 +82,7 @@ final class StoreWriter {
     this.reader = reader;
     this.values = values;
     this.submitter = submitter;
+    this.safeWrites = new SafeWrites(slots, view, reader, submitter);
   }
 
   /** As {@link Store#checkPut}. */
@@ -129,7 +132,14 @@ final class StoreWriter {
     // The time to live begins with the command, not before the value was replicated.
     long now = submitter.nowMillis();
     try {
-      return submitter.submit(command(key, request, now));
+      if (!request.holds() || !SafeWrites.protects(key)) {
+        return submitter.submit(command(key, request, request.condition(), false, now));
+      }
+      return safeWrites.run(
+          key,
+          request.condition(),
+          request.ttl().isPresent() || request.times().expires().isPresent(),
+          condition -> submitter.submit(command(key, request, condition, true, now)));
     } catch (PreconditionFailedException e) {
       values.discard(value);
       reader.expire(key.hash(), now);
@@ -139,10 +149,12 @@ final class StoreWriter {
 
   /** As {@link Store#tryPut}. */
   CompletableFuture<Stored> begin(Key key, PutRequest request) {
+    Preconditions.checkArgument(!request.holds(), "a safe write has to wait for a read");
     checkWritable(key, request);
     space.check(0);
     values.checkOtherCopies();
-    return submitter.begin(command(key, request, submitter.nowMillis()));
+    return submitter.begin(
+        command(key, request, request.condition(), false, submitter.nowMillis()));
   }
 
   private void checkWritable(Key key, PutRequest request) {
@@ -151,7 +163,8 @@ final class StoreWriter {
     view.writable(key.hash().slot(slots));
   }
 
-  private StoreCommand<Stored> command(Key key, PutRequest request, long now) {
+  private StoreCommand<Stored> command(
+      Key key, PutRequest request, Precondition condition, boolean holds, long now) {
     KeyHash hash = key.hash();
     int slot = hash.slot(slots);
     StoreCommand<Stored> plain =
@@ -163,10 +176,10 @@ final class StoreWriter {
                 hash,
                 request.value(),
                 readableByAll(request.fields()),
-                request.condition(),
+                condition,
                 request.ttl(),
                 now));
-    StoreCommand<Stored> put = request.holds() ? holding(plain) : keeping(plain);
+    StoreCommand<Stored> put = holds ? holding(plain) : keeping(plain);
     // Without a time, other copies may not know the command yet.
     return request.once().isPresent() && keepDeleted.get().isPresent()
         ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
@@ -265,15 +278,22 @@ final class StoreWriter {
 
   /** As {@link Store#deleteAndHold}. */
   Optional<Metadata> deleteAndHold(Key key, Precondition condition, Optional<IdempotencyKey> once) {
+    if (!SafeWrites.protects(key)) {
+      return delete(key, condition, false, once);
+    }
     KeyHash hash = key.hash();
     if (reader.record(hash).filter(record -> record.blob().isEmpty()).isPresent()) {
       // Holding a small value writes it once more.
       values.checkSpace();
     }
     long now = submitter.nowMillis();
-    return submit(
-        new Change(hash, now, once, List.of("delete", condition, false)),
-        holding(new DeleteCommand(hash.slot(slots), hash, condition, now)));
+    Change change = new Change(hash, now, once, List.of("delete", condition, false));
+    return safeWrites.run(
+        key,
+        condition,
+        false,
+        narrowed ->
+            submit(change, holding(new DeleteCommand(hash.slot(slots), hash, narrowed, now))));
   }
 
   /** As {@link Store#forgetHeld}. */

@@ -10,6 +10,7 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -132,6 +134,46 @@ class HeldValuesTest {
   void onlyANewKeyGetsATimeToLive() {
     put(KEY, 1, Optional.of(KEPT), true);
     assertRefused(ErrorCode.CONFLICT, () -> put(KEY, 1, Optional.of(KEPT), true));
+  }
+
+  @Test
+  void aDeletedValueDoesNotComeBackWithATimeToLive() {
+    put(1);
+    delete();
+    assertRefused(ErrorCode.CONFLICT, () -> put(KEY, 1, Optional.of(KEPT.plusHours(1)), true));
+  }
+
+  @Test
+  void whatUndoKeepsForAnotherWriterStays() {
+    put(KEY, LARGE, Optional.empty(), false);
+    assertThat(store.delete(KEY, ALWAYS, false)).isPresent();
+    put(2);
+    assertRefused(ErrorCode.CONFLICT, this::delete);
+    assertRefused(ErrorCode.CONFLICT, () -> put(3));
+    assertThat(sizeAfterUndo()).isEqualTo(LARGE);
+  }
+
+  @Test
+  void aRepeatedRequestGetsItsFirstResultAlthoughANewOneIsRefused() {
+    Optional<IdempotencyKey> once = IdempotencyKey.parse(List.of("once"));
+    put(1);
+    Optional<Metadata> deleted = store.deleteAndHold(KEY, ALWAYS, once);
+    put(2);
+    assertThat(store.deleteAndHold(KEY, ALWAYS, once)).isEqualTo(deleted);
+    assertRefused(ErrorCode.CONFLICT, this::delete);
+  }
+
+  @Test
+  void theConditionOfAWriterIsChecked() {
+    put(1);
+    assertRefused(
+        ErrorCode.PRECONDITION_FAILED,
+        () -> store.deleteAndHold(KEY, Precondition.matching("\"0\""), Optional.empty()));
+  }
+
+  @Test
+  void keysOfUploadsAreRefused() {
+    assertRefused(ErrorCode.FORBIDDEN, () -> put(Key.of(".s3/done/1"), 1, Optional.empty(), true));
   }
 
   @Test

@@ -88,7 +88,7 @@ public final class DevCluster implements AutoCloseable {
 
   private DevCluster(
       Path directory, InstantSource clock, IntSupplier ports, int replicas, Duration replaceAfter) {
-    this(directory, clock, ports, replicas, replaceAfter, Optional.empty());
+    this(directory, clock, ports, replicas, replaceAfter, Optional.empty(), KEEP_DELETED);
   }
 
   private DevCluster(
@@ -97,12 +97,13 @@ public final class DevCluster implements AutoCloseable {
       IntSupplier ports,
       int replicas,
       Duration replaceAfter,
-      Optional<ClusterSecret> secret) {
+      Optional<ClusterSecret> secret,
+      Duration keepDeleted) {
     this.secret = secret;
     this.directory = directory;
     this.clock = clock;
     this.ports = ports;
-    this.master = masterAt(ports.getAsInt(), replicas, replaceAfter);
+    this.master = masterAt(ports.getAsInt(), replicas, replaceAfter, keepDeleted);
   }
 
   /**
@@ -165,14 +166,21 @@ public final class DevCluster implements AutoCloseable {
 
   /** Starts a master and workers that require a token or {@link GuardedRoutes#SECRET}. */
   public static DevCluster startGuarded(Path directory, int workers) {
+    return startGuarded(directory, workers, InstantSource.system(), KEEP_DELETED);
+  }
+
+  /** The same with this clock for all nodes, and this time for undo. */
+  public static DevCluster startGuarded(
+      Path directory, int workers, InstantSource clock, Duration keepDeleted) {
     DevCluster cluster =
         new DevCluster(
             directory,
-            InstantSource.system(),
+            clock,
             LeasedPorts::next,
             1,
             REPLACE_AFTER,
-            Optional.of(GuardedRoutes.CLUSTER));
+            Optional.of(GuardedRoutes.CLUSTER),
+            keepDeleted);
     return start(cluster, workers, usual -> usual);
   }
 
@@ -286,7 +294,7 @@ public final class DevCluster implements AutoCloseable {
         .toString();
   }
 
-  private DevNode masterAt(int port, int replicas, Duration replaceAfter) {
+  private DevNode masterAt(int port, int replicas, Duration replaceAfter, Duration keepDeleted) {
     MasterServer.Settings settings =
         new MasterServer.Settings(
             LoopbackSettings.at(port).withSecret(secret),
@@ -300,7 +308,7 @@ public final class DevCluster implements AutoCloseable {
             replaceAfter,
             replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
             SlotTable.SLOTS,
-            KEEP_DELETED,
+            keepDeleted,
             JoinSettings.NONE);
     return new DevNode(
         port,

@@ -49,7 +49,7 @@ final class ChangingRequests {
     return all;
   }
 
-  private static String signed(SigningClient client, String method, String key) {
+  static String signed(SigningClient client, String method, String key) {
     return client
         .basic(
             "POST",
@@ -85,7 +85,7 @@ final class ChangingRequests {
         () -> inForm(client, object, value));
   }
 
-  private static Reply inParts(SigningClient client, String path, String value) {
+  static Reply inParts(SigningClient client, String path, String value) {
     Reply begun = client.s3("POST", path + "?uploads", "");
     if (begun.status() != 200) {
       return begun;
@@ -97,7 +97,7 @@ final class ChangingRequests {
         SigningClient.completion(client.s3("PUT", upload + "&partNumber=1", value)));
   }
 
-  private static Reply inForm(SigningClient client, String object, String value) {
+  static Reply inForm(SigningClient client, String object, String value) {
     String policy =
         Base64.getEncoder()
             .encodeToString(

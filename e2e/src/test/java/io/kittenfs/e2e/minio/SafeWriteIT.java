@@ -73,8 +73,8 @@ class SafeWriteIT {
           """
           kittenfs undo kv:vault/ --replaced --since %1$s
           fails kittenfs undo kv:vault/ --replaced --since %1$s
-          kittenfs rm kv:vault/ --since %1$s --yes
           kittenfs rm kv:vault/ --held --since %1$s --yes
+          kittenfs rm kv:vault/ --since %1$s --yes
           """
               .formatted(stolen));
       assertThat(digests(server)).isEqualTo(before);

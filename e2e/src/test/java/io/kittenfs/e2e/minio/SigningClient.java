@@ -8,6 +8,8 @@ import io.kittenfs.http.Reply;
 import io.kittenfs.model.Digests;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -20,7 +22,11 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 
 /** Sends requests byte for byte, with a pair of keys. */
-record SigningClient(RawClient client, String accessKey, String secretKey) {
+record SigningClient(RawClient client, String accessKey, String secretKey, InstantSource clock) {
+  SigningClient(RawClient client, String accessKey, String secretKey) {
+    this(client, accessKey, secretKey, InstantSource.system());
+  }
+
   /** With the keys as a user name and a password. */
   Reply basic(String method, String target, String body, String... headers) {
     return client.sendText(
@@ -58,6 +64,7 @@ record SigningClient(RawClient client, String accessKey, String secretKey) {
                     .request(request.build())
                     .payload(ContentStreamProvider.fromUtf8String(body))
                     .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                    .putProperty(AwsV4HttpSigner.SIGNING_CLOCK, clock.withZone(ZoneOffset.UTC))
                     .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1")
                     .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
                     .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false))

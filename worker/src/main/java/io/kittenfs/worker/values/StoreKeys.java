@@ -184,7 +184,7 @@ final class StoreKeys implements KeyOperations {
       Key key, PutOptions options, int size, ValueSource source) {
     return call(
         store -> {
-          if (size > store.inlineMax()) {
+          if (size > store.inlineMax() || options.change().holds()) {
             return CompletableFuture.completedFuture(Optional.empty());
           }
           try (ValueWriter writer = store.newValue()) {

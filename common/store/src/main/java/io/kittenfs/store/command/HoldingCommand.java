@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * As {@link KeepingCommand}, but in {@link Layer#HELD}, and refused with CONFLICT if any value
- * would be lost.
+ * As {@link KeepingCommand}, but in {@link Layer#HELD}, and refused with CONFLICT if any value that
+ * is held would be lost. The leader refuses more before it submits one, in {@code SafeWrites}.
  */
 public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
   @Override
@@ -44,7 +44,8 @@ public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<
     }
   }
 
-  private static boolean isSame(Metadata one, Metadata other) {
+  /** Whether one value can stand for the other. */
+  public static boolean isSame(Metadata one, Metadata other) {
     return one.digest().equals(other.digest())
         && one.fields().equals(other.fields())
         && one.expires().equals(other.expires());

@@ -1,0 +1,22 @@
+package io.kittenfs.model;
+
+/** The keys in which KittenFS keeps state of its own, beside those of users. */
+public final class InternalKeys {
+  /** The prefix of the keys that mark buckets. */
+  public static final String BUCKETS = PartKey.PREFIX + "buckets/";
+
+  /** The name of a mirror's state in the folder of its copy. */
+  public static final String MIRROR_STATE = ".kittenfs-mirror";
+
+  private InternalKeys() {}
+
+  /** Whether S3 reads this key as the description, a part or the result of an upload. */
+  public static boolean isOfUpload(Key key) {
+    return key.text().startsWith(PartKey.PREFIX) && !key.text().startsWith(BUCKETS);
+  }
+
+  /** Whether a mirror rewrites this key with each step. */
+  public static boolean isMirrorState(Key key) {
+    return key.text().equals(MIRROR_STATE) || key.text().endsWith("/" + MIRROR_STATE);
+  }
+}

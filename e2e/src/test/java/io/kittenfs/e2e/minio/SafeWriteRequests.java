@@ -1,0 +1,206 @@
+package io.kittenfs.e2e.minio;
+
+import io.kittenfs.fixture.Choices;
+import io.kittenfs.http.Reply;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Random requests about one key of the bucket {@code vault}, for each route that changes something
+ * and each such operation of S3.
+ */
+final class SafeWriteRequests {
+  /** The target of the upload that another token has begun. */
+  static final String UPLOADED = "vault/uploaded";
+
+  private static final List<String> USUAL =
+      List.of("PUT /kv/{key}", "DELETE /kv/{key}", "POST /kv:batch", "POST /kv:sign");
+
+  private final Map<String, Supplier<Reply>> all = new LinkedHashMap<>();
+  private final Choices choices;
+  private final SigningClient client;
+  private final String key;
+  private final String value;
+  private final String upload;
+
+  /**
+   * @param upload the id of the upload of {@link #UPLOADED}
+   */
+  SafeWriteRequests(
+      Choices choices, SigningClient client, String key, String value, String upload) {
+    this.choices = choices;
+    this.client = client;
+    this.key = key;
+    this.value = value;
+    this.upload = upload;
+    addRoutes();
+    addOperations();
+  }
+
+  /** The routes, such as {@code PUT /kv/{key}}, and the operations, such as {@code PUT_PART}. */
+  Set<String> names() {
+    return all.keySet();
+  }
+
+  /** Sends one request, or the few that belong together. Returns what it was, for a report. */
+  String sendAny() {
+    List<String> names = choices.nextBoolean() ? USUAL : List.copyOf(names());
+    String name = names.get(choices.nextInt(names.size()));
+    Reply reply = all.get(name).get();
+    return "%s, %s, %.12s: %d".formatted(name, key, value, reply.status());
+  }
+
+  private void addRoutes() {
+    all.put("PUT /kv/{key}", this::put);
+    all.put("DELETE /kv/{key}", () -> send("DELETE", "/kv/" + anyKey() + "?" + deletion()));
+    all.put(
+        "DELETE /kv",
+        () ->
+            send(
+                "DELETE",
+                choices.of(
+                        "/kv?key=" + anyKey(),
+                        "/kv?exact&prefix=" + anyKey(),
+                        "/kv?exact&prefix=" + choices.of("", ".s3/", "vault/"),
+                        "/kv?prefix=vault/&since=1h")
+                    + "&"
+                    + deletion()));
+    all.put("POST /kv:batch", () -> client.basic("POST", "/kv:batch", line() + "\n" + line()));
+    all.put("POST /kv:sign", this::signed);
+    all.put("PATCH /kv/{key}", () -> send("PATCH", "/kv/" + key + "?ttl=" + ttl()));
+    all.put("LOCK /kv/{key}", () -> send(choices.of("LOCK", "UNLOCK"), "/kv/" + key));
+    all.put("POST /kv:undo/{key}", () -> send("POST", "/kv:undo/" + key));
+    all.put("POST /kv:undo", () -> send("POST", "/kv:undo?replaced&prefix=vault/"));
+    all.put("DELETE /local/kv/{key}", () -> send("DELETE", "/local/kv/" + key));
+  }
+
+  private void addOperations() {
+    String path = "/" + key;
+    String object = key.substring("vault/".length());
+    String ofAnother = "/" + UPLOADED + "?uploadId=" + upload;
+    String source = "x-amz-copy-source: " + choices.of(key, "vault/0");
+    all.put("PUT_OBJECT", () -> client.s3("PUT", path, value));
+    all.put("a form", () -> ChangingRequests.inForm(client, object, value));
+    all.put(
+        "COPY_OBJECT",
+        () ->
+            client.s3(
+                "PUT",
+                path,
+                "",
+                source,
+                "x-amz-" + choices.of("metadata", "tagging") + "-directive: REPLACE"));
+    all.put("DELETE_OBJECT", () -> client.s3("DELETE", path, ""));
+    all.put(
+        "DELETE_OBJECTS",
+        () ->
+            client.s3(
+                "POST",
+                "/vault?delete",
+                "<Delete><Object><Key>" + object + "</Key></Object></Delete>"));
+    all.put("BEGIN_UPLOAD", () -> ChangingRequests.inParts(client, path, value));
+    all.put(
+        "PUT_PART",
+        () ->
+            choices.nextBoolean()
+                ? client.s3("PUT", ofAnother + "&partNumber=1", value)
+                : client.s3("PUT", ofAnother + "&partNumber=1", "", source));
+    all.put(
+        "COMPLETE_UPLOAD",
+        () ->
+            client.s3(
+                "POST",
+                ofAnother,
+                SigningClient.completion(client.s3("PUT", ofAnother + "&partNumber=1", value))));
+    all.put("ABORT_UPLOAD", () -> client.s3("DELETE", ofAnother, ""));
+    all.put("TAGS", () -> client.s3("DELETE", path + "?tagging", ""));
+    all.put("ACL", () -> client.s3("PUT", path + "?acl", "", "x-amz-acl: private"));
+    all.put("CREATE_BUCKET", () -> client.s3("PUT", "/" + choices.of("vault", "empty"), ""));
+    all.put("DELETE_BUCKET", () -> client.s3("DELETE", "/" + choices.of("vault", "empty"), ""));
+    all.put("POLICY", () -> client.s3("DELETE", "/vault?policy", ""));
+    all.put(
+        "LIFECYCLE",
+        () ->
+            client.s3(
+                "PUT",
+                "/vault?lifecycle",
+                "<LifecycleConfiguration><Rule><Status>Enabled</Status><Prefix/><Expiration>"
+                    + "<Days>1</Days></Expiration></Rule></LifecycleConfiguration>"));
+    all.put("UNSUPPORTED", () -> client.s3("POST", path + "?restore", ""));
+  }
+
+  private Reply send(String method, String target) {
+    return client.basic(method, target, "");
+  }
+
+  /** Mostly the key; otherwise one that describes the upload, or marks it as complete. */
+  private String anyKey() {
+    return choices.nextInt(12) > 0 ? key : choices.of(".s3/", ".s3/done/") + upload;
+  }
+
+  private String valueOf(String chosen) {
+    return chosen.equals(key) ? value : "\"abc\"" + UPLOADED;
+  }
+
+  private Reply put() {
+    String chosen = anyKey();
+    String target = "/kv/" + chosen + "?" + times();
+    return switch (choices.nextInt(6)) {
+      case 0 -> client.basic("PUT", target, "", "Kitten-Copy-From: " + choices.of(key, "vault/0"));
+      case 1 ->
+          client.basic("PUT", target, valueOf(chosen), "Idempotency-Key: " + choices.nextLong());
+      case 2 -> client.basic("PUT", target, valueOf(chosen), "If-None-Match: *");
+      default -> client.basic("PUT", target, valueOf(chosen));
+    };
+  }
+
+  private Reply signed() {
+    String chosen = anyKey();
+    return choices.nextBoolean()
+        ? client
+            .client()
+            .sendText(
+                "PUT",
+                ChangingRequests.signed(client, "PUT", chosen) + "&" + times(),
+                valueOf(chosen))
+        : client
+            .client()
+            .send("DELETE", ChangingRequests.signed(client, "DELETE", chosen) + "&" + deletion());
+  }
+
+  private String line() {
+    String chosen = anyKey();
+    return choices.nextBoolean()
+        ? "{\"delete\": \"%s\"}".formatted(chosen)
+        : "{\"put\": \"%s\", \"value\": \"%s\"%s}"
+            .formatted(
+                chosen,
+                valueOf(chosen).replace("\"", "\\\""),
+                choices.of("", ", \"ttl\": \"" + ttl() + "\""));
+  }
+
+  private String ttl() {
+    return choices.of("1ms", "50m", "120m", "300m");
+  }
+
+  private String times() {
+    Instant later = client.clock().instant().plus(Duration.ofHours(2));
+    return choices.of(
+        "",
+        "",
+        "",
+        "ttl=" + ttl(),
+        "ttl=" + ttl(),
+        "expires_at=" + later,
+        choices.of("modified_at=2001-01-01T00:00:00Z", "hold=false"));
+  }
+
+  private String deletion() {
+    return choices.nextInt(6) > 0 ? "" : choices.of("forever", "held", "hold=false");
+  }
+}
