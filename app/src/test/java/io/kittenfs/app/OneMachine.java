@@ -3,10 +3,13 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.ObjectArrays;
 import io.kittenfs.app.serve.ProcessNodes;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.http.Reply;
+import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.master.MasterServer;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,21 +17,34 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** A cluster in this process, on which commands can be run. */
 public final class OneMachine implements Closeable {
   private final int port = LeasedPorts.next();
   private final RawClient client = new RawClient(port);
   private final ProcessNodes nodes = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
+  private final String[] credentials;
   private StringWriter out = new StringWriter();
   private StringWriter messages = new StringWriter();
 
   public OneMachine(Path data) throws IOException {
-    Map<String, String> environment = Map.of();
+    this(data, Optional.empty());
+  }
+
+  /** With a secret, which {@link #put}, {@link #get} and {@link #send} then use. */
+  OneMachine(Path data, Optional<String> secret) throws IOException {
+    Map<String, String> environment = new HashMap<>();
+    if (secret.isPresent()) {
+      Path file = Files.writeString(Files.createTempFile(data, "secret", ""), secret.get());
+      environment.put("KITTEN_CLUSTER_SECRET_FILE", file.toString());
+    }
+    credentials = secret.map(GuardedRoutes::bearer).stream().toArray(String[]::new);
     MasterServer master =
         nodes.startMaster(
             io.kittenfs.master.Main.settings(
@@ -76,17 +92,30 @@ public final class OneMachine implements Closeable {
   }
 
   public void put(String key, String value, String... headers) {
-    assertThat(client.sendText("PUT", "/kv?key=" + encoded(key), value, headers).status())
+    assertThat(
+            client
+                .sendText(
+                    "PUT",
+                    "/kv?key=" + encoded(key),
+                    value,
+                    ObjectArrays.concat(headers, credentials, String.class))
+                .status())
         .isBetween(200, 201);
   }
 
   public String get(String key) {
-    return client.send("GET", "/kv?key=" + encoded(key)).text();
+    return client.send("GET", "/kv?key=" + encoded(key), credentials).text();
+  }
+
+  /** Sends a request with all rights. */
+  Reply send(String method, String target, String body) {
+    return client.sendText(method, target, body, credentials);
   }
 
   /** Deletes all keys for good. */
   public void clear() {
-    assertThat(client.send("DELETE", "/kv?prefix=&exact&forever").status()).isEqualTo(200);
+    assertThat(client.send("DELETE", "/kv?prefix=&exact&forever", credentials).status())
+        .isEqualTo(200);
   }
 
   @Override

@@ -215,6 +215,23 @@ public final class RemoteKeys {
         parameters(times));
   }
 
+  /**
+   * Whether the token may store this key with a time of modification, which safe_write may not.
+   * Asks with a condition that never holds.
+   */
+  public boolean maySetModified(String key) throws IOException {
+    GivenTimes any = new GivenTimes(Optional.of(Instant.EPOCH), Optional.empty());
+    try {
+      put(key, RequestBody.EMPTY, Map.of("If-Match", "\"none\""), parameters(any));
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.FORBIDDEN) && !e.is(ErrorCode.PRECONDITION_FAILED)) {
+        throw e;
+      }
+      return !e.is(ErrorCode.FORBIDDEN);
+    }
+    throw new CommandFailure(node.url("/") + " ignores If-Match. Check KITTEN_URL.");
+  }
+
   /** The parameters of a PUT that set these times. */
   public static Map<String, String> parameters(GivenTimes times) {
     Map<String, String> parameters = new HashMap<>();

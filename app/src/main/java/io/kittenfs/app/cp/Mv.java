@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
     name = "mv",
     description = {
       "Moves a key or folder within the cluster: kittenfs mv kv:dump.part kv:dump",
-      "Copies each value with its times, and then deletes it, unless it has changed meanwhile."
+      "Copies each value with its times, and then deletes it, unless it has changed meanwhile.",
+      "With the right safe_write, a value gets the time of the move, and keeps its expiry."
     })
 public final class Mv extends ClientCommand {
   @Parameters(

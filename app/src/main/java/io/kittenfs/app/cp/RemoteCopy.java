@@ -6,6 +6,7 @@ import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
   public boolean run() throws IOException {
     // The top needs no marker of a folder.
     if (!target.isEmpty() || !Download.isFolder(source)) {
-      keys.copy(source, target, isMove ? source.times() : GivenTimes.NONE);
+      copy(isMove ? source.times() : GivenTimes.NONE);
     }
     if (isMove) {
       try {
@@ -83,5 +84,17 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
       }
     }
     return true;
+  }
+
+  private void copy(GivenTimes times) throws IOException {
+    try {
+      keys.copy(source, target, times);
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.FORBIDDEN) || times.modified().isEmpty()) {
+        throw e;
+      }
+      // The right safe_write cannot date a value back.
+      keys.copy(source, target, times.withoutModified());
+    }
   }
 }

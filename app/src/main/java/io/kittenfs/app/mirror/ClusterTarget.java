@@ -16,15 +16,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import okhttp3.Headers;
 import okhttp3.MediaType;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import okio.BufferedSink;
 
-/** A copy below a prefix of a cluster, with all stored fields and times. */
-record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
+/** A copy below a prefix of a cluster, with all stored fields and the times that it may set. */
+final class ClusterTarget implements MirrorTarget {
+  private final RemoteKeys keys;
+  private final String prefix;
+
+  /** Null until the cluster was asked. */
+  private Boolean setsModified;
+
+  ClusterTarget(RemoteKeys keys, String prefix) {
+    this.keys = keys;
+    this.prefix = prefix;
+  }
+
   private interface Call<T> {
     T run() throws IOException;
   }
@@ -46,6 +56,7 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
     if (!isKey(key)) {
       throw new CommandFailure("its key in the copy must have 1 to " + Key.MAX_BYTES + " bytes");
     }
+    boolean withModified = setsModified();
     Optional<Headers> present = head(key);
     if (present
         .filter(
@@ -54,7 +65,8 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
                     .equals(it.get(ValueHeaders.DIGEST)))
         .isPresent()) {
       try (Response wanted = source.send("HEAD", entry.key())) {
-        if (describe(wanted.headers()).equals(describe(present.get()))) {
+        if (describe(wanted.headers(), withModified)
+            .equals(describe(present.get(), withModified))) {
           return false;
         }
       }
@@ -70,7 +82,7 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
       Map<String, String> headers =
           StoredFields.ofPut(StoredFields.read(value::header), value.body().contentLength());
       headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST, ""));
-      put(key, new Relay(value), headers, times);
+      put(key, new Relay(value), headers, withModified ? times : times.withoutModified());
       return true;
     }
   }
@@ -79,10 +91,19 @@ record ClusterTarget(RemoteKeys keys, String prefix) implements MirrorTarget {
     return !text.isEmpty() && text.getBytes(StandardCharsets.UTF_8).length <= Key.MAX_BYTES;
   }
 
-  private static List<Object> describe(Headers value) {
+  private synchronized boolean setsModified() throws IOException {
+    if (setsModified == null) {
+      setsModified = there(() -> keys.maySetModified(prefix + MirrorState.NAME));
+    }
+    return setsModified;
+  }
+
+  private static List<Object> describe(Headers value, boolean withModified) {
     return List.of(
         StoredFields.read(value::get),
-        Stream.of(ValueHeaders.DIGEST, "Last-Modified", "Expires").map(value::values).toList());
+        value.values(ValueHeaders.DIGEST),
+        value.values("Expires"),
+        withModified ? value.values("Last-Modified") : List.of());
   }
 
   private Optional<Headers> head(String key) throws IOException {

@@ -1,6 +1,7 @@
 package io.kittenfs.app.mirror;
 
 import com.google.common.base.Preconditions;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.WireName;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +22,7 @@ record MirrorState(
     List<String> failed,
     Instant completeAt) {
   /** Its name in the copy. */
-  static final String NAME = ".kittenfs-mirror";
+  static final String NAME = InternalKeys.MIRROR_STATE;
 
   /** Whether the copy has names that the source lacks, and that the feed will not report. */
   enum Extras implements WireName {
