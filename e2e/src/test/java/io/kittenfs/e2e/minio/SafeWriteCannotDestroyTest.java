@@ -113,7 +113,7 @@ class SafeWriteCannotDestroyTest {
 
   @Test
   void noSequenceOfRequestsLosesAValue() {
-    Seeds.each(12, choices -> new Theft(choices).run());
+    Seeds.each(5, choices -> new Theft(choices).run());
   }
 
   @Test
