@@ -5,6 +5,7 @@ import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadOptions;
@@ -22,10 +23,12 @@ import org.eclipse.jetty.io.Content;
 final class Downloads {
   private final ClusterKeys keys;
   private final Buckets buckets;
+  private final S3Settings settings;
 
-  Downloads(ClusterKeys keys, Buckets buckets) {
+  Downloads(ClusterKeys keys, Buckets buckets, S3Settings settings) {
     this.buckets = buckets;
     this.keys = keys;
+    this.settings = settings;
   }
 
   private static ReadOptions options(Exchange exchange) {
@@ -50,7 +53,7 @@ final class Downloads {
         .exceptionallyCompose(
             failure -> {
               if (Throwables.getRootCause(failure) instanceof NotModifiedException known) {
-                ObjectFields.answerNotModified(exchange, known.validators());
+                ObjectFields.answerNotModified(exchange, known.validators(), settings);
                 return NonBlockingRoute.ANSWERED;
               }
               return CompletableFuture.failedFuture(failure);
@@ -68,7 +71,7 @@ final class Downloads {
     @Override
     public CompletableFuture<?> found(
         ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
-      ObjectFields.answer(exchange, info, range);
+      ObjectFields.answer(exchange, info, range, settings);
       return exchange.send(content);
     }
 
@@ -93,15 +96,15 @@ final class Downloads {
       }
       send(exchange, value.orElseThrow(S3Error::noSuchKey));
     } catch (NotModifiedException e) {
-      ObjectFields.answerNotModified(exchange, e.validators());
+      ObjectFields.answerNotModified(exchange, e.validators(), settings);
     }
   }
 
   /** Closes the value, now or when all of it is sent. */
-  private static void send(Exchange exchange, Value value) throws IOException {
+  private void send(Exchange exchange, Value value) throws IOException {
     boolean isHandedOver = false;
     try {
-      ObjectFields.answer(exchange, value.info(), value.range());
+      ObjectFields.answer(exchange, value.info(), value.range(), settings);
       if (exchange.method().equals("HEAD")) {
         return;
       }

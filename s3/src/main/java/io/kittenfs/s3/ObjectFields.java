@@ -12,6 +12,7 @@ import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
@@ -214,7 +215,8 @@ final class ObjectFields {
   }
 
   /** Describes a value, or a part of it, to an S3 client. */
-  static void answer(Exchange exchange, ValueInfo value, Optional<ByteRange.Part> asked) {
+  static void answer(
+      Exchange exchange, ValueInfo value, Optional<ByteRange.Part> asked, S3Settings settings) {
     Parameters parameters = Parameters.of(exchange);
     Optional<ByteRange.Part> range =
         asked.isEmpty() && parameters.has("partNumber") && value.size() > 0
@@ -222,7 +224,7 @@ final class ObjectFields {
             : asked;
     exchange.status(range.isPresent() ? 206 : 200);
     ValueHeaders.write(value, range, untranslated(exchange));
-    translate(exchange, value.validators(), parameters);
+    translate(exchange, value.validators(), parameters, settings);
     if (value.fields().tags().isPresent()) {
       exchange.header("x-amz-tagging-count", Integer.toString(Tags.of(value).values().size()));
     }
@@ -239,15 +241,24 @@ final class ObjectFields {
   }
 
   /** Answers a client that has the value. */
-  static void answerNotModified(Exchange exchange, Validators value) {
+  static void answerNotModified(Exchange exchange, Validators value, S3Settings settings) {
     exchange.status(304);
     ValueHeaders.write(value, untranslated(exchange));
-    translate(exchange, value, Parameters.of(exchange));
+    translate(exchange, value, Parameters.of(exchange), settings);
   }
 
-  private static void translate(Exchange exchange, Validators value, Parameters parameters) {
+  private static void translate(
+      Exchange exchange, Validators value, Parameters parameters, S3Settings settings) {
     exchange.header("ETag", etag(value));
-    value.cacheControl().ifPresent(it -> exchange.header(RepresentationFields.CACHE_CONTROL, it));
+    // Without the field, browsers guess a lifetime and show replaced values. MinIO sends none.
+    value
+        .cacheControl()
+        .or(
+            () ->
+                settings.likeMinio()
+                    ? Optional.empty()
+                    : Optional.of(ValueHeaders.DEFAULT_CACHE_CONTROL))
+        .ifPresent(it -> exchange.header(RepresentationFields.CACHE_CONTROL, it));
     replaceAsAsked(exchange, parameters);
   }
 
@@ -262,11 +273,18 @@ final class ObjectFields {
   private static void replaceAsAsked(Exchange exchange, Parameters parameters) {
     if (!parameters.values().isEmpty()) {
       for (String name : REPLACEABLE) {
-        parameters
-            .get("response-" + name.toLowerCase(Locale.ROOT))
-            .ifPresent(it -> exchange.header(name, asBytes(it)));
+        replacement(parameters, name).ifPresent(it -> exchange.header(name, asBytes(it)));
       }
     }
+  }
+
+  /** Whether a URL chooses header fields of its answer. */
+  static boolean areReplacedBy(Parameters parameters) {
+    return REPLACEABLE.stream().anyMatch(name -> replacement(parameters, name).isPresent());
+  }
+
+  private static Optional<String> replacement(Parameters parameters, String field) {
+    return parameters.get("response-" + field.toLowerCase(Locale.ROOT));
   }
 
   /** The server takes each character of a header field for a byte. */

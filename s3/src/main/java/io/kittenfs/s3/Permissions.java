@@ -3,6 +3,7 @@ package io.kittenfs.s3;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.PublicPrefixes;
@@ -11,9 +12,11 @@ import java.util.Set;
 /** The rights that each operation needs. Safe for use by many threads. */
 final class Permissions {
   private final AccessControl control;
+  private final S3Settings settings;
 
-  Permissions(AccessControl control) {
+  Permissions(AccessControl control, S3Settings settings) {
     this.control = control;
+    this.settings = settings;
   }
 
   /** Refuses a request that neither its signer nor the public may send. */
@@ -22,6 +25,9 @@ final class Permissions {
     String start = target.isObject() ? target.text() : target.text() + parameters.text("prefix");
     if (isPublic(operation, target, start)) {
       BrowserGuard.shareWithAllSites(exchange);
+      if (operation == Operation.GET_OBJECT && signer.equals(Signer.NOBODY)) {
+        refuseChosenFields(parameters);
+      }
     } else if (signer.equals(Signer.NOBODY)) {
       throw S3Error.denied("This is not public. Sign the request.");
     } else {
@@ -31,6 +37,16 @@ final class Permissions {
       if (signer.holds() && !Set.of("GET", "HEAD").contains(exchange.method())) {
         requireSafe(signer.token().orElseThrow(), operation, parameters);
       }
+    }
+  }
+
+  /** Otherwise anybody could present a public picture as a page or a program. MinIO allows it. */
+  private void refuseChosenFields(Parameters parameters) {
+    if (!settings.likeMinio() && ObjectFields.areReplacedBy(parameters)) {
+      throw new S3Error(
+          400,
+          "InvalidRequest",
+          "The parameters response-* need a signature. Remove them, or use a signed URL.");
     }
   }
 

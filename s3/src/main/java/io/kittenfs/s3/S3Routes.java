@@ -48,11 +48,11 @@ public final class S3Routes {
       RandomGenerator random) {
     this.control = routes.control();
     this.names = routes.hostNames();
-    this.permissions = new Permissions(control);
+    this.permissions = new Permissions(control, settings);
     this.rules = new BucketRules(control, changes);
     this.signatures = new Signatures(control, clock);
     this.buckets = new Buckets(keys, settings, names, rules);
-    this.downloads = new Downloads(keys, buckets);
+    this.downloads = new Downloads(keys, buckets, settings);
     this.objects = new ObjectRoutes(keys, control, clock);
 
     this.listings = new Listings(keys);

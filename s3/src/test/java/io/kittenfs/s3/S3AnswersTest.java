@@ -12,6 +12,7 @@ import io.kittenfs.model.ListScope;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,6 +51,20 @@ class S3AnswersTest {
     assertThat(send("GET", "/", "").text()).contains("<Name>created</Name>");
     assertThat(send("DELETE", "/created", "").status()).isEqualTo(204);
     assertThat(send("GET", "/", "").text()).doesNotContain("<Name>created</Name>");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET", "HEAD"})
+  void cachesMustAskAgainUnlessTheObjectAllowsMore(String method) {
+    put("/cached/plain");
+    put("/cached/lasting", "Cache-Control: max-age=60");
+    for (String target : List.of("/cached/plain", "/cached/plain?partNumber=1")) {
+      assertThat(send(method, target, "").header("Cache-Control")).isEqualTo("no-cache");
+      Reply known = send(method, target, "", "If-None-Match: " + HELLO_MD5);
+      assertThat(known.status()).isEqualTo(304);
+      assertThat(known.header("Cache-Control")).isEqualTo("no-cache");
+    }
+    assertThat(send(method, "/cached/lasting", "").header("Cache-Control")).isEqualTo("max-age=60");
   }
 
   @Test

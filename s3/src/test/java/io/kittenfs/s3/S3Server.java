@@ -18,6 +18,7 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
@@ -92,6 +93,11 @@ final class S3Server implements BeforeAllCallback, AfterAllCallback {
             Optional.empty());
     tokens = List.of(token);
     return new Credentials(token.id(), token.sha256());
+  }
+
+  /** Makes this the only public folder. */
+  void publish(String prefix) {
+    rules.set(new PrefixRules(1, new PublicPrefixes(List.of(prefix), List.of()), List.of()));
   }
 
   RawClient client() {

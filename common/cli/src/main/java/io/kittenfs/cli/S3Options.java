@@ -22,6 +22,9 @@ public final class S3Options {
   /** The variable with the secret key of the root user. */
   public static final String ROOT_PASSWORD = "KITTEN_ROOT_PASSWORD";
 
+  /** The variable that is {@code true} for the nodes of {@code serve --minio}. */
+  public static final String MINIO = "KITTEN_MINIO";
+
   @Option(
       names = "--s3-domain",
       paramLabel = "NAME",
@@ -83,7 +86,8 @@ public final class S3Options {
         stripped(domains),
         Boolean.TRUE.equals(strictBuckets),
         stripped(buckets),
-        root(environment));
+        root(environment),
+        EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent());
   }
 
   /**

@@ -24,7 +24,8 @@ public final class ValueHeaders {
   /** Marks a Cache-Control that looks like the default, but was stored. */
   public static final String STORED = "Kitten-Stored";
 
-  private static final String DEFAULT_CACHE_CONTROL = "no-cache";
+  /** The Cache-Control of a value that was stored without one. */
+  public static final String DEFAULT_CACHE_CONTROL = "no-cache";
 
   /**
    * A stored page must not act in the name of its reader: it cannot run scripts, send forms or

@@ -210,6 +210,7 @@ class SameAnswersIT {
           List.of(
               "/box/pub/cat",
               "/box/pub/cat?v=2",
+              "/box/pub/cat?response-content-disposition=attachment",
               "/box/pub/cat?tagging",
               "/box/a",
               "/box?prefix=pub/",

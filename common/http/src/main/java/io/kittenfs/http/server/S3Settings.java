@@ -11,12 +11,17 @@ import java.util.Optional;
  * @param strictBuckets whether a bucket must exist before it is used
  * @param buckets exist without being created
  * @param root keys with all rights that this node accepts, besides those of tokens
+ * @param likeMinio whether to answer as MinIO does where KittenFS is otherwise more careful
  */
 public record S3Settings(
-    List<String> domains, boolean strictBuckets, List<String> buckets, Optional<ChosenKeys> root) {
+    List<String> domains,
+    boolean strictBuckets,
+    List<String> buckets,
+    Optional<ChosenKeys> root,
+    boolean likeMinio) {
   /** Those without any flag. */
   public static final S3Settings DEFAULT =
-      new S3Settings(List.of(), false, List.of(), Optional.empty());
+      new S3Settings(List.of(), false, List.of(), Optional.empty(), false);
 
   /** Copies the lists. */
   public S3Settings {
