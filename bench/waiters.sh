@@ -21,7 +21,7 @@ delay() {
 
 memory() {
   local count=10000 token="Authorization: Bearer $secret" node rate heap answered
-  ulimit -n $((2 * count))
+  ulimit -n $((7 * count)) # a node lets 15 requests wait for each 100 files
   JAVA_OPTS="@$root/scripts/java.options -Xmx128m" start_kittenfs 1
   node=$!
   exec 3< <(exec "$java" ManyWaiters.java "$secret" "$kittenfs" $count)

@@ -202,7 +202,7 @@ paths:
                   more: {type: boolean}
                   delayed: {type: string, description: why changes of some keys cannot be read now}
             application/x-ndjson: {schema: {type: object}}
-            text/event-stream: {schema: {type: string}}
+            text/event-stream: {schema: {type: string, description: "also a 410 as the event gone, and a 503 as the event problem"}}
         default: {$ref: "#/components/responses/Problem"}
   /kv:batch:
     post:

@@ -19,4 +19,14 @@ public interface AsyncExchange extends Exchange {
    * the client is gone.
    */
   CompletableFuture<?> sendPiece(byte[] piece);
+
+  /**
+   * Declares that this request, which has no body, waits. Its connection does not time out until
+   * the response begins. Call it at most once, before another thread can answer.
+   *
+   * @param interrupt runs if the client leaves, or sends another request that this one would hold
+   *     up; possibly at once, or after the response. It must not block, and should cause the
+   *     response
+   */
+  void beginWait(Runnable interrupt);
 }

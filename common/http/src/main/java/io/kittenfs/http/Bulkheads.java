@@ -1,9 +1,9 @@
 package io.kittenfs.http;
 
+import io.kittenfs.files.OpenFiles;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 
 /**
  * The limits that all protocols of a node share.
@@ -12,10 +12,10 @@ import java.util.concurrent.Semaphore;
  * @param lists for lists over all workers
  * @param batches for batches
  * @param cleanup for deletions that no client waits for
- * @param waiters for requests that wait without a thread: one for each 10 kB of heap
+ * @param waiters for requests that wait without a thread
  */
 public record Bulkheads(
-    Bulkhead forwarding, Bulkhead lists, Bulkhead batches, Executor cleanup, Semaphore waiters) {
+    Bulkhead forwarding, Bulkhead lists, Bulkhead batches, Executor cleanup, WaitLimit waiters) {
   /** Those of a node whose process may use this many bytes of heap. */
   public static Bulkheads forHeap(long bytes, Scheduler scheduler) {
     return new Bulkheads(
@@ -23,6 +23,6 @@ public record Bulkheads(
         Bulkhead.forLists(bytes, scheduler),
         Bulkhead.forBatches(bytes),
         new ThreadShare(scheduler.threads("cleanup"), 4),
-        new Semaphore((int) Math.min(100_000, bytes / 10_000)));
+        new WaitLimit(bytes, OpenFiles.read()));
   }
 }

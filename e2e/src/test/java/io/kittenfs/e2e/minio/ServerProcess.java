@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A process of MinIO, or one of KittenFS in its place, on loopback. */
 final class ServerProcess implements AutoCloseable {
@@ -45,12 +46,17 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  static ServerProcess kittenfs(Path data, Map<String, String> more) throws IOException {
+  /**
+   * @param prefix a command that runs the rest
+   */
+  static ServerProcess kittenfs(Path data, Map<String, String> more, String... prefix)
+      throws IOException {
     int port = LeasedPorts.next();
     ProcessBuilder command =
         AppJar.command(
             VARIABLES, "serve", "--minio", data.toString(), "--host=127.0.0.1", "--port=" + port);
     command.environment().putAll(more);
+    command.command(Stream.concat(Stream.of(prefix), command.command().stream()).toList());
     return new ServerProcess(command, port, data);
   }
 

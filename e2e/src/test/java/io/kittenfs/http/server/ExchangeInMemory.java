@@ -181,6 +181,9 @@ public final class ExchangeInMemory implements ServedExchange {
   @Override
   public void enableFastPath() {}
 
+  @Override
+  public void beginWait(Runnable interrupt) {}
+
   int status() {
     return status;
   }

@@ -1,11 +1,15 @@
 package io.kittenfs.kv.watch;
 
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Failures;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.wire.WireJson;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The forms in which a client gets changes. */
@@ -14,7 +18,10 @@ enum FeedFormat {
   LINES("application/x-ndjson"),
   EVENTS("text/event-stream");
 
-  final String type;
+  /** The pause after which an {@code EventSource} connects again after a problem. */
+  private static final int RETRY_MILLIS = 2_000;
+
+  private final String type;
 
   FeedFormat(String type) {
     this.type = type;
@@ -27,6 +34,15 @@ enum FeedFormat {
         .orElse(PAGE);
   }
 
+  /** Sets the head of the response, unless that was sent. */
+  void begin(Exchange exchange) {
+    if (!exchange.committed()) {
+      exchange.begin(200, type);
+      // nginx would keep events until its buffer is full.
+      exchange.header("X-Accel-Buffering", "no");
+    }
+  }
+
   /** A page of a stream: its changes, then its cursor. */
   byte[] piece(FeedReader.Page page) {
     StringBuilder text = new StringBuilder();
@@ -37,12 +53,30 @@ enum FeedFormat {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The end of a stream that has failed. */
-  byte[] piece(Problem problem, String requestId) {
-    return item(
-            problem.status() == ErrorCode.GONE.status() ? "event: gone\n" : "event: problem\n",
-            json(problem.document(requestId)))
-        .getBytes(StandardCharsets.UTF_8);
+  /** Ends a stream with a failure. The result fails instead if the status should report it. */
+  CompletableFuture<?> fail(AsyncExchange exchange, Throwable failure) {
+    if (!exchange.committed() && !needsEvent(failure)) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    begin(exchange);
+    Problem problem = Failures.problem(exchange, failure);
+    String fields =
+        problem.status() == ErrorCode.GONE.status()
+            ? "event: gone\n"
+            : "retry: " + RETRY_MILLIS + "\nevent: problem\n";
+    return exchange.sendPiece(
+        item(fields, json(problem.document(exchange.requestId())))
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Any status but 200 closes an {@code EventSource} for good, and its page does not learn why.
+   * That suits only a request that is wrong or not allowed.
+   */
+  private boolean needsEvent(Throwable failure) {
+    return this == EVENTS
+        && failure instanceof KittenException refusal
+        && (refusal.code() == ErrorCode.GONE || refusal.code() == ErrorCode.UNAVAILABLE);
   }
 
   private String item(String fields, String json) {

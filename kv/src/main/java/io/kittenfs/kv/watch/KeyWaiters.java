@@ -78,8 +78,9 @@ final class KeyWaiters implements HintPolls.Listener {
    *
    * @param answer runs once, when there is news or the time is over, on a thread that may wait
    *     briefly
+   * @return ends the wait early
    */
-  synchronized void await(Key key, ReadOptions options, Duration atMost, Runnable answer) {
+  synchronized Runnable await(Key key, ReadOptions options, Duration atMost, Runnable answer) {
     Watched entry = watched.computeIfAbsent(key.text(), unused -> new Watched(key));
     Waiter waiter = new Waiter(options, answer);
     entry.waiters.add(waiter);
@@ -88,6 +89,7 @@ final class KeyWaiters implements HintPolls.Listener {
             polls.isStopped() ? Duration.ZERO : atMost, () -> answerSoon(entry, waiter));
     polls.start();
     lookSoon(entry);
+    return () -> answerSoon(entry, waiter);
   }
 
   private void execute(Watched entry, Runnable task) {
@@ -111,6 +113,9 @@ final class KeyWaiters implements HintPolls.Listener {
       entry.isDue = false;
       // Later ones may know a newer value than this look finds.
       waiters = List.copyOf(entry.waiters);
+    }
+    if (waiters.isEmpty()) {
+      return;
     }
     try {
       Optional<ValueInfo> now = keys.head(entry.key);

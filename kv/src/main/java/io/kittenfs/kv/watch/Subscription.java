@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncExchange;
-import io.kittenfs.http.Failures;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
@@ -55,6 +54,8 @@ final class Subscription {
   /** What the last cursor of the stream said. Likewise. */
   private boolean wasBehind;
 
+  private volatile boolean isInterrupted;
+
   // Guarded by this.
   private final Set<Integer> dueGroups = new TreeSet<>();
   private boolean areAllDue;
@@ -93,6 +94,16 @@ final class Subscription {
   synchronized void readAll() {
     areAllDue = true;
     stepSoon();
+  }
+
+  /** Makes the next page the last one. */
+  void interrupt() {
+    isInterrupted = true;
+    readAll();
+  }
+
+  private boolean mustEnd() {
+    return isInterrupted || node.isStopping().getAsBoolean();
   }
 
   private synchronized void stepSoon() {
@@ -139,13 +150,10 @@ final class Subscription {
   }
 
   private void answerOrRest(FeedReader.Page page) {
-    if (page.changes().isEmpty()
-        && !page.more()
-        && elapsed().compareTo(wait) < 0
-        && !node.isStopping().getAsBoolean()) {
+    if (page.changes().isEmpty() && !page.more() && elapsed().compareTo(wait) < 0 && !mustEnd()) {
       rest(page);
     } else {
-      begin();
+      format.begin(exchange);
       after(
           exchange.send(Content.Source.from(ByteBuffer.wrap(Json.bytes(page, exchange.query())))),
           () -> ended.complete(null));
@@ -153,7 +161,7 @@ final class Subscription {
   }
 
   private void stream(FeedReader.Page page, boolean isDue) {
-    boolean isLast = node.isStopping().getAsBoolean();
+    boolean isLast = mustEnd();
     FeedReader.Page rest = page.withoutChanges();
     boolean isBehind = page.more() || page.delayed() != null;
     if (page.changes().isEmpty() && !isDue && !isLast && isBehind == wasBehind) {
@@ -161,19 +169,10 @@ final class Subscription {
       return;
     }
     wasBehind = isBehind;
-    begin();
+    format.begin(exchange);
     after(
         exchange.sendPiece(format.piece(page)),
         isLast ? () -> ended.complete(null) : () -> rest(rest));
-  }
-
-  private void begin() {
-    if (!exchange.committed()) {
-      exchange.begin(200, format.type);
-      exchange.header("Cache-Control", "no-store");
-      // nginx would keep events until its buffer is full.
-      exchange.header("X-Accel-Buffering", "no");
-    }
   }
 
   private void after(CompletableFuture<?> sent, Runnable next) {
@@ -203,13 +202,6 @@ final class Subscription {
   }
 
   private void fail(Throwable failure) {
-    if (exchange.committed()) {
-      after(
-          exchange.sendPiece(
-              format.piece(Failures.problem(exchange, failure), exchange.requestId())),
-          () -> ended.complete(null));
-    } else {
-      ended.completeExceptionally(failure);
-    }
+    after(format.fail(exchange, failure), () -> ended.complete(null));
   }
 }

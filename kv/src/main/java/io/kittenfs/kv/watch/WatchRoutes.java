@@ -7,6 +7,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
+import io.kittenfs.http.WaitLimit;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
@@ -27,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Future;
 
 /** Answers {@code GET /kv:changes}, and holds back {@code GET /kv/KEY?wait=}. Thread-safe. */
 public final class WatchRoutes {
@@ -44,21 +45,19 @@ public final class WatchRoutes {
   private static final Duration MAX_TURN = Duration.ofMillis(50);
 
   private final GroupFeeds feeds;
-  private final Semaphore places;
+  private final WaitLimit places;
   private final HintPolls polls;
   private final KeyWaiters waiters;
   private final Subscription.Node node;
   private final Set<Subscription> subscriptions =
       Collections.synchronizedSet(new LinkedHashSet<>());
 
-  /**
-   * @param places one for each request that may wait
-   */
+  /** Routes that let as many requests wait as there are places. */
   public WatchRoutes(
       ClusterKeys keys,
       GroupFeeds feeds,
       AccessControl control,
-      Semaphore places,
+      WaitLimit places,
       Scheduler scheduler) {
     this.feeds = feeds;
     this.places = places;
@@ -91,7 +90,12 @@ public final class WatchRoutes {
 
   /** Adds the feed. It shows the names of deleted keys, so no folder opens it to the public. */
   public void addTo(Routes routes) {
-    routes.openTo(Access.PER_KEY).getLater(KvProtocol.CHANGES, this::subscribe);
+    routes
+        .openTo(Access.PER_KEY)
+        .getLater(
+            KvProtocol.CHANGES,
+            this::subscribe,
+            (exchange, refusal) -> FeedFormat.of(exchange).fail(exchange, refusal));
     routes.onStop(
         () -> {
           polls.stop();
@@ -119,9 +123,20 @@ public final class WatchRoutes {
                                 "The parameter ?wait= must be a time such as 30s, and at most 5m.")));
   }
 
-  private static KittenException tooMany() {
-    return new KittenException(
-        ErrorCode.UNAVAILABLE, "Too many requests wait for changes. Retry, or use another node.");
+  /**
+   * @throws KittenException UNAVAILABLE when no place is free
+   */
+  private WaitLimit.Place enter(Exchange exchange, int memory) {
+    boolean isAnonymous = node.control().isAnonymous(exchange);
+    return places
+        .tryEnter(memory, isAnonymous)
+        .orElseThrow(
+            () ->
+                new KittenException(
+                    ErrorCode.UNAVAILABLE,
+                    isAnonymous
+                        ? "Too many requests wait for changes. Retry, or send a token."
+                        : "Too many requests wait for changes. Retry, or use another node."));
   }
 
   private CompletableFuture<?> subscribe(AsyncExchange exchange) {
@@ -134,21 +149,28 @@ public final class WatchRoutes {
             query.get("durable").isEmpty() || query.flag("durable"));
     Duration wait = waitOf(exchange).orElse(Duration.ZERO);
     Subscription subscription = new Subscription(node, exchange, reader, wait);
-    if (!places.tryAcquire(WAITERS_PER_SUBSCRIPTION)) {
-      throw tooMany();
-    }
+    WaitLimit.Place place = enter(exchange, WAITERS_PER_SUBSCRIPTION);
+    CompletableFuture<Void> interrupted = beginWait(exchange);
     subscriptions.add(subscription);
     if (!wait.isZero() || FeedFormat.of(exchange) != FeedFormat.PAGE) {
       polls.start();
     }
     subscription.readAll();
+    Future<?> unused = interrupted.thenRun(subscription::interrupt);
     return subscription
         .ended()
         .whenComplete(
             (nothing, failure) -> {
               subscriptions.remove(subscription);
-              places.release(WAITERS_PER_SUBSCRIPTION);
+              place.leave();
             });
+  }
+
+  /** Completes if the client interrupts the wait. */
+  private static CompletableFuture<Void> beginWait(AsyncExchange exchange) {
+    CompletableFuture<Void> interrupted = new CompletableFuture<>();
+    exchange.beginWait(() -> interrupted.complete(null));
+    return interrupted;
   }
 
   /** A read that first waits, if the request asks for that. */
@@ -164,35 +186,42 @@ public final class WatchRoutes {
   private CompletableFuture<Boolean> await(
       AsyncExchange exchange, Key key, Duration wait, NonBlockingRoute read) throws IOException {
     ReadOptions options = ReadOptions.of(exchange);
-    if (!places.tryAcquire()) {
-      Problem.of(tooMany()).write(exchange);
+    WaitLimit.Place place;
+    try {
+      place = enter(exchange, 1);
+    } catch (KittenException e) {
+      // Otherwise the refused clients would hold the connections that the limit keeps free.
+      Problem.of(e).withHeader("Connection", "close").write(exchange);
       return NonBlockingRoute.ANSWERED;
     }
+    CompletableFuture<Void> interrupted = beginWait(exchange);
     exchange.header(KvProtocol.WAITED, Long.toString(wait.toMillis()));
     CompletableFuture<Void> over = new CompletableFuture<>();
     CompletableFuture<Boolean> answered =
-        over.thenCompose(
-            nothing -> {
-              places.release();
-              try {
-                // The token may have been deleted meanwhile.
-                return node.control()
-                        .require(exchange, Access.PER_KEY_OR_SIGNED, key.text())
-                        .equals(exchange)
-                    ? read.answer(exchange, key, new byte[0])
-                    : NonBlockingRoute.NEEDS_THREAD;
-              } catch (IOException e) {
-                return CompletableFuture.failedFuture(e);
-              }
+        over.thenCompose(nothing -> readAfterWait(exchange, key, read))
+            .whenComplete((isAnswered, failure) -> place.leave());
+    Runnable endEarly =
+        waiters.await(
+            key,
+            options,
+            wait,
+            () -> {
+              over.complete(null);
+              boolean unusedResult = node.scheduler().awaitUninterruptibly(answered, MAX_TURN);
             });
-    waiters.await(
-        key,
-        options,
-        wait,
-        () -> {
-          over.complete(null);
-          boolean unused = node.scheduler().awaitUninterruptibly(answered, MAX_TURN);
-        });
+    Future<?> unused = interrupted.thenRun(endEarly);
     return answered;
+  }
+
+  private CompletableFuture<Boolean> readAfterWait(
+      AsyncExchange exchange, Key key, NonBlockingRoute read) {
+    try {
+      // The token may have been deleted meanwhile.
+      return node.control().require(exchange, Access.PER_KEY_OR_SIGNED, key.text()).equals(exchange)
+          ? read.answer(exchange, key, new byte[0])
+          : NonBlockingRoute.NEEDS_THREAD;
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 }

@@ -152,6 +152,19 @@ public final class AccessControl {
     return callers == null || callers.isNode(exchange);
   }
 
+  /** Whether a request lacks a valid token in a cluster with a secret. A signed URL is no token. */
+  public boolean isAnonymous(Exchange exchange) {
+    if (callers == null) {
+      return false;
+    }
+    try {
+      Caller unused = callers.of(exchange);
+      return false;
+    } catch (KittenException e) {
+      return true;
+    }
+  }
+
   /** Whether every request is allowed, because the cluster has no secret. */
   public boolean isOpen() {
     return callers == null;

@@ -45,7 +45,7 @@ final class GracefulStop extends GracefulHandler {
   }
 
   /** The end of the socket, which the connectors know. Over TLS, requests see one that wraps it. */
-  private static EndPoint socket(EndPoint connection) {
+  static EndPoint socket(EndPoint connection) {
     return connection instanceof EndPoint.Wrapper tls ? tls.unwrap() : connection;
   }
 

@@ -2,6 +2,8 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.tasks.RequestThread;
 import java.nio.ByteBuffer;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
@@ -43,6 +45,7 @@ final class Http1Connections extends HttpConnectionFactory {
     private final Object reading = new Object();
     private boolean isHandedOver;
     private boolean skipsRead;
+    private volatile boolean hasInvalidRequest;
 
     private final Callback next =
         new Callback() {
@@ -89,13 +92,25 @@ final class Http1Connections extends HttpConnectionFactory {
       return isEmpty;
     }
 
+    @Override
+    protected RequestHandler newRequestHandler() {
+      return new RequestHandler() {
+        @Override
+        public void badMessage(HttpException failure) {
+          hasInvalidRequest = true;
+          super.badMessage(failure);
+        }
+      };
+    }
+
     /**
      * Jetty reads nothing after an invalid request, unless it was handed over. It would then close
-     * the connection of a client that sends no more, before that has the response.
+     * the connection of a client that sends no more, before that has the response. After any other
+     * last request it must read, or the socket stays open until the idle timeout.
      */
     @Override
     public void fillInterested(Callback callback) {
-      if (!isHandedOver || !getParser().isClose()) {
+      if (!isHandedOver || !hasInvalidRequest) {
         super.fillInterested(callback);
       }
     }
@@ -103,6 +118,14 @@ final class Http1Connections extends HttpConnectionFactory {
     /** Reads the next request once it arrives, on a thread that reads for many connections. */
     void awaitNext() {
       fillInterested(next);
+    }
+
+    /** Starts an {@link InputWatch}, for a request that was read to its end. */
+    InputWatch watchInput(Runnable listener) {
+      InputWatch watch =
+          new InputWatch((AbstractEndPoint) getEndPoint(), reading, this::handOver, listener);
+      watch.start();
+      return watch;
     }
 
     /** Answers some of its requests. */

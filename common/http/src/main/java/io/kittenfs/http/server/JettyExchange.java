@@ -63,6 +63,8 @@ final class JettyExchange implements ServedExchange {
   /** Whether all of the response was sent. */
   private boolean isSent;
 
+  private Optional<WaitingClient> waiting = Optional.empty();
+
   JettyExchange(
       Request request,
       Response response,
@@ -238,7 +240,13 @@ final class JettyExchange implements ServedExchange {
   }
 
   @Override
+  public void beginWait(Runnable interrupt) {
+    waiting = Optional.of(new WaitingClient(request, interrupt));
+  }
+
+  @Override
   public OutputStream output() {
+    waiting.ifPresent(WaitingClient::beginAnswer);
     if (output == null) {
       output = new ResponseStream(request, response);
     }
@@ -247,6 +255,7 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public CompletableFuture<Boolean> send(Content.Source body) {
+    waiting.ifPresent(WaitingClient::beginAnswer);
     isSent = true;
     Callback.Completable sent = new Callback.Completable();
     // A small body is sent when it is complete, so that it can be replaced if it breaks off before.
@@ -261,6 +270,7 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public CompletableFuture<?> sendPiece(byte[] piece) {
+    waiting.ifPresent(WaitingClient::beginAnswer);
     Callback.Completable sent = new Callback.Completable();
     response.write(false, ByteBuffer.wrap(piece), sent);
     return sent;
@@ -283,6 +293,7 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public void abort(Throwable cause) {
+    waiting.ifPresent(WaitingClient::end);
     aborted = true;
     callback.failed(cause);
   }
@@ -292,6 +303,7 @@ final class JettyExchange implements ServedExchange {
     if (aborted) {
       return;
     }
+    waiting.ifPresent(WaitingClient::end);
     if (source != request && !response.isCommitted()) {
       // The rest of this body would be read as the next request.
       response.getHeaders().put(HttpHeader.CONNECTION, "close");

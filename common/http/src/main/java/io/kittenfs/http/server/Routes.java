@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import io.javalin.http.HandlerType;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.AsyncRoute;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
@@ -21,6 +22,8 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -182,16 +185,32 @@ public final class Routes {
 
   /** Adds a GET that may wait without a thread. Its rights are those for its {@code ?prefix=}. */
   public Routes getLater(String path, AsyncRoute route) {
+    return getLater(path, route, (exchange, refusal) -> CompletableFuture.failedFuture(refusal));
+  }
+
+  /**
+   * The same for a route with its own form of refusals.
+   *
+   * @param refuse answers what the access check or the route throws
+   */
+  public Routes getLater(
+      String path,
+      AsyncRoute route,
+      BiFunction<AsyncExchange, KittenException, CompletableFuture<?>> refuse) {
     metrics.requests().add(path);
     keys.addLater(
         path,
         exchange -> {
-          control.require(exchange, access, exchange.query().get("prefix").orElse(""));
-          exchange.query().requireReadable();
-          if (exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent()) {
-            throw KittenException.invalid("This route takes no body.");
+          try {
+            control.require(exchange, access, exchange.query().get("prefix").orElse(""));
+            exchange.query().requireReadable();
+            if (exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent()) {
+              throw KittenException.invalid("This route takes no body.");
+            }
+            return route.answer(exchange);
+          } catch (KittenException e) {
+            return refuse.apply(exchange, e);
           }
-          return route.answer(exchange);
         });
     return this;
   }

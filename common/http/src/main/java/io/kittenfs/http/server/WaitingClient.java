@@ -1,0 +1,68 @@
+package io.kittenfs.http.server;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.IdleTimeout;
+import org.eclipse.jetty.server.HttpStream;
+import org.eclipse.jetty.server.Request;
+
+/**
+ * The client of a request that waits: notices when it leaves, and suspends its idle timeout, which
+ * would fail an answer that is written just as it expires. Used by one thread at a time.
+ */
+final class WaitingClient {
+  /** Longer than any wait. HTTP/2 does not cancel a running timeout for a zero. */
+  private static final long SUSPENDED_MILLIS = Duration.ofDays(1).toMillis();
+
+  private final Connection connection;
+  private final HttpStream stream;
+  private final long idleMillis;
+  private final Runnable stopWatching;
+  private boolean isSuspended = true;
+
+  /**
+   * @param interrupt as for {@link io.kittenfs.http.AsyncExchange#beginWait}
+   */
+  WaitingClient(Request request, Runnable interrupt) {
+    this.connection = request.getConnectionMetaData().getConnection();
+    this.stream = streamOf(request);
+    this.idleMillis = stream.getIdleTimeout();
+    stream.setIdleTimeout(SUSPENDED_MILLIS);
+    if (connection instanceof Http1Connections.SingleReaderConnection http1) {
+      this.stopWatching = http1.watchInput(interrupt)::stop;
+    } else {
+      // HTTP/2 always reads, and reports a reset or a closed connection.
+      request.addFailureListener(failure -> interrupt.run());
+      this.stopWatching = () -> {};
+    }
+  }
+
+  /** Jetty shows the stream of a request only to those that may wrap it. */
+  private static HttpStream streamOf(Request request) {
+    AtomicReference<HttpStream> found = new AtomicReference<>();
+    request.addHttpStreamWrapper(
+        stream -> {
+          found.set(stream);
+          return stream;
+        });
+    return found.get();
+  }
+
+  /** Restarts the idle timeout. Call it before anything is written. */
+  void beginAnswer() {
+    if (isSuspended) {
+      isSuspended = false;
+      if (GracefulStop.socket(connection.getEndPoint()) instanceof IdleTimeout socket) {
+        socket.notIdle();
+      }
+      stream.setIdleTimeout(idleMillis);
+    }
+  }
+
+  /** Leaves the connection to Jetty. Call it before the request completes. */
+  void end() {
+    beginAnswer();
+    stopWatching.run();
+  }
+}
