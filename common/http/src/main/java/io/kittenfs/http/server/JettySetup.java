@@ -9,7 +9,6 @@ import java.util.EnumSet;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
@@ -74,9 +73,7 @@ final class JettySetup {
     server.setHandler(new GracefulStop(handler, settings.stopSilence()));
     server.setErrorHandler(new ServerErrors());
     server.setStopTimeout(settings.stopTimeout().toMillis());
-    OpenFiles.read()
-        .connections()
-        .ifPresent(most -> server.addBean(new NetworkConnectionLimit(most, server)));
+    OpenFiles.read().connections().ifPresent(most -> server.addBean(new SocketLimit(most, server)));
     return server;
   }
 
