@@ -7,7 +7,9 @@ import io.kittenfs.app.backup.Backup;
 import io.kittenfs.app.backup.Restore;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.ClusterCommands;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.Du;
+import io.kittenfs.app.client.LocalPath;
 import io.kittenfs.app.client.Ls;
 import io.kittenfs.app.client.Public;
 import io.kittenfs.app.client.Rm;
@@ -25,6 +27,7 @@ import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import picocli.AutoComplete;
@@ -82,6 +85,12 @@ public final class Main {
   }
 
   static CommandLine commandLine(Map<String, String> environment) {
+    return commandLine(CommandContext.ofProcess(environment));
+  }
+
+  /** All commands but those of single nodes. */
+  public static CommandLine commandLine(CommandContext context) {
+    Map<String, String> environment = context.environment();
     EnvironmentDefaults defaults = new EnvironmentDefaults(environment, Map.of());
     CommandLine all =
         NodeOptions.commandLine(new Main(), defaults)
@@ -90,23 +99,26 @@ public final class Main {
             .addSubcommand(NodeOptions.commandLine(new Start(environment), defaults))
             .addSubcommand(NodeOptions.commandLine(new Down(environment), defaults))
             .addSubcommand(new Demo(environment))
-            .addSubcommand(new Status(environment))
-            .addSubcommand(new Cp(environment))
-            .addSubcommand(new Mv(environment))
-            .addSubcommand(new Ls(environment))
-            .addSubcommand(new Du(environment))
-            .addSubcommand(new Rm(environment))
-            .addSubcommand(new Undo(environment))
-            .addSubcommand(new Share(environment))
-            .addSubcommand(new Public(environment))
-            .addSubcommand(new Watch(environment))
-            .addSubcommand(new Mirror(environment))
-            .addSubcommand(new Backup(environment))
-            .addSubcommand(new Restore(environment))
-            .addSubcommand(TokenCommands.all(environment))
-            .addSubcommand(ClusterCommands.all(environment))
+            .addSubcommand(new Status(context))
+            .addSubcommand(new Cp(context))
+            .addSubcommand(new Mv(context))
+            .addSubcommand(new Ls(context))
+            .addSubcommand(new Du(context))
+            .addSubcommand(new Rm(context))
+            .addSubcommand(new Undo(context))
+            .addSubcommand(new Share(context))
+            .addSubcommand(new Public(context))
+            .addSubcommand(new Watch(context))
+            .addSubcommand(new Mirror(context))
+            .addSubcommand(new Backup(context))
+            .addSubcommand(new Restore(context))
+            .addSubcommand(TokenCommands.all(context))
+            .addSubcommand(ClusterCommands.all(context))
             .addSubcommand(new Certificate(environment))
             .addSubcommand(new AutoComplete.GenerateCompletion());
+    all.getSubcommands().values().stream()
+        .filter(command -> command.getCommand() instanceof ClientCommand)
+        .forEach(command -> command.registerConverter(Path.class, new LocalPath(context.files())));
     // Only subcommands that exist get a handler.
     return all.setParameterExceptionHandler(all.getParameterExceptionHandler());
   }

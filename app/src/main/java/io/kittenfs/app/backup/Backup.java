@@ -1,6 +1,7 @@
 package io.kittenfs.app.backup;
 
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import okhttp3.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,8 +48,8 @@ public final class Backup extends ClientCommand {
   private long bytes;
   private long unchanged;
 
-  public Backup(Map<String, String> environment) {
-    super(environment);
+  public Backup(CommandContext context) {
+    super(context);
   }
 
   @Override

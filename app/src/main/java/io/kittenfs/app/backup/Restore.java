@@ -6,6 +6,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -51,8 +51,8 @@ public final class Restore extends ClientCommand {
   /** Set by a failure that all further keys would have, too. */
   private volatile boolean isStopped;
 
-  public Restore(Map<String, String> environment) {
-    super(environment);
+  public Restore(CommandContext context) {
+    super(context);
   }
 
   @Override

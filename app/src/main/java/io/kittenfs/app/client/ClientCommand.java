@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** A command that uses a cluster as its client. */
 @Command(
@@ -43,12 +45,13 @@ import picocli.CommandLine.Spec;
 public abstract class ClientCommand implements Callable<Integer> {
   private static final String CLUSTER = "kv:";
 
-  private final Map<String, String> environment;
-  private final BufferedReader answers =
-      new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
+  private final CommandContext context;
+  private final BufferedReader answers;
 
-  public ClientCommand(Map<String, String> environment) {
-    this.environment = environment;
+  public ClientCommand(CommandContext context) {
+    this.context = context;
+    this.answers =
+        new BufferedReader(new InputStreamReader(context.in(), Charset.defaultCharset()));
   }
 
   @Spec private CommandSpec command;
@@ -56,7 +59,10 @@ public abstract class ClientCommand implements Callable<Integer> {
   @Override
   public final Integer call() {
     try {
-      int exitCode = run(new RemoteKeys(UserConfig.with(environment, messages()::println)));
+      int exitCode =
+          run(
+              new RemoteKeys(
+                  context.with(UserConfig.with(context.environment(), messages()::println))));
       out().flush();
       StandardOutput.check();
       return exitCode;
@@ -64,6 +70,19 @@ public abstract class ClientCommand implements Callable<Integer> {
       CommandFailure refusal = CommandFailure.of(e);
       messages().println(refusal.getMessage());
       return refusal.exitCode();
+    }
+  }
+
+  public final CommandContext context() {
+    return context;
+  }
+
+  /** The local file in an argument. Refuses what {@link LocalPath} refuses. */
+  public final Path localPath(String argument) {
+    try {
+      return new LocalPath(context.files()).convert(argument);
+    } catch (TypeConversionException e) {
+      throw wrong(e.getMessage());
     }
   }
 
@@ -108,7 +127,7 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   /** Asks a question; no answer is a no. */
-  final boolean isConfirmed(String question) throws IOException {
+  public final boolean isConfirmed(String question) throws IOException {
     messages().print(question + " [y/N] ");
     messages().flush();
     String answer = answers.readLine();
@@ -120,7 +139,7 @@ public abstract class ClientCommand implements Callable<Integer> {
    * the first.
    */
   protected final RemoteKeys targetCluster() throws IOException {
-    Map<String, String> all = UserConfig.with(environment, warning -> {});
+    Map<String, String> all = UserConfig.with(context.environment(), warning -> {});
     Map<String, String> own = new HashMap<>();
     for (String name : List.of("URL", "TOKEN", "TLS_CA")) {
       EnvironmentDefaults.read(all, "KITTEN_TO_" + name)
@@ -130,6 +149,6 @@ public abstract class ClientCommand implements Callable<Integer> {
       throw wrong(
           "Set KITTEN_TO_URL to the second cluster, and KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA if it needs them.");
     }
-    return new RemoteKeys(own);
+    return new RemoteKeys(context.with(own));
   }
 }

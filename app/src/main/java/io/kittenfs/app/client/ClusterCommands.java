@@ -2,7 +2,6 @@ package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -20,22 +19,22 @@ public final class ClusterCommands {
   private ClusterCommands() {}
 
   /** The command with its subcommands. */
-  public static CommandLine all(Map<String, String> environment) {
+  public static CommandLine all(CommandContext context) {
     return new CommandLine(new ClusterCommands())
-        .addSubcommand(new Show(environment))
-        .addSubcommand(new Drain(environment))
-        .addSubcommand(new Remove(environment))
-        .addSubcommand(new Copies(environment))
-        .addSubcommand(new Rebalance(environment))
-        .addSubcommand(new Recover(environment))
-        .addSubcommand(new Takeover(environment));
+        .addSubcommand(new Show(context))
+        .addSubcommand(new Drain(context))
+        .addSubcommand(new Remove(context))
+        .addSubcommand(new Copies(context))
+        .addSubcommand(new Rebalance(context))
+        .addSubcommand(new Recover(context))
+        .addSubcommand(new Takeover(context));
   }
 
   @Command(name = "ls", description = "Lists the workers.")
   private static final class Show extends ClientCommand {
 
-    Show(Map<String, String> environment) {
-      super(environment);
+    Show(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -53,8 +52,8 @@ public final class ClusterCommands {
     @Option(names = "--cancel", description = "Let it take its share again.")
     private boolean isCancelled;
 
-    Drain(Map<String, String> environment) {
-      super(environment);
+    Drain(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -92,8 +91,8 @@ public final class ClusterCommands {
         description = "Do not ask for confirmation.")
     private boolean isSure;
 
-    Remove(Map<String, String> environment) {
-      super(environment);
+    Remove(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -134,8 +133,8 @@ public final class ClusterCommands {
     @Parameters(paramLabel = "N", description = "1, or 3 with at least three workers.")
     private int copies;
 
-    Copies(Map<String, String> environment) {
-      super(environment);
+    Copies(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -155,8 +154,8 @@ public final class ClusterCommands {
       description = "Spreads the data evenly, where that is stopped or not automatic.")
   private static final class Rebalance extends ClientCommand {
 
-    Rebalance(Map<String, String> environment) {
-      super(environment);
+    Rebalance(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -182,8 +181,8 @@ public final class ClusterCommands {
         description = "Continue with this copy. Changes that only the others had are lost.")
     private boolean acceptsLoss;
 
-    Recover(Map<String, String> environment) {
-      super(environment);
+    Recover(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -220,8 +219,8 @@ public final class ClusterCommands {
         description = "The last changes of tokens and workers may be lost.")
     private boolean acceptsLoss;
 
-    Takeover(Map<String, String> environment) {
-      super(environment);
+    Takeover(CommandContext context) {
+      super(context);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.kittenfs.app.client;
 
 import java.io.IOException;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -36,8 +35,8 @@ public final class Du extends ClientCommand {
 
   private LongSummaryStatistics ofCurrent = new LongSummaryStatistics();
 
-  public Du(Map<String, String> environment) {
-    super(environment);
+  public Du(CommandContext context) {
+    super(context);
   }
 
   @Override

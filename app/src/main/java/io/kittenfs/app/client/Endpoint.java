@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import okhttp3.Credentials;
 import okhttp3.HttpUrl;
+import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -55,14 +56,14 @@ final class Endpoint {
   private final Optional<Path> authorities;
 
   /** The nodes that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
-  Endpoint(Map<String, String> environment) throws IOException {
+  Endpoint(Map<String, String> environment, Interceptor network) throws IOException {
     authorities = EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of);
     List<HttpUrl> urls =
         parse(
             EnvironmentDefaults.read(environment, "KITTEN_URL").orElse(DEFAULT_URL),
             authorities.isPresent());
     nodes = urls.stream().map(Endpoint::base).toList();
-    http = client(authorities, Duration.ofSeconds(hasSeveral() ? 2 : 10));
+    http = client(authorities, Duration.ofSeconds(hasSeveral() ? 2 : 10), network);
     credentials = credentials(EnvironmentDefaults.read(environment, "KITTEN_TOKEN"), urls.get(0));
   }
 
@@ -119,8 +120,8 @@ final class Endpoint {
     return Optional.of("Bearer " + token.get());
   }
 
-  private static OkHttpClient client(Optional<Path> authorities, Duration connectTimeout)
-      throws IOException {
+  private static OkHttpClient client(
+      Optional<Path> authorities, Duration connectTimeout, Interceptor network) throws IOException {
     OkHttpClient.Builder client =
         new OkHttpClient.Builder()
             // A write would be followed with a GET, and seem to have succeeded.
@@ -138,6 +139,7 @@ final class Endpoint {
                   chain.request().tag(AtomicBoolean.class).set(true);
                   return chain.proceed(chain.request());
                 })
+            .addInterceptor(network)
             .readTimeout(Duration.ofMinutes(1))
             .writeTimeout(Duration.ofMinutes(1));
     if (authorities.isPresent()) {

@@ -32,8 +32,8 @@ public final class Ls extends ClientCommand {
       description = "Also show when each value was stored, and when it expires.")
   private boolean isLong;
 
-  public Ls(Map<String, String> environment) {
-    super(environment);
+  public Ls(CommandContext context) {
+    super(context);
   }
 
   @Override

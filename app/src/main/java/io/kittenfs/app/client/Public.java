@@ -6,7 +6,6 @@ import com.google.common.collect.MultimapBuilder;
 import io.kittenfs.http.request.KeyPath;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -31,8 +30,8 @@ public final class Public extends ClientCommand {
   @Option(names = "--off", description = "Make it private again.")
   private boolean isOff;
 
-  public Public(Map<String, String> environment) {
-    super(environment);
+  public Public(CommandContext context) {
+    super(context);
   }
 
   @Override

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingOutputStream;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
@@ -25,6 +24,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
@@ -44,6 +44,7 @@ public final class RemoteKeys {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Endpoint node;
+  private final Consumer<Duration> pause;
 
   /**
    * Set once a request has used all its attempts. The command has failed then, and waits no more.
@@ -55,7 +56,13 @@ public final class RemoteKeys {
    * name.
    */
   public RemoteKeys(Map<String, String> environment) throws IOException {
-    node = new Endpoint(environment);
+    this(CommandContext.ofProcess(environment));
+  }
+
+  /** The same for the variables of a command. */
+  RemoteKeys(CommandContext context) throws IOException {
+    node = new Endpoint(context.environment(), context.network());
+    pause = context.pause();
   }
 
   /**
@@ -436,7 +443,7 @@ public final class RemoteKeys {
           throw e;
         }
       }
-      Uninterruptibles.sleepUninterruptibly(PAUSE);
+      pause.accept(PAUSE);
     }
   }
 

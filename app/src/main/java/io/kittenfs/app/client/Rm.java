@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -47,8 +46,8 @@ public final class Rm extends ClientCommand {
               + " replaced. This cannot be undone.")
   private boolean isOnlyHeld;
 
-  public Rm(Map<String, String> environment) {
-    super(environment);
+  public Rm(CommandContext context) {
+    super(context);
   }
 
   @Override

@@ -28,8 +28,8 @@ public final class Share extends ClientCommand {
       description = "How long the URL is valid, such as 10m, 12h or 30d.")
   private Duration time;
 
-  public Share(Map<String, String> environment) {
-    super(environment);
+  public Share(CommandContext context) {
+    super(context);
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -36,8 +35,8 @@ public final class Status extends ClientCommand {
           "For cron: print only problems, and exit with other than 0 if there is one. Planned work is none.")
   private boolean isCheck;
 
-  public Status(Map<String, String> environment) {
-    super(environment);
+  public Status(CommandContext context) {
+    super(context);
   }
 
   @Override

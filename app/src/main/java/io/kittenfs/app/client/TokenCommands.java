@@ -33,11 +33,11 @@ public final class TokenCommands {
   private TokenCommands() {}
 
   /** The command with its subcommands. */
-  public static CommandLine all(Map<String, String> environment) {
+  public static CommandLine all(CommandContext context) {
     return new CommandLine(new TokenCommands())
-        .addSubcommand(new Create(environment))
-        .addSubcommand(new Show(environment))
-        .addSubcommand(new Remove(environment));
+        .addSubcommand(new Create(context))
+        .addSubcommand(new Show(context))
+        .addSubcommand(new Remove(context));
   }
 
   @Command(
@@ -81,8 +81,8 @@ public final class TokenCommands {
     @Option(names = "--json", description = "Print the token and its keys for S3 as JSON instead.")
     private boolean isJson;
 
-    Create(Map<String, String> environment) {
-      super(environment);
+    Create(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -141,8 +141,8 @@ public final class TokenCommands {
   private static final class Show extends ClientCommand {
     private static final String ROW = "%-12s  %-16s  %-15s  %-20s  %s%n";
 
-    Show(Map<String, String> environment) {
-      super(environment);
+    Show(CommandContext context) {
+      super(context);
     }
 
     @Override
@@ -172,8 +172,8 @@ public final class TokenCommands {
     @Parameters(paramLabel = "NAME", description = "Its name or id.")
     private String name;
 
-    Remove(Map<String, String> environment) {
-      super(environment);
+    Remove(CommandContext context) {
+      super(context);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.kittenfs.app.client;
 
 import java.io.IOException;
-import java.util.Map;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -32,8 +31,8 @@ public final class Undo extends ClientCommand {
           "Also replaced values below a folder. With --since, only values from before that time.")
   private boolean withReplaced;
 
-  public Undo(Map<String, String> environment) {
-    super(environment);
+  public Undo(CommandContext context) {
+    super(context);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.kittenfs.app.cp;
 
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StandardOutput;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -40,8 +40,8 @@ public final class Cp extends ClientCommand {
       description = "Has no effect: folders are always copied.")
   private boolean unusedRecursive;
 
-  public Cp(Map<String, String> environment) {
-    super(environment);
+  public Cp(CommandContext context) {
+    super(context);
   }
 
   @Override
@@ -64,7 +64,7 @@ public final class Cp extends ClientCommand {
       if (sources.size() > 1 || key(to).isEmpty() || to.endsWith("/")) {
         throw wrong("Standard input goes to one key, as in: kittenfs cp - kv:dumps/monday");
       }
-      PipeUpload.store(keys, System.in, key(to));
+      PipeUpload.store(keys, context().in(), key(to));
       return ExitCode.OK;
     }
     FailureLog failures = new FailureLog(messages());
@@ -77,14 +77,15 @@ public final class Cp extends ClientCommand {
         Download.write(keys, key(sources.get(0)), new StandardOutput());
         return ExitCode.OK;
       }
-      return transfers.run(new DownloadPlan(keys, failures).of(key(sources.get(0)), to));
+      return transfers.run(
+          new DownloadPlan(keys, failures).of(key(sources.get(0)), to, localPath(to)));
     }
     if (sources.size() > 1 && !to.endsWith("/") && !to.equals("kv:")) {
       throw wrong("To copy several files, end TO with a slash: " + to + "/");
     }
     UploadPlan plan = new UploadPlan(keys, failures);
     for (String from : sources) {
-      Path source = Path.of(from);
+      Path source = localPath(from);
       boolean keepsName = sources.size() > 1 && Files.isDirectory(source);
       plan.add(source, key(to) + (keepsName ? name(source) + "/" : ""));
     }

@@ -4,7 +4,6 @@ import com.google.common.base.Splitter;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -19,15 +18,17 @@ import java.util.Optional;
 public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
   /**
    * @param source a key or a folder
-   * @param to as the user wrote it, because a final slash means a folder
+   * @param to the target as the user wrote it, because a final slash means a folder
    */
-  List<Download> of(String source, String to) throws IOException {
+  List<Download> of(String source, String to, Path target) throws IOException {
     List<RemoteKeys.Entry> found = find(keys, source);
-    Path target = Path.of(to);
     // A key can have a value and also be the folder of other keys.
     boolean isFile =
         found.size() == 1 && found.get(0).key().equals(source) && !Download.isFolder(found.get(0));
-    if (isFile && !to.endsWith("/") && !to.endsWith(File.separator) && !Files.isDirectory(target)) {
+    if (isFile
+        && !to.endsWith("/")
+        && !to.endsWith(target.getFileSystem().getSeparator())
+        && !Files.isDirectory(target)) {
       return List.of(new Download(keys, found.get(0), Optional.empty(), target));
     }
     Optional<Path> root = isFile ? Optional.empty() : Optional.of(target);
@@ -77,7 +78,7 @@ public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
     Path file = folder;
     for (String part : Splitter.on('/').split(key)) {
       try {
-        Path name = Path.of(part);
+        Path name = folder.getFileSystem().getPath(part);
         if (part.isEmpty()
             || part.equals(".")
             || part.equals("..")

@@ -1,10 +1,10 @@
 package io.kittenfs.app.cp;
 
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -24,8 +24,8 @@ public final class Mv extends ClientCommand {
       description = "A folder's keys go below TO. A key keeps its name if TO ends in a slash.")
   private List<String> places;
 
-  public Mv(Map<String, String> environment) {
-    super(environment);
+  public Mv(CommandContext context) {
+    super(context);
   }
 
   @Override

@@ -63,7 +63,7 @@ final class UploadPlan {
     try {
       for (Path file : MoreFiles.listFiles(folder)) {
         String key = prefix + file.getFileName();
-        if (!Path.of(file.toString()).equals(file)) {
+        if (!file.getFileSystem().getPath(file.toString()).equals(file)) {
           failures.add(file.toString(), "the name is not valid UTF-8; skipped. Rename it.");
         } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
           addFolder(file, key + "/");

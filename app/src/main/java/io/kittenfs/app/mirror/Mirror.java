@@ -3,6 +3,7 @@ package io.kittenfs.app.mirror;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Stopwatch;
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.wire.WireJson;
@@ -10,8 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -55,8 +54,8 @@ public final class Mirror extends ClientCommand {
           "Compare all keys, and take the source as right even if it is new or has lost data.")
   private boolean resets;
 
-  public Mirror(Map<String, String> environment) {
-    super(environment);
+  public Mirror(CommandContext context) {
+    super(context);
   }
 
   @Override
@@ -69,19 +68,14 @@ public final class Mirror extends ClientCommand {
     MirrorTarget target = target(feed);
     try (MirrorSteps steps =
         new MirrorSteps(
-            feed,
-            target,
-            state(target, feed.prefix()),
-            deletes,
-            messages(),
-            InstantSource.system())) {
+            feed, target, state(target, feed.prefix()), deletes, messages(), context().clock())) {
       return follows ? follow(steps) : catchUp(steps);
     }
   }
 
   private MirrorTarget target(Feed source) throws IOException {
     if (!isRemote(to)) {
-      Path folder = Path.of(to);
+      Path folder = localPath(to);
       return new FolderTarget(
           (Files.isDirectory(folder) ? folder : Files.createDirectories(folder)).toRealPath());
     }

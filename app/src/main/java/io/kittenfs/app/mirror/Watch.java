@@ -2,6 +2,7 @@ package io.kittenfs.app.mirror;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StandardOutput;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
@@ -49,8 +49,8 @@ public final class Watch extends ClientCommand {
           "Post each change as JSON, again and again until the answer is a 2xx. Needs --cursor.")
   private String webhook;
 
-  public Watch(Map<String, String> environment) {
-    super(environment);
+  public Watch(CommandContext context) {
+    super(context);
   }
 
   @Override

@@ -1,0 +1,43 @@
+package io.kittenfs.app.client;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.Consumer;
+import okhttp3.Interceptor;
+
+/**
+ * What a command gets from its process.
+ *
+ * @param files has the paths among the arguments
+ * @param in standard input
+ * @param network sees each request to a cluster
+ * @param pause waits between attempts
+ */
+public record CommandContext(
+    Map<String, String> environment,
+    FileSystem files,
+    InputStream in,
+    Interceptor network,
+    InstantSource clock,
+    Consumer<Duration> pause) {
+  /** That of this process, with these variables. */
+  public static CommandContext ofProcess(Map<String, String> environment) {
+    return new CommandContext(
+        environment,
+        FileSystems.getDefault(),
+        System.in,
+        chain -> chain.proceed(chain.request()),
+        InstantSource.system(),
+        Uninterruptibles::sleepUninterruptibly);
+  }
+
+  /** The same with other variables. */
+  CommandContext with(Map<String, String> variables) {
+    return new CommandContext(variables, files, in, network, clock, pause);
+  }
+}

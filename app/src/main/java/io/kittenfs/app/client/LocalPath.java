@@ -1,0 +1,33 @@
+package io.kittenfs.app.client;
+
+import java.nio.file.FileSystem;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads an argument that names a local file. Refuses empty ones, and those that look remote. */
+public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
+  /** A URL, or the cluster in any letter case. A drive of Windows has only one letter. */
+  private static final Pattern REMOTE = Pattern.compile("(?i)[a-z][a-z0-9+.-]+://|kv:");
+
+  @Override
+  public Path convert(String argument) {
+    if (argument.isEmpty()) {
+      throw new TypeConversionException("An argument is empty. Write . for the current folder.");
+    }
+    if (REMOTE.matcher(argument).lookingAt()) {
+      throw new TypeConversionException(
+          ClientCommand.printable(argument)
+              + " is not a local path. Write kv:KEY for the cluster of KITTEN_URL, or begin a"
+              + " local name with ./");
+    }
+    try {
+      return files.getPath(argument);
+    } catch (InvalidPathException e) {
+      throw new TypeConversionException(
+          ClientCommand.printable(argument) + " cannot be a path: " + e.getReason() + ".");
+    }
+  }
+}
