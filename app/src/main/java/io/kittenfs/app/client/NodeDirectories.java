@@ -1,0 +1,72 @@
+package io.kittenfs.app.client;
+
+import io.kittenfs.app.home.Home;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Recognizes the files of nodes, running or not. No client command writes or deletes them. */
+public final class NodeDirectories {
+  /** What a directory of {@code serve} or {@code up} has beside the directories of its nodes. */
+  private static final Set<String> OF_HOME =
+      Set.of("cluster-secret", "tokens-required", "tls", "data", "run", "logs");
+
+  private NodeDirectories() {}
+
+  /** Fails if this path, which may be missing, belongs to a node. Follows links. */
+  public static void requireOutside(Path path) throws IOException {
+    Optional<Path> owner = find(path);
+    if (owner.isPresent()) {
+      throw new CommandFailure(
+          owner.get() + " belongs to a KittenFS node, and no command changes it.");
+    }
+  }
+
+  private static Optional<Path> find(Path path) throws IOException {
+    Path wanted = path.toAbsolutePath();
+    Path existing = wanted;
+    while (existing != null && !Files.exists(existing)) {
+      existing = existing.getParent();
+    }
+    // A pipe or a device has no real path, and belongs to no node.
+    if (existing == null || !(Files.isDirectory(existing) || Files.isRegularFile(existing))) {
+      return Optional.empty();
+    }
+    Path real = existing.toRealPath().resolve(existing.relativize(wanted)).normalize();
+    for (Path part = real; part != null; part = part.getParent()) {
+      if (isOfNode(part)) {
+        return Optional.of(part);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether this very file or directory is a node's. Those above it are not examined. */
+  public static boolean isOfNode(Path path) throws IOException {
+    Path parent = path.toAbsolutePath().getParent();
+    return isDataOfNode(path)
+        || (parent != null && OF_HOME.contains(path.getFileName().toString()) && isHome(parent));
+  }
+
+  private static boolean isDataOfNode(Path directory) {
+    return Files.exists(directory.resolve("LOCK"))
+        && Stream.of("registry", "identity.json", "own")
+            .anyMatch(name -> Files.exists(directory.resolve(name)));
+  }
+
+  private static boolean isHome(Path directory) throws IOException {
+    if (isDataOfNode(directory.resolve("master")) || isDataOfNode(directory.resolve("worker"))) {
+      return true;
+    }
+    if (!Files.isDirectory(directory.resolve("run"))
+        || !Files.isDirectory(directory.resolve("logs"))) {
+      return false;
+    }
+    Home home = new Home(directory);
+    return Stream.concat(home.masters(0).stream(), home.workers(0).stream())
+        .anyMatch(node -> isDataOfNode(node.data()));
+  }
+}
