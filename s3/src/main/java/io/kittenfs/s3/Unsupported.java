@@ -26,6 +26,7 @@ final class Unsupported {
           "accelerate",
           "acl",
           "analytics",
+          "events",
           "intelligent-tiering",
           "inventory",
           "legal-hold",

@@ -236,6 +236,12 @@ class S3AnswersTest {
   }
 
   @Test
+  void listeningForEventsIsRefused() {
+    assertRefused(
+        send("GET", "/vault/?events=s3%3AObjectCreated%3A%2A&ping=10", ""), 501, "NotImplemented");
+  }
+
+  @Test
   void theNameOfAnAlgorithmIsNoChecksum() {
     assertThat(
             put(
