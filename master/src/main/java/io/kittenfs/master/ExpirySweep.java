@@ -38,6 +38,7 @@ final class ExpirySweep implements Closeable {
 
   private final MasterNode node;
   private final ClusterKeys keys;
+  private final EventHistory history;
   private final InstantSource clock;
   private final Scheduler scheduler;
   private final Job job;
@@ -45,9 +46,15 @@ final class ExpirySweep implements Closeable {
   /** When each rule was last applied to all its keys, in nanoseconds. Only the job uses it. */
   private final Map<PrefixRules.Expiry, Long> sweptAt = new HashMap<>();
 
-  ExpirySweep(MasterNode node, ClusterKeys keys, InstantSource clock, Scheduler scheduler) {
+  ExpirySweep(
+      MasterNode node,
+      ClusterKeys keys,
+      EventHistory history,
+      InstantSource clock,
+      Scheduler scheduler) {
     this.node = node;
     this.keys = keys;
+    this.history = history;
     this.clock = clock;
     this.scheduler = scheduler;
     this.job = new TaskQueue(scheduler, "expiry-rules").job(POLL_INTERVAL, this::run);
@@ -87,22 +94,38 @@ final class ExpirySweep implements Closeable {
     Instant cutoff = clock.instant().minus(Duration.ofDays(rule.days()));
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
-    for (Optional<ListedKey> key = listing.next();
-        key.isPresent() && rules().contains(rule);
-        key = listing.next()) {
-      ListingEntry value = key.get().entry();
-      if (value.modifiedAt().isBefore(cutoff)) {
-        delete(key.get().key(), value.etag());
+    long deleted = 0;
+    try {
+      for (Optional<ListedKey> key = listing.next();
+          key.isPresent() && rules().contains(rule);
+          key = listing.next()) {
+        ListingEntry value = key.get().entry();
+        if (value.modifiedAt().isBefore(cutoff) && delete(key.get().key(), value.etag())) {
+          deleted++;
+        }
+      }
+    } finally {
+      if (deleted > 0) {
+        report(rule, deleted);
       }
     }
   }
 
-  private void delete(Key key, String etag) {
+  private boolean delete(Key key, String etag) {
     try {
-      keys.delete(key, ChangeOptions.NONE.when(Precondition.matching(etag)), false);
+      return keys.delete(key, ChangeOptions.NONE.when(Precondition.matching(etag)), false);
     } catch (PreconditionFailedException e) {
       // It was stored again, or deleted.
+      return false;
     }
+  }
+
+  private void report(PrefixRules.Expiry rule, long deleted) {
+    String text =
+        "The lifecycle rule for %s deleted %d %s"
+            .formatted(LogText.visible(rule.prefix()), deleted, deleted == 1 ? "key" : "keys");
+    LOGGER.info("{}", text);
+    history.add("lifecycle-deleted", EventHistory.Level.INFO, text);
   }
 
   @Override

@@ -242,7 +242,7 @@ public final class MasterServer implements Closeable {
             new Jitter(machine.random()));
     ViewPropagation propagation = new ViewPropagation(client, scheduler);
     ExpirySweep expiry =
-        parts.register(new ExpirySweep(node, new RoutedKeys(keys), clock, scheduler));
+        parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, clock, scheduler));
     RuleRoutes rules = new RuleRoutes(node, client.http(), propagation, clock, expiry::wake);
     Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
     Port.Service http =

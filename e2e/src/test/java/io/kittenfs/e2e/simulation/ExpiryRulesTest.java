@@ -57,6 +57,9 @@ class ExpiryRulesTest {
           put(test, "box/tmp/old", 8);
           set(test, RULE);
           test.await("expiry", () -> keys(test).equals(staying));
+          test.await(
+              "an event",
+              () -> test.ask("GET", "/events").text().contains("box/tmp/ deleted 1 key"));
           assertThat(test.ask("POST", "/kv:undo/box/tmp/old").status()).isEqualTo(200);
           test.cluster().crash(test.cluster().master(), true);
           test.await("expiry by another master", () -> keys(test).equals(staying));
