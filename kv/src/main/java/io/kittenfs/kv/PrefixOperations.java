@@ -17,6 +17,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
+import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
@@ -72,17 +73,25 @@ final class PrefixOperations {
    * What happens to each key.
    *
    * @param done the same in the past tense, for the response
-   * @param needsHeld whether the held values of the keys matter
+   * @param beside which other value of each key matters
    * @param operation changes a key, and returns whether there was something to change
    */
-  private record Change(String done, boolean needsHeld, Predicate<Found> operation) {}
+  private record Change(String done, Beside beside, Predicate<Found> operation) {}
+
+  private enum Beside {
+    NOTHING,
+    /** The value that a key holds beside the present one. */
+    HELD,
+    /** The value that a kept one would replace. */
+    PRESENT
+  }
 
   /**
    * A key to change.
    *
-   * @param held the value that it holds beside the present one, if that matters
+   * @param beside its other value, if it has the one that matters
    */
-  private record Found(Key key, Optional<ListingEntry> held) {}
+  private record Found(Key key, Optional<ListingEntry> beside) {}
 
   /** Answers a request that deletes keys. */
   void delete(Exchange exchange) throws IOException {
@@ -96,19 +105,19 @@ final class PrefixOperations {
     if (exchange.query().flag(KvProtocol.HELD)) {
       answer(
           exchange,
-          new Change("deleted", false, found -> cluster.forgetHeld(found.key())),
+          new Change("deleted", Beside.NOTHING, found -> cluster.forgetHeld(found.key())),
           List.of(scope.ofKept()),
-          isNew.and(HeldValues::mayBeHeld));
+          isNew.and(ListingEntry::mayBeHeld));
       return;
     }
     // A held value from before that time stays; the present one is then not kept either.
     Change change =
         new Change(
             "deleted",
-            since.isPresent(),
+            since.isPresent() || isDryRun(exchange) ? Beside.HELD : Beside.NOTHING,
             found ->
                 cluster.delete(
-                    found.key(), options, forever && found.held().map(isNew::test).orElse(true)));
+                    found.key(), options, forever && found.beside().map(isNew::test).orElse(true)));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
     answer(exchange, change, scopes, isNew);
   }
@@ -125,33 +134,35 @@ final class PrefixOperations {
 
   /**
    * Answers a request that brings deleted keys back. Those that exist again stay as they are,
-   * unless it asks for replaced values, too.
+   * unless it asks for replaced values, too. A repeated request reverts nothing.
    */
   void undo(Exchange exchange) throws IOException {
     ListScope scope =
         scope(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
     boolean replaces = exchange.query().flag(REPLACED);
-    Optional<Instant> since = since(exchange);
-    ChangeOptions options =
-        WriteHeaders.of(exchange, replaces ? new Precondition.None() : new Precondition.Absent());
+    FolderUndo undo = new FolderUndo(since(exchange), replaces);
+    ChangeOptions options = WriteHeaders.of(exchange, new Precondition.Absent());
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
-    Predicate<ListingEntry> wasChanged =
-        entry -> since.filter(entry.deletedAt()::isBefore).isEmpty();
-    // What an undo displaces is younger, so a repeated request does not bring that back.
-    Predicate<ListingEntry> wasThere =
-        entry -> since.map(entry.modifiedAt()::isBefore).orElse(true);
     answer(
         exchange,
-        new Change("restored", false, found -> restore(cluster, found.key(), options)),
+        new Change(
+            "restored",
+            replaces ? Beside.PRESENT : Beside.NOTHING,
+            found -> restore(cluster, found, options)),
         List.of(replaces ? scope.ofKept() : scope.ofDeleted()),
-        replaces ? wasChanged.and(wasThere) : wasChanged);
+        undo::covers);
   }
 
-  private static boolean restore(ClusterKeys keys, Key key, ChangeOptions options) {
+  private static boolean restore(ClusterKeys keys, Found found, ChangeOptions ifAbsent) {
+    ChangeOptions options =
+        found
+            .beside()
+            .map(present -> ifAbsent.when(Precondition.matching(present.etag())))
+            .orElse(ifAbsent);
     try {
-      return keys.undo(key, options).isPresent();
+      return keys.undo(found.key(), options).isPresent();
     } catch (PreconditionFailedException e) {
-      // The key exists again.
+      // The key has changed since it was listed.
       return false;
     }
   }
@@ -160,7 +171,7 @@ final class PrefixOperations {
       Exchange exchange, Change change, List<ListScope> scopes, Predicate<ListingEntry> which)
       throws IOException {
     Conditions.refuse(exchange);
-    boolean isDryRun = exchange.query().flag("dry_run");
+    boolean isDryRun = isDryRun(exchange);
 
     bulkhead.run(
         () -> {
@@ -172,6 +183,10 @@ final class PrefixOperations {
             run.change(exchange);
           }
         });
+  }
+
+  private static boolean isDryRun(Exchange exchange) {
+    return exchange.query().flag("dry_run");
   }
 
   private static ListScope scope(Exchange exchange, String usage) {
@@ -211,19 +226,25 @@ final class PrefixOperations {
     private final Change change;
     private final Iterator<ListScope> scopes;
     private final Predicate<ListingEntry> which;
-    private final Optional<HeldValues> heldValues;
+    private final Optional<ListLookup> others;
     private KeyListing listing;
     private long found;
     private long bytes;
     private long changed;
     private long notKept;
+    private long notOlder;
 
     Run(Change change, List<ListScope> scopes, Predicate<ListingEntry> which) {
       this.change = change;
       this.scopes = scopes.iterator();
       this.which = which;
-      this.heldValues =
-          change.needsHeld() ? Optional.of(new HeldValues(keys, scopes.get(0))) : Optional.empty();
+      ListScope first = scopes.get(0);
+      this.others =
+          switch (change.beside()) {
+            case NOTHING -> Optional.empty();
+            case HELD -> Optional.of(new ListLookup(keys, first.ofKept()));
+            case PRESENT -> Optional.of(new ListLookup(keys, ListScope.of(first.prefix())));
+          };
       nextScope();
     }
 
@@ -231,10 +252,21 @@ final class PrefixOperations {
       listing = keys.list(scopes.next(), Optional.empty(), Integer.MAX_VALUE);
     }
 
-    private Optional<ListingEntry> heldBeside(Key key, ListingEntry entry) throws IOException {
-      return heldValues.isPresent() && entry.deletedAt() == null
-          ? heldValues.get().of(key)
-          : Optional.empty();
+    /** Counts a listed key. Returns it, unless it stays as it is. */
+    private Optional<Found> admit(Key key, ListingEntry entry) throws IOException {
+      Optional<ListingEntry> beside = Optional.empty();
+      if (change.beside() == Beside.PRESENT) {
+        beside = others.orElseThrow().of(key);
+        if (beside.isPresent() && !FolderUndo.isOlder(entry, beside.get())) {
+          notOlder++;
+          return Optional.empty();
+        }
+      } else if (change.beside() == Beside.HELD && entry.deletedAt() == null) {
+        beside = others.orElseThrow().of(key).filter(ListingEntry::mayBeHeld);
+        notKept += beside.isPresent() ? 1 : 0;
+      }
+      bytes += entry.size();
+      return Optional.of(new Found(key, beside));
     }
 
     private List<Found> nextStep() throws IOException {
@@ -244,10 +276,7 @@ final class PrefixOperations {
         if (listed.isPresent()) {
           ListingEntry entry = listed.get().entry();
           if (which.test(entry)) {
-            Optional<ListingEntry> held = heldBeside(listed.get().key(), entry);
-            bytes += entry.size();
-            notKept += held.isPresent() ? 1 : 0;
-            step.add(new Found(listed.get().key(), held));
+            admit(listed.get().key(), entry).ifPresent(step::add);
           }
         } else if (scopes.hasNext()) {
           nextScope();
@@ -271,6 +300,9 @@ final class PrefixOperations {
       tally.put("bytes", bytes);
       if (notKept > 0) {
         tally.put("not_kept", notKept);
+      }
+      if (notOlder > 0) {
+        tally.put(FolderUndo.NOT_OLDER, notOlder);
       }
       return tally;
     }

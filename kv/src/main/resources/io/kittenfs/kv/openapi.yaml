@@ -155,7 +155,7 @@ paths:
         - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
         - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
         - {name: since, in: query, description: "only keys that were deleted in this time, or since this timestamp", schema: {type: string}, example: 2h}
-        - {name: replaced, in: query, description: "replaced values too; with since, only values from before it", schema: {type: boolean}}
+        - {name: replaced, in: query, description: "replaced values too, if they are older than the present ones; with since, only values from before it", schema: {type: boolean}}
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
         - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
@@ -829,7 +829,7 @@ components:
         keys: {type: integer}
         bytes: {type: integer}
         deleted: {type: integer}
-        not_kept: {type: integer, description: "with since: the keys that hold an earlier value, so that undo cannot bring back the deleted one"}
+        not_kept: {type: integer, description: "with since or dry_run: the keys that hold an earlier value, so that undo cannot bring back the deleted one"}
     Restored:
       type: object
       required: [keys, bytes]
@@ -837,6 +837,7 @@ components:
         keys: {type: integer}
         bytes: {type: integer}
         restored: {type: integer}
+        not_older: {type: integer, description: "with replaced: the keys that stay, because their kept value is not older than the present one"}
     BatchLine:
       type: object
       description: has get, put or delete, each with a key

@@ -30,4 +30,9 @@ public record ListingEntry(
     Instant modifiedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held) {
+  /** Whether this former value is held. Earlier releases do not tell, so theirs may be. */
+  public boolean mayBeHeld() {
+    return held == null || held;
+  }
+}

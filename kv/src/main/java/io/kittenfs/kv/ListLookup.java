@@ -9,19 +9,14 @@ import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Finds the held values of keys that are asked for in ascending order. Used by one thread. */
-final class HeldValues {
+/** Finds keys in a list, if they are asked for in ascending order. Used by one thread. */
+final class ListLookup {
   private final KeyListing listing;
   private Optional<ListedKey> next;
 
-  HeldValues(ClusterKeys keys, ListScope scope) {
-    listing = keys.list(scope.ofKept(), Optional.empty(), Integer.MAX_VALUE);
+  ListLookup(ClusterKeys keys, ListScope scope) {
+    listing = keys.list(scope, Optional.empty(), Integer.MAX_VALUE);
     next = listing.next();
-  }
-
-  /** Whether a former value is held. Earlier releases do not tell, so theirs may be. */
-  static boolean mayBeHeld(ListingEntry former) {
-    return former.held() == null || former.held();
   }
 
   Optional<ListingEntry> of(Key key) throws IOException {
@@ -29,7 +24,7 @@ final class HeldValues {
       next = listing.next();
     }
     return next.isPresent() && next.get().key().equals(key)
-        ? Optional.of(next.get().entry()).filter(HeldValues::mayBeHeld)
+        ? Optional.of(next.get().entry())
         : Optional.empty();
   }
 }
