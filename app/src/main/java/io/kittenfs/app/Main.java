@@ -5,6 +5,7 @@ import io.kittenfs.app.background.Down;
 import io.kittenfs.app.background.Up;
 import io.kittenfs.app.backup.Backup;
 import io.kittenfs.app.backup.Restore;
+import io.kittenfs.app.client.Cat;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.ClusterCommands;
 import io.kittenfs.app.client.CommandContext;
@@ -14,6 +15,7 @@ import io.kittenfs.app.client.Ls;
 import io.kittenfs.app.client.Public;
 import io.kittenfs.app.client.Rm;
 import io.kittenfs.app.client.Share;
+import io.kittenfs.app.client.Stat;
 import io.kittenfs.app.client.Status;
 import io.kittenfs.app.client.TokenCommands;
 import io.kittenfs.app.client.Undo;
@@ -104,6 +106,8 @@ public final class Main {
             .addSubcommand(new Mv(context))
             .addSubcommand(new Ls(context))
             .addSubcommand(new Du(context))
+            .addSubcommand(new Cat(context))
+            .addSubcommand(new Stat(context))
             .addSubcommand(new Rm(context))
             .addSubcommand(new Undo(context))
             .addSubcommand(new Share(context))

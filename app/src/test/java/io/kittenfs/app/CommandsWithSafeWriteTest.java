@@ -102,6 +102,38 @@ class CommandsWithSafeWriteTest {
   }
 
   @Test
+  void aValueBesideAHeldOneIsNotLostUnasked() throws IOException {
+    putAsJob("b/key", "one");
+    putAsJob("b/key", "two");
+    cluster.put("a/key", "three");
+    try (Shell shell = new Shell(cluster)) {
+      shell.set("KITTEN_TOKEN", SECRET);
+      assertThat(shell.run("cp kv:a/ kv:b/")).isOne();
+      assertThat(shell.run("rm kv:b/")).isOne();
+      assertThat(shell.messages()).startsWith("1 of the keys hold an earlier value");
+    }
+    assertThat(cluster.get("b/key")).isEqualTo("two");
+  }
+
+  @Test
+  void shareTellsHowLongAUrlReallyWorks() {
+    cluster.put("open/key", "value");
+    String brief =
+        cluster
+            .send(
+                "POST", "/tokens", "{\"name\": \"brief\", \"rights\": [\"read\"], \"ttl\": \"1h\"}")
+            .json()
+            .path("token")
+            .asText();
+    assertThat(cluster.run(Map.of("KITTEN_TOKEN", brief), "share", "--for=30d", "kv:open/key"))
+        .isZero();
+    assertThat(cluster.messages()).contains("when your token expires");
+    assertThat(asAdmin("public", "kv:open/")).isZero();
+    assertThat(cluster.run("share", "kv:open/key")).as(cluster::messages).isZero();
+    assertThat(cluster.messages()).startsWith("This key is public");
+  }
+
+  @Test
   void onlyHeldValuesAreCountedAsHeld() {
     cluster.put("b/kept", "one");
     cluster.put("b/kept", "two");

@@ -44,8 +44,9 @@ class MoveAndCopyTest {
     "mv kv:a kv:x, a2;c;x/1 +%;x/b/2",
     "mv kv:c kv:a/, a/1 +%;a/b/2;a/c;a2",
     "mv kv:a/b/ kv:c kv:x/, a/1 +%;a2;x/b/2;x/c",
-    "mv kv:a/ kv:, 1 +%;a2;b/2;c",
-    "mv kv:a kv:a/b, a/b/1 +%;a/b/b/2;a2;c",
+    "mv -y kv:a/ kv:, 1 +%;a2;b/2;c",
+    "mv kv:a kv:a/b --exclude b/, a/b/1 +%;a/b/2;a2;c",
+    "mv kv:c kv:a --yes, a;a/1 +%;a/b/2;a2",
     "cp -r kv:a/b kv:x, a/1 +%;a/b/2;a2;c;x/2"
   })
   void keysGetTheseNames(String command, String result) {
@@ -60,6 +61,11 @@ class MoveAndCopyTest {
     "mv kv:c kv:c kv:x/, 1",
     "mv kv:none kv:x, 3",
     "mv kv:c x, 2",
+    "mv kv:a kv:a/b, 2",
+    "mv kv:a/ kv:a/old/, 2",
+    "cp kv:a/ kv:a/old/, 2",
+    "mv kv:c kv:a, 2",
+    "cp kv:c kv:a, 2",
     "mv kv:c kv:a2 kv:x, 2"
   })
   void theseChangeNothing(String command, int exitCode) {
@@ -78,11 +84,43 @@ class MoveAndCopyTest {
             "meow",
             "Content-Type: text/kitten");
     Reply before = machine.client().send("GET", "/kv/old");
-    assertThat(machine.run("mv", "kv:old", "kv:c")).isZero();
-    Reply after = machine.client().send("GET", "/kv/c");
+    assertThat(machine.run("mv", "kv:old", "kv:trash/c")).isZero();
+    assertThat(machine.messages()).contains("2020-01-01", "lifecycle rule");
+    Reply after = machine.client().send("GET", "/kv/trash/c");
     for (String field : List.of("Content-Type", "Expires", "Last-Modified", "Repr-Digest")) {
       assertThat(after.header(field)).isNotNull().isEqualTo(before.header(field));
     }
+  }
+
+  @Test
+  void aValueThatReplacesANewerOneCanBeUndoneWithItsFolder() {
+    machine.client().sendText("PUT", "/kv/old?modified_at=2020-01-01T00:00:00Z", "meow");
+    assertThat(machine.run("mv", "kv:old", "kv:a/b/2")).isZero();
+    assertThat(machine.run("undo", "--replaced", "kv:a/")).isZero();
+    assertThat(machine.get("a/b/2")).isEqualTo("a/b/2");
+  }
+
+  @Test
+  void repeatingKeepsTheEarlierValueOfTheTarget() {
+    for (String command : List.of("cp", "cp", "mv")) {
+      assertThat(machine.run(command, "kv:c", "kv:a2")).isZero();
+    }
+    assertThat(machine.run("undo", "kv:a2")).isZero();
+    assertThat(machine.get("a2")).isEqualTo("a2");
+  }
+
+  @Test
+  void theSameBytesWithOtherFieldsAreCopied() {
+    machine.put("x", "c", "Kitten-Metadata: other");
+    assertThat(machine.run("mv", "kv:x", "kv:c")).isZero();
+    assertThat(machine.client().send("GET", "/kv/c").header("Kitten-Metadata")).isEqualTo("other");
+  }
+
+  @Test
+  void aSourceThatIsMovedAlreadyHoldsUpNoOther() {
+    assertThat(machine.run("mv", "kv:c", "kv:x/")).isZero();
+    assertThat(machine.run("mv", "kv:c", "kv:a2", "kv:x/")).isEqualTo(3);
+    assertThat(keys()).contains("x/c", "x/a2");
   }
 
   @Test

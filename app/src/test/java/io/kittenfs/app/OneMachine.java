@@ -39,7 +39,12 @@ public final class OneMachine implements Closeable {
 
   /** With a secret, which {@link #put}, {@link #get} and {@link #send} then use. */
   OneMachine(Path data, Optional<String> secret) throws IOException {
-    Map<String, String> environment = new HashMap<>();
+    this(data, secret, Map.of());
+  }
+
+  /** With further settings of the nodes, as variables. */
+  OneMachine(Path data, Optional<String> secret, Map<String, String> settings) throws IOException {
+    Map<String, String> environment = new HashMap<>(settings);
     if (secret.isPresent()) {
       Path file = Files.writeString(Files.createTempFile(data, "secret", ""), secret.get());
       environment.put("KITTEN_CLUSTER_SECRET_FILE", file.toString());

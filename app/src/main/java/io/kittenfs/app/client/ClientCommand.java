@@ -58,19 +58,30 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() {
+    RemoteKeys keys;
     try {
-      int exitCode =
-          run(
-              new RemoteKeys(
-                  context.with(UserConfig.with(context.environment(), messages()::println))));
+      keys =
+          new RemoteKeys(context.with(UserConfig.with(context.environment(), messages()::println)));
+    } catch (IOException | UncheckedIOException e) {
+      return report(e);
+    }
+    int exitCode;
+    try {
+      exitCode = run(keys);
       out().flush();
       StandardOutput.check();
-      return exitCode;
     } catch (IOException | UncheckedIOException e) {
-      CommandFailure refusal = CommandFailure.of(e);
-      messages().println(refusal.getMessage());
-      return refusal.exitCode();
+      exitCode = report(e);
     }
+    return keys.hasWritten() ? CommandFailure.afterChanges(exitCode) : exitCode;
+  }
+
+  /** Prints a failure, and returns its exit code. */
+  private int report(Exception failure) {
+    CommandFailure refusal = CommandFailure.of(failure);
+    out().flush();
+    messages().println(refusal.getMessage());
+    return refusal.exitCode();
   }
 
   public final CommandContext context() {
@@ -108,13 +119,30 @@ public abstract class ClientCommand implements Callable<Integer> {
     return isRemote(place) ? place.substring(CLUSTER.length()) : place;
   }
 
-  /** As {@link #key}, but refuses the empty prefix, which stands for all keys. */
-  final String keyOrFolder(String place) {
-    String key = key(place);
-    if (key.isEmpty()) {
-      throw wrong("Name a key, or a folder that ends in a slash.");
+  /** As {@link #key}, but refuses an empty argument, a URL, and {@code kv:} in other letters. */
+  public final String prefix(String place) {
+    if (place.isEmpty()) {
+      throw wrong("An argument is empty. Name a key, such as kv:photos/cat.jpg.");
+    }
+    if (!isRemote(place) && LocalPath.looksRemote(place)) {
+      throw wrong(
+          printable(place) + " is not a key. Write kv:KEY, and name the cluster in KITTEN_URL.");
+    }
+    return key(place);
+  }
+
+  /** As {@link #prefix}, but also refuses what is left of kv:$UNSET and kv:$UNSET/. */
+  public final String keyOrFolder(String place) {
+    String key = prefix(place);
+    if (key.isEmpty() || key.equals("/")) {
+      throw namesNothing(place);
     }
     return key;
+  }
+
+  final ParameterException namesNothing(String place) {
+    return wrong(
+        place + " has no name; is a variable empty? Name a key, or a folder that ends in a slash.");
   }
 
   public ParameterException wrong(String message) {

@@ -7,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The failure of a command, with its exit code. */
 public final class CommandFailure extends IOException {
@@ -21,6 +23,12 @@ public final class CommandFailure extends IOException {
 
   /** The value may have been stored. */
   static final int UNKNOWN = 6;
+
+  static final String MAY_BE_MADE = "The change may or may not have been made.";
+
+  /** How a node tells that a request about many keys has failed after some. */
+  private static final Pattern SOME_KEYS_CHANGED =
+      Pattern.compile("Before that, [1-9][0-9]* keys were");
 
   private static final long serialVersionUID = 1L;
 
@@ -44,9 +52,37 @@ public final class CommandFailure extends IOException {
     this.status = status;
   }
 
-  /** The refusal in a response with this status. */
-  static CommandFailure ofStatus(String message, int status) {
+  /** The refusal of a request that changes nothing. */
+  static CommandFailure ofRead(String message, int status) {
     return new CommandFailure(message, exitCode(status), status);
+  }
+
+  /**
+   * The refusal of a request that changes something.
+   *
+   * @param isOfNode whether a node has refused it; a proxy may have passed it on before it failed
+   */
+  static CommandFailure ofWrite(String message, int status, boolean isOfNode) {
+    boolean mayHaveWritten =
+        Stream.of(ErrorCode.values())
+                .anyMatch(code -> code.status() == status && code.mayHaveWritten())
+            || (!isOfNode
+                && status > ErrorCode.NOT_IMPLEMENTED.status()
+                && exitCode(status) == FAILED);
+    if (mayHaveWritten) {
+      return new CommandFailure(message + " " + MAY_BE_MADE, UNKNOWN, status);
+    }
+    return new CommandFailure(
+        message,
+        SOME_KEYS_CHANGED.matcher(message).find()
+            ? afterChanges(exitCode(status))
+            : exitCode(status),
+        status);
+  }
+
+  /** The exit code for a failure of a command that has stored something before. */
+  public static int afterChanges(int exitCode) {
+    return exitCode == UNAVAILABLE ? FAILED : exitCode;
   }
 
   /** The failure to find a key or a folder. */
@@ -56,8 +92,7 @@ public final class CommandFailure extends IOException {
 
   /** The same failure, after what was done before it. */
   public CommandFailure after(String done) {
-    return new CommandFailure(
-        done + " " + getMessage(), exitCode == UNAVAILABLE ? FAILED : exitCode, status);
+    return new CommandFailure(done + " " + getMessage(), afterChanges(exitCode), status);
   }
 
   /** A failure that has changed nothing, and may end by itself. */
@@ -115,7 +150,9 @@ public final class CommandFailure extends IOException {
    * then.
    */
   public boolean mayPass() {
-    return exitCode == UNAVAILABLE || exitCode == UNKNOWN || is(ErrorCode.BAD_GATEWAY);
+    return exitCode == UNAVAILABLE
+        || (exitCode == UNKNOWN && !is(ErrorCode.INTERNAL))
+        || is(ErrorCode.BAD_GATEWAY);
   }
 
   /** The same failure, of the cluster that {@code KITTEN_TO_URL} names. */
@@ -138,13 +175,12 @@ public final class CommandFailure extends IOException {
     return exitCode;
   }
 
-  /** The exit code for the status of a response. */
+  /** The exit code for the status of a response, if nothing was changed. */
   private static int exitCode(int status) {
     return switch (status) {
       case 404 -> NOT_FOUND;
       case 412 -> CONDITION_FAILED;
-      case 503, 507 -> UNAVAILABLE;
-      case 504 -> UNKNOWN;
+      case 503, 504, 507 -> UNAVAILABLE;
       default -> FAILED;
     };
   }

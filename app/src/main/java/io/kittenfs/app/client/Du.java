@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.LongSummaryStatistics;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,6 +31,9 @@ public final class Du extends ClientCommand {
       description = "Show exact numbers, for programs.")
   private boolean isExact;
 
+  /** Its sizes are for people anyway. */
+  @Mixin private HumanSizes unusedSizes;
+
   /** The folder that the list is in; empty text for none. Its keys follow each other. */
   private String current = "";
 
@@ -41,7 +45,7 @@ public final class Du extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    String top = key(place);
+    String top = prefix(place);
     LongSummaryStatistics total = new LongSummaryStatistics();
     keys.walk(
         top,
@@ -55,6 +59,9 @@ public final class Du extends ClientCommand {
         });
     enter("");
     if (total.getCount() == 0 && !top.isEmpty()) {
+      if (top.equals("/")) {
+        throw namesNothing(place);
+      }
       throw CommandFailure.nothingUnder(top);
     }
     print(total, top);

@@ -52,6 +52,8 @@ final class Endpoint {
   /** The position of the node that is asked first. */
   private final AtomicInteger current = new AtomicInteger();
 
+  private volatile boolean hasWritten;
+
   private final Optional<String> credentials;
   private final Optional<Path> authorities;
 
@@ -67,7 +69,7 @@ final class Endpoint {
     credentials = credentials(EnvironmentDefaults.read(environment, "KITTEN_TOKEN"), urls.get(0));
   }
 
-  /** In a list, a host will do, as in {@code --join}. */
+  /** A host will do, as in {@code --join}. */
   private static List<HttpUrl> parse(String text, boolean hasAuthorities) throws CommandFailure {
     // A password may contain commas.
     List<String> entries =
@@ -80,7 +82,7 @@ final class Endpoint {
             : "http://";
     List<HttpUrl> urls = new ArrayList<>();
     for (String entry : entries) {
-      boolean isHost = entries.size() > 1 && !entry.contains("/");
+      boolean isHost = !entry.contains("/");
       HttpUrl url =
           HttpUrl.parse(
               isHost ? scheme + entry + (entry.matches(".*:[0-9]+") ? "" : ":3000") : entry);
@@ -171,6 +173,11 @@ final class Endpoint {
     return nodes.get(current.get());
   }
 
+  /** Whether a request that changes something has succeeded. */
+  boolean hasWritten() {
+    return hasWritten;
+  }
+
   boolean hasCredentials() {
     return credentials.isPresent();
   }
@@ -218,16 +225,35 @@ final class Endpoint {
           new OneShot(Objects.requireNonNullElse(request.body(), RequestBody.EMPTY)));
     }
     Response answer = answer(node, whole.build());
-    if (answer.isSuccessful()) {
-      return answer;
+    if (!answer.isSuccessful()) {
+      throw refusal(node, request, answer);
     }
+    if (isWrite(request)) {
+      hasWritten = true;
+    }
+    return answer;
+  }
+
+  private CommandFailure refusal(HttpUrl node, Request request, Response answer) {
+    byte[] body;
     try (answer) {
-      throw CommandFailure.ofStatus(message(node, answer), answer.code());
+      body = answer.body().bytes();
+    } catch (IOException e) {
+      // The status tells the outcome.
+      body = new byte[0];
     }
+    String message = message(node, answer, body);
+    return isWrite(request)
+        ? CommandFailure.ofWrite(
+            message, answer.code(), !ProblemDocument.parse(body).equals(ProblemDocument.EMPTY))
+        : CommandFailure.ofRead(message, answer.code());
   }
 
   private static boolean isWrite(Request request) {
-    return !request.method().equals("GET") && !request.method().equals("HEAD");
+    return !request.method().equals("GET")
+        && !request.method().equals("HEAD")
+        && request.url().queryParameter("dry_run") == null
+        && !request.url().encodedPath().endsWith("/kv:sign");
   }
 
   /** Keeps OkHttp from repeating a request after a lost answer; it still tries all addresses. */
@@ -283,7 +309,7 @@ final class Endpoint {
       throw new CommandFailure(
           silence
               + e.getMessage()
-              + (isWrite(request) ? ". The change may or may not have been made." : ".")
+              + (isWrite(request) ? ". " + CommandFailure.MAY_BE_MADE : ".")
               + (node.isHttps()
                   ? ""
                   : " If the cluster uses TLS, set KITTEN_URL to a URL with https://."),
@@ -292,7 +318,7 @@ final class Endpoint {
   }
 
   /** What a refusal means, and what to do. */
-  private String message(HttpUrl node, Response answer) throws IOException {
+  private String message(HttpUrl node, Response answer, byte[] body) {
     if (answer.isRedirect()) {
       return node
           + " redirects to "
@@ -302,7 +328,6 @@ final class Endpoint {
     if (answer.code() == 401 && credentials.isEmpty()) {
       return "This cluster requires a token. Set KITTEN_TOKEN.";
     }
-    byte[] body = answer.body().bytes();
     if (body.length > 0) {
       ProblemDocument problem = ProblemDocument.parse(body);
       return problem.equals(ProblemDocument.EMPTY)
@@ -311,6 +336,6 @@ final class Endpoint {
     }
     return answer.code() == 404
         ? "There is no value under this key."
-        : answer.request().url() + ": status " + answer.code();
+        : answer.request().url() + ": status " + answer.code() + ".";
   }
 }

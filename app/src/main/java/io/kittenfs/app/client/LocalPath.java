@@ -12,12 +12,16 @@ public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
   /** A URL, or the cluster in any letter case. A drive of Windows has only one letter. */
   private static final Pattern REMOTE = Pattern.compile("(?i)[a-z][a-z0-9+.-]+://|kv:");
 
+  static boolean looksRemote(String argument) {
+    return REMOTE.matcher(argument).lookingAt();
+  }
+
   @Override
   public Path convert(String argument) {
     if (argument.isEmpty()) {
       throw new TypeConversionException("An argument is empty. Write . for the current folder.");
     }
-    if (REMOTE.matcher(argument).lookingAt()) {
+    if (looksRemote(argument)) {
       throw new TypeConversionException(
           ClientCommand.printable(argument)
               + " is not a local path. Write kv:KEY for the cluster of KITTEN_URL, or begin a"

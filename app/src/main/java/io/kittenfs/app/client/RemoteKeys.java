@@ -103,6 +103,10 @@ public final class RemoteKeys {
     return node.authorities();
   }
 
+  boolean hasWritten() {
+    return node.hasWritten();
+  }
+
   boolean hasToken() {
     return node.hasCredentials();
   }
@@ -257,6 +261,16 @@ public final class RemoteKeys {
         .close();
   }
 
+  /**
+   * Exchanges the value of a key for the one that is kept.
+   *
+   * @param conditions header fields about the present value
+   */
+  void undo(String key, Map<String, String> conditions) throws IOException {
+    Request request = request("POST", url("/kv:undo").addQueryParameter("key", key));
+    sendWithRetries(request.newBuilder().headers(Headers.of(conditions)).build()).close();
+  }
+
   /** Lists a key and all keys below it, but not those whose names only begin like it. */
   public void walk(String key, Reader reader) throws IOException {
     String folder = folder(key);
@@ -398,12 +412,12 @@ public final class RemoteKeys {
   }
 
   /**
-   * Sends a request that changes many keys, and returns how many it changed. The last line of the
-   * response reports whether it succeeded.
+   * Sends a request that changes many keys, and returns its totals. The last line of the response
+   * reports whether it succeeded.
    *
    * @param done what that line calls the keys that were changed
    */
-  long changeMany(String method, HttpUrl.Builder url, String done) throws IOException {
+  JsonNode changeMany(String method, HttpUrl.Builder url, String done) throws IOException {
     String last = "";
     Response answer = node.send(request(method, url));
     try (answer) {
@@ -417,17 +431,16 @@ public final class RemoteKeys {
     if (!tally.has(done)) {
       throw failure(tally);
     }
-    return tally.path(done).asLong();
+    return tally;
   }
 
   /** The failure after some keys were changed, by the last line that arrived. */
   private static CommandFailure failure(JsonNode last) {
-    boolean isKnown =
-        last.has("detail") && last.path("status").asInt() != ErrorCode.OUTCOME_UNKNOWN.status();
-    return new CommandFailure(
-        last.path("detail")
-            .asText("The answer broke off. Repeat the command for the remaining keys."),
-        isKnown ? CommandFailure.FAILED : CommandFailure.UNKNOWN);
+    return last.has("detail")
+        ? CommandFailure.ofWrite(last.path("detail").asText(), last.path("status").asInt(), true)
+        : new CommandFailure(
+            "The answer broke off. Repeat the command for the remaining keys.",
+            CommandFailure.UNKNOWN);
   }
 
   private Response sendWithRetries(Request request) throws IOException {

@@ -1,12 +1,23 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,16 +39,27 @@ public final class Rm extends ClientCommand {
       description = "Do not ask for confirmation.")
   private boolean isSure;
 
+  @Option(
+      names = {"-f", "--force"},
+      description = "As --yes, and succeed if there is nothing to delete.")
+  private boolean isForced;
+
+  @Option(
+      names = {"-r", "-R", "--recursive"},
+      description = "Also delete all keys below a name that does not end in a slash.")
+  private boolean isRecursive;
+
   @Option(names = "--forever", description = "Keep nothing for undo, and remove what is kept.")
   private boolean isForever;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
+      converter = Since.Converter.class,
       description =
           "Only values below a folder that were stored in this time, such as 10m, or since one such"
               + " as 2026-03-01T12:00:00Z.")
-  private String since;
+  private Since since;
 
   @Option(
       names = "--held",
@@ -46,15 +68,20 @@ public final class Rm extends ClientCommand {
               + " replaced. This cannot be undone.")
   private boolean isOnlyHeld;
 
+  @Mixin private Selection selection;
+
   public Rm(CommandContext context) {
     super(context);
   }
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    List<String> wanted = places.stream().map(this::keyOrFolder).distinct().toList();
+    List<String> wanted = places.stream().map(this::wanted).distinct().toList();
     if ((since != null || isOnlyHeld) && !wanted.stream().allMatch(key -> key.endsWith("/"))) {
       throw wrong("--since and --held are for folders, which end in a slash.");
+    }
+    if (isOnlyHeld && selection.excludesAny()) {
+      throw wrong("--held works on whole folders, not with --exclude.");
     }
     if (wanted.size() == 1) {
       remove(keys, wanted.get(0));
@@ -71,64 +98,189 @@ public final class Rm extends ClientCommand {
     return failures.exitCode();
   }
 
+  /** The key in an argument, unless the user seems to mean a local file. */
+  private String wanted(String place) {
+    String key = keyOrFolder(place);
+    if (!isRemote(place) && isLocalFile(place)) {
+      throw wrong(
+          "%1$s is a local file, and kittenfs rm deletes only keys. For the key, write kv:%1$s"
+              .formatted(printable(place)));
+    }
+    return key;
+  }
+
+  private boolean isLocalFile(String name) {
+    try {
+      return Files.exists(context().files().getPath(name), LinkOption.NOFOLLOW_LINKS);
+    } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+
   private void remove(RemoteKeys keys, String key) throws IOException {
-    if (!key.endsWith("/")) {
+    boolean isFolder = key.endsWith("/");
+    boolean found = (isFolder || isRecursive) && removeFolder(keys, RemoteKeys.folder(key));
+    if (!isFolder) {
       try {
-        keys.send("DELETE", url(keys).addQueryParameter("key", key)).close();
+        found |= removeKey(keys, key);
       } catch (CommandFailure e) {
-        throw e.exitCode() == CommandFailure.NOT_FOUND
-            ? new CommandFailure(
-                e.getMessage() + " To delete all keys below it: kv:" + key + "/",
-                CommandFailure.NOT_FOUND)
-            : e;
+        // A token may be for the folder alone.
+        if (!found || !e.is(ErrorCode.FORBIDDEN)) {
+          throw e;
+        }
       }
-      return;
     }
-    HttpUrl below = url(keys).addQueryParameter("prefix", key).build();
-
-    JsonNode found = keys.ask("DELETE", below.newBuilder().addQueryParameter("dry_run", "true"));
-    if (found.path("keys").asLong() == 0) {
-      throw nothingBelow(key);
+    if (!found && !isForced) {
+      throw notFound(key);
     }
-    if (found.has("not_kept") && !isForever) {
-      messages()
-          .printf(
-              "%,d of the keys hold an earlier value, so undo cannot bring back their present one.%n",
-              found.path("not_kept").asLong());
-    }
-    if (!isSure && !isConfirmed(question(found, key))) {
-      throw new CommandFailure("Nothing was deleted.");
-    }
-    if (keys.changeMany("DELETE", below.newBuilder(), "deleted") == 0 && isOnlyHeld) {
-      throw nothingBelow(key);
+    if (!found && !isFolder && !isRecursive) {
+      requireNode(keys, key);
     }
   }
 
-  private CommandFailure nothingBelow(String key) {
-    return new CommandFailure(
-        (isOnlyHeld ? "Nothing is held below kv:" : "There is nothing below kv:")
-            + key
-            + (since == null ? "." : " that was stored in that time."),
-        CommandFailure.NOT_FOUND);
+  /** A 404 is no proof that a key is gone: it may come from a proxy. */
+  private static void requireNode(RemoteKeys keys, String key) throws IOException {
+    try {
+      Optional<RemoteKeys.Entry> unused = keys.find(key);
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+    }
   }
 
-  private HttpUrl.Builder url(RemoteKeys keys) {
-    HttpUrl.Builder url = keys.url("/kv");
-    if (isForever) {
-      url.addQueryParameter(KvProtocol.FOREVER, "true");
+  /** Returns whether there was something to delete. */
+  private boolean removeKey(RemoteKeys keys, String key) throws IOException {
+    if (selection.excludes(key, key)) {
+      return true;
     }
+    if (!selection.isDryRun()) {
+      return delete(keys, key, isForever);
+    }
+    boolean exists =
+        keys.exists(key) || (isForever && new KeyVersions(keys).keptFor(key).isPresent());
+    if (exists) {
+      Selection.would(this, "delete", "kv:" + key);
+    }
+    return exists;
+  }
+
+  private static boolean delete(RemoteKeys keys, String key, boolean forever) throws IOException {
+    try {
+      keys.send("DELETE", url(keys, forever).addQueryParameter("key", key)).close();
+      return true;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private boolean removeFolder(RemoteKeys keys, String folder) throws IOException {
+    return selection.needsNames() ? oneByOne(keys, folder) : atOnce(keys, folder);
+  }
+
+  private boolean atOnce(RemoteKeys keys, String folder) throws IOException {
+    HttpUrl.Builder url = url(keys, isForever).addQueryParameter("prefix", folder);
     if (isOnlyHeld) {
       url.addQueryParameter(KvProtocol.HELD, "true");
     }
-    return since == null ? url : url.addQueryParameter("since", since);
+    if (since != null) {
+      url.addQueryParameter("since", since.text());
+    }
+    JsonNode found =
+        keys.ask("DELETE", url.build().newBuilder().addQueryParameter("dry_run", "true"));
+    if (!found.has("keys")) {
+      throw new CommandFailure(keys.liveUrl("/") + " does not count keys. Check KITTEN_URL.");
+    }
+    if (found.path("keys").asLong() == 0) {
+      return false;
+    }
+    confirm(
+        keys,
+        folder,
+        found.path("keys").asLong(),
+        found.path("bytes").asLong(),
+        found.path("not_kept").asLong());
+    return keys.changeMany("DELETE", url, "deleted").path("deleted").asLong() > 0 || !isOnlyHeld;
   }
 
-  private String question(JsonNode found, String key) {
-    return "Delete %s%,d keys with %,d bytes below kv:%s?"
-        .formatted(
-            isOnlyHeld ? "the held values of " : "",
-            found.path("keys").asLong(),
-            found.path("bytes").asLong(),
-            key);
+  private boolean oneByOne(RemoteKeys keys, String folder) throws IOException {
+    KeyVersions versions = new KeyVersions(keys);
+    Optional<Instant> start = Optional.ofNullable(since).map(it -> it.time(context().clock()));
+    Predicate<ListingEntry> isOld = value -> start.filter(value.modifiedAt()::isBefore).isPresent();
+    Map<String, ListingEntry> held = versions.held(folder);
+    List<ListingEntry> found =
+        new ArrayList<>((isOnlyHeld ? held : versions.present(folder)).values());
+    if (isForever && !isOnlyHeld) {
+      found.addAll(versions.deleted(folder).values());
+    }
+    found.removeIf(isOld.or(value -> selection.excludes(value.key(), folder)));
+    if (selection.isDryRun()) {
+      found.forEach(value -> Selection.would(this, "delete", "kv:" + value.key()));
+    } else if (!found.isEmpty()) {
+      confirm(
+          keys,
+          folder,
+          found.size(),
+          found.stream().mapToLong(ListingEntry::size).sum(),
+          found.stream().filter(value -> held.containsKey(value.key())).count());
+      for (ListingEntry value : found) {
+        // A held value from before that time stays.
+        delete(
+            keys,
+            value.key(),
+            isForever && Optional.ofNullable(held.get(value.key())).filter(isOld).isEmpty());
+      }
+    }
+    return !found.isEmpty();
+  }
+
+  /** Tells what undo cannot bring back, and asks. */
+  private void confirm(RemoteKeys keys, String folder, long count, long bytes, long notKept)
+      throws IOException {
+    if (notKept > 0 && !isForever) {
+      messages()
+          .printf(
+              "%,d of the keys hold an earlier value, so undo cannot bring back their present one.%n",
+              notKept);
+    }
+    if (isSure || isForced) {
+      return;
+    }
+    boolean isFinal = isForever || isOnlyHeld || new KeyVersions(keys).isUndoOff().orElse(false);
+    String question =
+        "Delete %s%,d keys with %,d bytes below kv:%s?%s"
+            .formatted(
+                isOnlyHeld ? "the held values of " : "",
+                count,
+                bytes,
+                folder,
+                isFinal ? " This cannot be undone." : "");
+    if (!isConfirmed(question)) {
+      throw new CommandFailure("Nothing was deleted.");
+    }
+  }
+
+  private CommandFailure notFound(String key) {
+    if (!key.endsWith("/")) {
+      return isRecursive
+          ? CommandFailure.nothingUnder(key)
+          : new CommandFailure(
+              "There is no value under this key. To delete all keys below it: kv:" + key + "/",
+              CommandFailure.NOT_FOUND);
+    }
+    return new CommandFailure(
+        (isOnlyHeld ? "Nothing is held below kv:" : "There is nothing below kv:")
+            + key
+            + (since == null ? "" : " that was stored in that time")
+            + (selection.excludesAny() ? ", apart from what is excluded." : "."),
+        CommandFailure.NOT_FOUND);
+  }
+
+  private static HttpUrl.Builder url(RemoteKeys keys, boolean forever) {
+    HttpUrl.Builder url = keys.url("/kv");
+    return forever ? url.addQueryParameter(KvProtocol.FOREVER, "true") : url;
   }
 }

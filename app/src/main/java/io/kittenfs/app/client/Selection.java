@@ -28,6 +28,11 @@ public final class Selection {
     return isDryRun;
   }
 
+  /** Whether keys must be listed, because a request for a whole folder only counts them. */
+  boolean needsNames() {
+    return isDryRun || excludesAny();
+  }
+
   /** Whether {@code --exclude} was given. */
   public boolean excludesAny() {
     return !excluded.isEmpty();
@@ -40,6 +45,18 @@ public final class Selection {
    */
   public boolean excludes(String name) {
     return excluded.stream().anyMatch(pattern -> pattern.matcher(name).find());
+  }
+
+  /** The same for a whole key. One that the user has named itself is matched by its last part. */
+  public boolean excludes(String key, String named) {
+    String folder = RemoteKeys.folder(named);
+    return excludes(
+        key.substring(key.startsWith(folder) ? folder.length() : key.lastIndexOf('/') + 1));
+  }
+
+  /** Prints the line of a dry run, such as "would copy cat.jpg". */
+  public static void would(ClientCommand command, String verb, String name) {
+    command.out().println("would " + verb + " " + ClientCommand.printable(name));
   }
 
   /** The patterns, as text that is equal for equal lists. */

@@ -2,9 +2,11 @@ package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.cli.TimeSpan;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.request.KeyPath;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -15,6 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Prints a URL with which one key can be read without a token. */
 @Command(name = "share", description = "Prints a URL that lets anyone read a key for some time.")
 public final class Share extends ClientCommand {
+  private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
 
   @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
   private String place;
@@ -34,24 +37,36 @@ public final class Share extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    // Fails if the key is missing, because its URL would be useless.
-    if (key(place).endsWith("/")) {
+    String key = keyOrFolder(place);
+    if (key.endsWith("/")) {
       throw wrong("A folder has no URL. Share its keys one by one.");
     }
-    keys.send("HEAD", key(place)).close();
-    if (!keys.hasToken()) {
+    // Fails if the key is missing, because its URL would be useless.
+    keys.send("HEAD", key).close();
+    JsonNode signed;
+    try {
+      signed =
+          keys.post("/kv:sign", Map.of("key", key, "method", "GET", "ttl", time.toSeconds() + "s"));
+    } catch (CommandFailure e) {
+      boolean isPublic = e.is(ErrorCode.UNAUTHENTICATED);
+      if (keys.hasToken() || !(isPublic || e.is(ErrorCode.CONFLICT))) {
+        throw e;
+      }
       // The key can be read without a token, so anyone can read it.
-      out().println(keys.liveUrl(KeyPath.target(key(place))));
+      out().println(keys.liveUrl(KeyPath.target(key)));
       messages()
           .println(
-              "This cluster has no secret: the URL never expires, and works wherever the cluster"
-                  + " can be reached.");
+              isPublic
+                  ? "This key is public: the URL works as long as it is. For one that expires, set KITTEN_TOKEN."
+                  : "This cluster has no secret: the URL never expires, and works wherever the cluster can be reached.");
       return ExitCode.OK;
     }
-    JsonNode signed =
-        keys.post(
-            "/kv:sign", Map.of("key", key(place), "method", "GET", "ttl", time.toSeconds() + "s"));
     out().println(keys.liveUrl(signed.path("url").asText()));
+    Instant end = Instant.parse(signed.path("expires_at").asText());
+    if (end.plus(CLOCKS_APART).isBefore(context().clock().instant().plus(time))) {
+      messages()
+          .println("The URL works only until " + Ls.seconds(end) + ", when your token expires.");
+    }
     return ExitCode.OK;
   }
 }

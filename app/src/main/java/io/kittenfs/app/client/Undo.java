@@ -1,9 +1,16 @@
 package io.kittenfs.app.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.FolderUndo;
+import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
 import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,16 +27,27 @@ public final class Undo extends ClientCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
+      converter = Since.Converter.class,
       description =
           "Only keys below a folder that were deleted in this time, such as 10m, or since one"
               + " such as 2026-03-01T12:00:00Z.")
-  private String since;
+  private Since since;
 
   @Option(
       names = "--replaced",
       description =
-          "Also replaced values below a folder. With --since, only values from before that time.")
+          "Also replaced values below a folder, if they are older than the present ones. With"
+              + " --since, only values from before that time.")
   private boolean withReplaced;
+
+  @Mixin private Selection selection;
+
+  /**
+   * What became of the keys of a folder.
+   *
+   * @param notOlder the keys that stay, because their kept value is not the older one
+   */
+  private record Totals(long restored, long notOlder) {}
 
   public Undo(CommandContext context) {
     super(context);
@@ -38,32 +56,113 @@ public final class Undo extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     String key = keyOrFolder(place);
-    HttpUrl.Builder url = keys.url("/kv:undo");
-    if (!key.endsWith("/")) {
-      if (since != null) {
-        throw wrong("--since is for folders, which end in a slash.");
-      }
-      keys.ask("POST", url.addQueryParameter("key", key));
-      return ExitCode.OK;
+    if (key.endsWith("/")) {
+      restoreFolder(keys, key);
+    } else if (since != null) {
+      throw wrong("--since is for folders, which end in a slash.");
+    } else if (!selection.excludes(key, key)) {
+      restoreKey(keys, key);
     }
-    url.addQueryParameter("prefix", key);
+    return ExitCode.OK;
+  }
+
+  private void restoreKey(RemoteKeys keys, String key) throws IOException {
+    if (selection.isDryRun()) {
+      if (new KeyVersions(keys).keptFor(key).isEmpty()) {
+        throw new CommandFailure("No value is kept for kv:" + key + ".", CommandFailure.NOT_FOUND);
+      }
+      Selection.would(this, "restore", "kv:" + key);
+      return;
+    }
+    try {
+      keys.undo(key, Map.of());
+    } catch (CommandFailure e) {
+      if (e.exitCode() != CommandFailure.UNKNOWN) {
+        throw e;
+      }
+      throw new CommandFailure(
+          e.getMessage()
+              + " If it was, a second undo reverts it. Look first: kittenfs stat kv:"
+              + key,
+          CommandFailure.UNKNOWN);
+    }
+  }
+
+  private void restoreFolder(RemoteKeys keys, String folder) throws IOException {
+    Totals totals = selection.needsNames() ? oneByOne(keys, folder) : atOnce(keys, folder);
+    if (totals.restored() > 0 && !selection.isDryRun()) {
+      messages()
+          .printf("Restored %,d %s.%n", totals.restored(), totals.restored() == 1 ? "key" : "keys");
+    }
+    if (totals.notOlder() > 0) {
+      messages()
+          .printf(
+              "Left as they are: %,d whose kept value is newer than the present one, as after an"
+                  + " earlier undo. kittenfs undo kv:KEY exchanges the two.%n",
+              totals.notOlder());
+    }
+    if (totals.restored() == 0) {
+      throw new CommandFailure(
+          withReplaced
+              ? "No such values are kept below kv:" + folder + "."
+              : "No deleted keys are kept below kv:"
+                  + folder
+                  + ". For replaced values, add --replaced.",
+          CommandFailure.NOT_FOUND);
+    }
+  }
+
+  private Totals atOnce(RemoteKeys keys, String folder) throws IOException {
+    HttpUrl.Builder url = keys.url("/kv:undo").addQueryParameter("prefix", folder);
     if (since != null) {
-      url.addQueryParameter("since", since);
+      url.addQueryParameter("since", since.text());
     }
     if (withReplaced) {
       url.addQueryParameter("replaced", "true");
     }
-    long restored = keys.changeMany("POST", url, "restored");
-    if (restored == 0) {
-      throw new CommandFailure(
-          withReplaced
-              ? "No such values are kept below kv:" + key + "."
-              : "No deleted keys are kept below kv:"
-                  + key
-                  + ". For replaced values, add --replaced.",
-          CommandFailure.NOT_FOUND);
+    JsonNode totals = keys.changeMany("POST", url, "restored");
+    return new Totals(totals.path("restored").asLong(), totals.path(FolderUndo.NOT_OLDER).asLong());
+  }
+
+  private Totals oneByOne(RemoteKeys keys, String folder) throws IOException {
+    FolderUndo undo =
+        new FolderUndo(
+            Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
+    KeyVersions versions = new KeyVersions(keys);
+    Map<String, ListingEntry> kept =
+        withReplaced ? versions.kept(folder) : versions.deleted(folder);
+    kept.values().removeIf(value -> !undo.covers(value) || selection.excludes(value.key(), folder));
+    Map<String, ListingEntry> present = withReplaced ? versions.present(folder) : Map.of();
+    long restored = 0;
+    long notOlder = 0;
+    for (ListingEntry value : kept.values()) {
+      Optional<ListingEntry> now = Optional.ofNullable(present.get(value.key()));
+      if (now.isPresent() && !FolderUndo.isOlder(value, now.get())) {
+        notOlder++;
+      } else if (restore(keys, value.key(), now)) {
+        restored++;
+      }
     }
-    messages().printf("Restored %,d %s.%n", restored, restored == 1 ? "key" : "keys");
-    return ExitCode.OK;
+    return new Totals(restored, notOlder);
+  }
+
+  /** Returns false if the key has changed since it was listed. */
+  private boolean restore(RemoteKeys keys, String key, Optional<ListingEntry> present)
+      throws IOException {
+    if (selection.isDryRun()) {
+      Selection.would(this, "restore", "kv:" + key);
+      return true;
+    }
+    try {
+      keys.undo(
+          key,
+          present.map(it -> Map.of("If-Match", it.etag())).orElse(Map.of("If-None-Match", "*")));
+      return true;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.PRECONDITION_FAILED) || e.is(ErrorCode.NOT_FOUND)) {
+        return false;
+      }
+      throw e;
+    }
   }
 }

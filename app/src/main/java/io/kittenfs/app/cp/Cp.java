@@ -4,6 +4,7 @@ import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Selection;
 import io.kittenfs.app.client.StandardOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,6 +42,8 @@ public final class Cp extends ClientCommand {
       description = "Has no effect: folders are always copied.")
   private boolean unusedRecursive;
 
+  @Mixin private CopyFlags flags;
+
   public Cp(CommandContext context) {
     super(context);
   }
@@ -52,7 +56,7 @@ public final class Cp extends ClientCommand {
       throw wrong("An argument is empty. Write . for the current folder.");
     }
     if (places.stream().allMatch(ClientCommand::isRemote)) {
-      return RemoteCopy.run(this, keys, places, false);
+      return new RemoteCopies(this, keys, flags, false).run(places);
     }
     if (sources.stream().anyMatch(from -> isRemote(from) == isRemote(to))) {
       throw wrong(
@@ -60,36 +64,75 @@ public final class Cp extends ClientCommand {
               ? "Copy either files or keys, not both at once."
               : "Either FROM or TO must be in the cluster, such as kv:photos.");
     }
-    if (sources.contains(StandardOutput.NAME)) {
-      if (sources.size() > 1 || key(to).isEmpty() || to.endsWith("/")) {
-        throw wrong("Standard input goes to one key, as in: kittenfs cp - kv:dumps/monday");
-      }
-      PipeUpload.store(keys, context().in(), key(to));
-      return ExitCode.OK;
-    }
-    FailureLog failures = new FailureLog(messages());
-    Transfers transfers = new Transfers(messages(), failures, "copied");
     if (!isRemote(to)) {
       if (sources.size() > 1) {
         throw wrong("Copy one key or folder at a time from the cluster.");
       }
-      if (to.equals(StandardOutput.NAME)) {
-        Download.write(keys, key(sources.get(0)), new StandardOutput());
-        return ExitCode.OK;
+      return download(keys, sources.get(0), to);
+    }
+    TargetKeys target = TargetKeys.of(this, keys, to, flags.isSure());
+    if (sources.contains(StandardOutput.NAME)) {
+      if (sources.size() > 1 || target.isFolder()) {
+        throw wrong("Standard input goes to one key, as in: kittenfs cp - kv:dumps/monday");
       }
-      return transfers.run(
-          new DownloadPlan(keys, failures).of(key(sources.get(0)), to, localPath(to)));
+      target.requireNoFolderOfThatName();
+      if (flags.selection().isDryRun()) {
+        Selection.would(this, "copy", StandardOutput.NAME);
+      } else {
+        PipeUpload.store(keys, context().in(), target.to());
+      }
+      return ExitCode.OK;
     }
-    if (sources.size() > 1 && !to.endsWith("/") && !to.equals("kv:")) {
-      throw wrong("To copy several files, end TO with a slash: " + to + "/");
+    return upload(keys, sources.stream().map(this::localPath).toList(), target);
+  }
+
+  private int download(RemoteKeys keys, String from, String to) throws IOException {
+    boolean isPrinted = to.equals(StandardOutput.NAME);
+    if (key(from).isEmpty() && !isPrinted && !flags.isSure()) {
+      throw wrong("kv: stands for all keys; is a variable empty? If you mean all, add --yes.");
     }
-    UploadPlan plan = new UploadPlan(keys, failures);
-    for (String from : sources) {
-      Path source = localPath(from);
+    String source = key(from).isEmpty() && !isPrinted ? "" : keyOrFolder(from);
+    Selection selection = flags.selection();
+    if (isPrinted) {
+      if (selection.isDryRun()) {
+        keys.send("HEAD", source).close();
+        Selection.would(this, "copy", from);
+      } else {
+        Download.write(keys, source, new StandardOutput());
+      }
+      return ExitCode.OK;
+    }
+    FailureLog failures = new FailureLog(messages());
+    return transfer(
+        new DownloadPlan(keys, failures)
+            .of(source, to, localPath(to), key -> selection.excludes(key, source)),
+        failures);
+  }
+
+  private int upload(RemoteKeys keys, List<Path> sources, TargetKeys target) throws IOException {
+    if (sources.size() > 1 && !target.isFolder()) {
+      throw wrong("To copy several files, end TO with a slash: kv:" + target.to() + "/");
+    }
+    FailureLog failures = new FailureLog(messages());
+    UploadPlan plan = new UploadPlan(keys, flags.selection(), failures);
+    for (Path source : sources) {
       boolean keepsName = sources.size() > 1 && Files.isDirectory(source);
-      plan.add(source, key(to) + (keepsName ? name(source) + "/" : ""));
+      plan.add(source, target.to() + (keepsName ? name(source) + "/" : ""));
     }
-    return transfers.run(plan.uploads());
+    if (!Files.isDirectory(sources.get(0))) {
+      target.requireNoFolderOfThatName();
+    }
+    return transfer(
+        flags.selection().isDryRun()
+            ? plan.uploads()
+            : target.confirmed(plan.uploads(), Upload::key, failures),
+        failures);
+  }
+
+  private int transfer(List<? extends Transfers.Transfer> transfers, FailureLog failures) {
+    return flags.selection().isDryRun()
+        ? Transfers.dryRun(this, "copy", transfers, failures)
+        : new Transfers(messages(), failures, "copied").run(transfers);
   }
 
   /** The name of a folder, also of {@code .}; a link keeps its own. */

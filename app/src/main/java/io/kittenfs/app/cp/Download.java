@@ -42,6 +42,11 @@ public record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> r
   }
 
   @Override
+  public boolean isNeeded() throws IOException {
+    return !isThere();
+  }
+
+  @Override
   public boolean run() throws IOException {
     if (isThere()) {
       return false;

@@ -13,19 +13,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds the keys that {@code cp} downloads, and their files. */
 public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
   /**
    * @param source a key or a folder
    * @param to the target as the user wrote it, because a final slash means a folder
+   * @param isExcluded takes a key
    */
-  List<Download> of(String source, String to, Path target) throws IOException {
+  List<Download> of(String source, String to, Path target, Predicate<String> isExcluded)
+      throws IOException {
     List<RemoteKeys.Entry> found = find(keys, source);
     // A key can have a value and also be the folder of other keys.
     boolean isFile =
         found.size() == 1 && found.get(0).key().equals(source) && !Download.isFolder(found.get(0));
+    found.removeIf(entry -> isExcluded.test(entry.key()));
     if (isFile
+        && !found.isEmpty()
         && !to.endsWith("/")
         && !to.endsWith(target.getFileSystem().getSeparator())
         && !Files.isDirectory(target)) {

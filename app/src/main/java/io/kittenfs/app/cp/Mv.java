@@ -6,6 +6,7 @@ import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Moves keys and folders within the cluster. */
@@ -14,7 +15,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Moves a key or folder within the cluster: kittenfs mv kv:dump.part kv:dump",
       "Copies each value with its times, and then deletes it, unless it has changed meanwhile.",
-      "With the right safe_write, a value gets the time of the move, and keeps its expiry."
+      "A value gets the time of the move if it replaces a newer one, or with the right safe_write."
     })
 public final class Mv extends ClientCommand {
   @Parameters(
@@ -23,6 +24,8 @@ public final class Mv extends ClientCommand {
       hideParamSyntax = true,
       description = "A folder's keys go below TO. A key keeps its name if TO ends in a slash.")
   private List<String> places;
+
+  @Mixin private CopyFlags flags;
 
   public Mv(CommandContext context) {
     super(context);
@@ -33,6 +36,6 @@ public final class Mv extends ClientCommand {
     if (!places.stream().allMatch(ClientCommand::isRemote)) {
       throw wrong("All arguments begin with kv:. For local files, use kittenfs cp.");
     }
-    return RemoteCopy.run(this, keys, places, true);
+    return new RemoteCopies(this, keys, flags, true).run(places);
   }
 }

@@ -1,65 +1,19 @@
 package io.kittenfs.app.cp;
 
-import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
-import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.StoredFields;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import okhttp3.Response;
 
 /** The copy or move of one value within the cluster, which does not pass this program. */
 record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boolean isMove)
     implements Transfers.Transfer {
-  /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
-  static int run(ClientCommand command, RemoteKeys keys, List<String> places, boolean isMove)
-      throws IOException {
-    List<String> sources =
-        places.subList(0, places.size() - 1).stream().map(ClientCommand::key).toList();
-    String to = ClientCommand.key(Iterables.getLast(places));
-    if (sources.size() > 1 && !to.equals(RemoteKeys.folder(to))) {
-      throw command.wrong("For several keys, end TO with a slash: kv:" + to + "/");
-    }
-    List<RemoteCopy> copies = new ArrayList<>();
-    for (String from : sources) {
-      for (RemoteKeys.Entry entry : DownloadPlan.find(keys, from)) {
-        copies.add(
-            new RemoteCopy(keys, entry, target(entry.key(), from, to, sources.size() > 1), isMove));
-      }
-    }
-    Set<String> used = new HashSet<>(Lists.transform(copies, copy -> copy.source().key()));
-    for (RemoteCopy copy : copies) {
-      if (!used.add(copy.target())) {
-        throw new CommandFailure(
-            "kv:"
-                + copy.target()
-                + " would be overwritten, and is itself a source, or the target of two. Nothing was changed.");
-      }
-    }
-    return new Transfers(
-            command.messages(), new FailureLog(command.messages()), isMove ? "moved" : "copied")
-        .run(copies);
-  }
-
-  /** As for uploads, a single folder does not keep its name. */
-  private static String target(String key, String from, String to, boolean isOneOfSeveral) {
-    boolean isFile = !key.startsWith(RemoteKeys.folder(from));
-    if (isFile && !to.equals(RemoteKeys.folder(to))) {
-      return to;
-    }
-    int start =
-        isFile || isOneOfSeveral
-            ? from.lastIndexOf('/', from.length() - 2) + 1
-            : RemoteKeys.folder(from).length();
-    return RemoteKeys.folder(to) + key.substring(start);
-  }
-
   @Override
   public String name() {
     return "kv:" + source.key();
@@ -71,11 +25,13 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
   }
 
   @Override
+  public boolean isNeeded() throws IOException {
+    return isMove || (hasTarget() && !isThere(present()));
+  }
+
+  @Override
   public boolean run() throws IOException {
-    // The top needs no marker of a folder.
-    if (!target.isEmpty() || !Download.isFolder(source)) {
-      copy(isMove ? source.times() : GivenTimes.NONE);
-    }
+    boolean isCopied = hasTarget() && copyUnlessThere();
     if (isMove) {
       try {
         keys.delete(source);
@@ -83,7 +39,59 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
         throw e.after("copied to kv:" + target + ", but deleting it failed.");
       }
     }
+    return isCopied || isMove;
+  }
+
+  /** The top needs no marker of a folder. */
+  private boolean hasTarget() {
+    return !target.isEmpty() || !Download.isFolder(source);
+  }
+
+  /** Storing the same value again would push the earlier one out of undo. */
+  private boolean copyUnlessThere() throws IOException {
+    Optional<RemoteKeys.Entry> present = present();
+    if (isThere(present)) {
+      return false;
+    }
+    GivenTimes times = isMove ? source.times() : GivenTimes.NONE;
+    // The undo of a folder only goes back in time, so the time of a key must not.
+    boolean wouldGoBack =
+        present.filter(it -> !modified(it).isBefore(modified(source))).isPresent();
+    copy(wouldGoBack ? times.withoutModified() : times);
     return true;
+  }
+
+  private static Instant modified(RemoteKeys.Entry entry) {
+    return entry.times().modified().orElse(Instant.EPOCH);
+  }
+
+  /** What the target has now; nothing for a token that may only write there. */
+  private Optional<RemoteKeys.Entry> present() throws IOException {
+    try {
+      return keys.find(target);
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.FORBIDDEN)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private boolean isThere(Optional<RemoteKeys.Entry> present) throws IOException {
+    return present.isPresent()
+        && present.get().digest().equals(source.digest())
+        && present
+            .get()
+            .times()
+            .expires()
+            .equals(isMove ? source.times().expires() : Optional.empty())
+        && fields(target).equals(fields(source.key()));
+  }
+
+  private Map<String, String> fields(String key) throws IOException {
+    try (Response head = keys.send("HEAD", key)) {
+      return StoredFields.read(head::header);
+    }
   }
 
   private void copy(GivenTimes times) throws IOException {

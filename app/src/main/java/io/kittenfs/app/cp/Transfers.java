@@ -1,7 +1,10 @@
 package io.kittenfs.app.cp;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.Selection;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -38,6 +41,11 @@ final class Transfers {
     /** The size in bytes. */
     long size();
 
+    /** Whether {@link #run} would do something. Changes nothing. */
+    default boolean isNeeded() throws IOException {
+      return true;
+    }
+
     /** Copies the file unless the target already has it. Returns whether it was copied. */
     boolean run() throws IOException;
   }
@@ -56,6 +64,23 @@ final class Transfers {
     messages.printf(
         "%,d %s, %,d there already, %,d failed%n",
         copied.get(), verb, there.get(), failures.count());
+    return copied.get() > 0
+        ? CommandFailure.afterChanges(failures.exitCode())
+        : failures.exitCode();
+  }
+
+  /** Prints what {@link #run} would do, and returns the exit code. */
+  static int dryRun(
+      ClientCommand command, String verb, List<? extends Transfer> transfers, FailureLog failures) {
+    for (Transfer transfer : transfers) {
+      try {
+        if (transfer.isNeeded()) {
+          Selection.would(command, verb, transfer.name());
+        }
+      } catch (IOException e) {
+        failures.add(transfer.name(), e);
+      }
+    }
     return failures.exitCode();
   }
 

@@ -40,6 +40,20 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     return file.toString();
   }
 
+  /** A pipe is not read for this. */
+  @Override
+  public boolean isNeeded() throws IOException {
+    return there == null
+        || !Files.isRegularFile(file)
+        || !isThere(MoreFiles.asByteSource(file).hash(Hashing.sha256()));
+  }
+
+  private boolean isThere(HashCode digest) {
+    return there != null
+        && there.times().expires().isEmpty()
+        && there.digest().equals(digest.toString());
+  }
+
   @Override
   public boolean run() throws IOException {
     Path source = Spool.rereadable(file);
@@ -47,9 +61,7 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     Hasher hasher = Hashing.sha256().newHasher();
     long length = MoreFiles.asByteSource(source).copyTo(Funnels.asOutputStream(hasher));
     HashCode digest = hasher.hash();
-    if (there != null
-        && there.times().expires().isEmpty()
-        && there.digest().equals(digest.toString())) {
+    if (isThere(digest)) {
       return false;
     }
     // The cluster refuses a value that does not match its digest.

@@ -4,7 +4,9 @@ import com.google.common.io.MoreFiles;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Selection;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.InternalKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,13 +19,15 @@ import java.util.Map;
 /** Finds the files that {@code cp} uploads, and their keys. Not thread-safe. */
 final class UploadPlan {
   private final RemoteKeys keys;
+  private final Selection selection;
   private final FailureLog failures;
   private final Map<String, RemoteKeys.Entry> there = new HashMap<>();
 
   /** By key. */
   private final Map<String, Upload> uploads = new LinkedHashMap<>();
 
-  UploadPlan(RemoteKeys keys, FailureLog failures) {
+  UploadPlan(RemoteKeys keys, Selection selection, FailureLog failures) {
+    this.selection = selection;
     this.keys = keys;
     this.failures = failures;
   }
@@ -39,8 +43,8 @@ final class UploadPlan {
     }
     if (Files.isDirectory(source)) {
       list(RemoteKeys.folder(target));
-      addFolder(source, RemoteKeys.folder(target));
-    } else {
+      addFolder(source, RemoteKeys.folder(target), "");
+    } else if (!selection.excludes(source.getFileName().toString())) {
       String key =
           target.equals(RemoteKeys.folder(target)) ? target + source.getFileName() : target;
       list(key);
@@ -59,18 +63,28 @@ final class UploadPlan {
     }
   }
 
-  private void addFolder(Path folder, String prefix) {
+  /**
+   * Adds the files of a folder, but not those in which commands keep their own state.
+   *
+   * @param top the prefix for the folder that the user has named
+   * @param below the path from there to this folder, with a final slash unless it is empty
+   */
+  private void addFolder(Path folder, String top, String below) {
     try {
       for (Path file : MoreFiles.listFiles(folder)) {
-        String key = prefix + file.getFileName();
+        String name = below + file.getFileName();
+        boolean isFolder = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
+        if (selection.excludes(isFolder ? name + "/" : name)) {
+          continue;
+        }
         if (!file.getFileSystem().getPath(file.toString()).equals(file)) {
           failures.add(file.toString(), "the name is not valid UTF-8; skipped. Rename it.");
-        } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-          addFolder(file, key + "/");
+        } else if (isFolder) {
+          addFolder(file, top, name + "/");
         } else if (!Files.isRegularFile(file)) {
           failures.add(file.toString(), "neither a file nor a folder; skipped");
-        } else if (!TargetFile.isUnfinished(file)) {
-          addFile(file, key);
+        } else if (!TargetFile.isUnfinished(file) && !file.endsWith(InternalKeys.MIRROR_STATE)) {
+          addFile(file, top + name);
         }
       }
     } catch (IOException e) {

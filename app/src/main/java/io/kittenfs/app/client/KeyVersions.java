@@ -1,0 +1,74 @@
+package io.kittenfs.app.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.ListingEntry;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The present values of keys, and those that undo keeps. Each map is in the order of its keys. */
+public record KeyVersions(RemoteKeys keys) {
+  private static final String DELETED = "deleted";
+
+  public Map<String, ListingEntry> present(String prefix) throws IOException {
+    return list(prefix, Map.of());
+  }
+
+  /** The kept values of keys that do not exist. */
+  Map<String, ListingEntry> deleted(String prefix) throws IOException {
+    return list(prefix, Map.of(DELETED, "true"));
+  }
+
+  /** The kept values of all keys. */
+  Map<String, ListingEntry> kept(String prefix) throws IOException {
+    return list(prefix, Map.of(DELETED, "all"));
+  }
+
+  /** The kept values that no later one displaces. */
+  public Map<String, ListingEntry> held(String prefix) throws IOException {
+    Map<String, ListingEntry> held = kept(prefix);
+    held.values().removeIf(value -> value.held() == null || !value.held());
+    return held;
+  }
+
+  /** The value that undo would bring back for one key. */
+  Optional<ListingEntry> keptFor(String key) throws IOException {
+    JsonNode first =
+        keys.page(key, Optional.empty(), Map.of(DELETED, "all", "limit", "1")).path("keys").path(0);
+    return first.path("key").asText().equals(key) ? Optional.of(entry(first)) : Optional.empty();
+  }
+
+  /**
+   * Whether the cluster says that it keeps nothing. Only masters tell, and not to every token.
+   * Empty if the node fails to answer now.
+   */
+  public Optional<Boolean> isUndoOff() throws IOException {
+    try {
+      return Optional.of(keys.ask("/").path("keep_deleted_seconds").asLong(-1) == 0);
+    } catch (CommandFailure e) {
+      return e.mayPass() || e.is(ErrorCode.INTERNAL) ? Optional.empty() : Optional.of(false);
+    }
+  }
+
+  private Map<String, ListingEntry> list(String prefix, Map<String, String> parameters)
+      throws IOException {
+    Map<String, ListingEntry> found = new LinkedHashMap<>();
+    Optional<String> after = Optional.empty();
+    do {
+      JsonNode page = keys.page(prefix, after, parameters);
+      for (JsonNode listed : page.path("keys")) {
+        found.put(listed.path("key").asText(), entry(listed));
+      }
+      after = Optional.ofNullable(page.path("next").asText(null));
+    } while (after.isPresent());
+    return found;
+  }
+
+  private static ListingEntry entry(JsonNode listed) throws IOException {
+    return WireJson.read(listed.toString().getBytes(StandardCharsets.UTF_8), ListingEntry.class);
+  }
+}

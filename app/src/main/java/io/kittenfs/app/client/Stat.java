@@ -1,0 +1,81 @@
+package io.kittenfs.app.client;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.ListingEntry;
+import java.io.IOException;
+import java.util.Optional;
+import okhttp3.Headers;
+import okhttp3.Response;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** Shows the properties of a key. */
+@Command(
+    name = "stat",
+    description = "Shows the size, times, digest and fields of a key, and what undo keeps for it.")
+public final class Stat extends ClientCommand {
+  @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
+  private String place;
+
+  public Stat(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    String key = keyOrFolder(place);
+    Optional<String> kept = kept(keys, key).map(Stat::describe);
+    try (Response head = keys.send("HEAD", key)) {
+      print(key, head.headers());
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND) && kept.isPresent()) {
+        throw new CommandFailure(
+            e.getMessage() + " Undo keeps " + kept.get() + ".", CommandFailure.NOT_FOUND);
+      }
+      throw e;
+    }
+    kept.ifPresent(text -> print("Undo", text));
+    return ExitCode.OK;
+  }
+
+  private void print(String key, Headers fields) throws CommandFailure {
+    String digest = fields.get("Repr-Digest");
+    if (digest == null) {
+      throw new CommandFailure("The answer is not that of a cluster. Check KITTEN_URL.");
+    }
+    print("Key", key);
+    print("Size", fields.get("Content-Length"));
+    print("Modified", Ls.seconds(fields.getInstant("Last-Modified")));
+    Optional.ofNullable(fields.getInstant("Expires"))
+        .ifPresent(end -> print("Expires", Ls.seconds(end)));
+    print("ETag", fields.get("ETag"));
+    print("SHA-256", Metadata.parseReprDigest(digest).toString());
+    for (String name : RepresentationFields.NAMES) {
+      Optional.ofNullable(fields.get(name)).ifPresent(value -> print(name, value));
+    }
+  }
+
+  private void print(String name, String value) {
+    out().printf("%-20s %s%n", name + ":", printable(value));
+  }
+
+  /** Nothing for a reader who may not list. */
+  private static Optional<ListingEntry> kept(RemoteKeys keys, String key) throws IOException {
+    try {
+      return new KeyVersions(keys).keptFor(key);
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.FORBIDDEN) || e.is(ErrorCode.UNAUTHENTICATED)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private static String describe(ListingEntry kept) {
+    return "%d bytes from %s, deleted or replaced at %s"
+        .formatted(kept.size(), Ls.seconds(kept.modifiedAt()), Ls.seconds(kept.deletedAt()));
+  }
+}
