@@ -129,6 +129,19 @@ public final class KvRoutes {
         .openTo(Access.KNOWN)
         .post("/kv:batch", batch::answer)
         .post("/kv:sign", new KvSign(routes.control())::answer);
+    routes
+        .getKey("/kv:held", this::getHeld)
+        .putKey(
+            "/kv:held",
+            new HeldValueUpload(keys, limits.forwarding())::put,
+            KvProtocol.MODIFIED_AT,
+            KvProtocol.EXPIRES_AT);
+  }
+
+  private void getHeld(Exchange exchange, Key key) throws IOException {
+    LocalAnswer answering = worker -> worker.values(key.slot()).getHeld(exchange, key);
+    proxy.forwardForHeld(
+        exchange, key, worker -> answerWhole(exchange, answering, local.get(worker)));
   }
 
   private CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key, byte[] none)

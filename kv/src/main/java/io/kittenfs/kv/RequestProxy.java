@@ -88,7 +88,26 @@ final class RequestProxy {
   void forward(
       Exchange exchange, Key key, Optional<ReplayableBody> body, ClusterClient.LocalHandler here)
       throws IOException {
-    KvRequest request = request(exchange, key, body);
+    forward(exchange, request(exchange, key, body), here);
+  }
+
+  /** The same for a read of the value that the key holds. */
+  void forwardForHeld(Exchange exchange, Key key, ClusterClient.LocalHandler here)
+      throws IOException {
+    forward(
+        exchange,
+        new KvRequest(
+            exchange.method(),
+            KvProtocol.HELD_VALUES,
+            key,
+            Map.of(),
+            headers(exchange),
+            Optional.empty()),
+        here);
+  }
+
+  private void forward(Exchange exchange, KvRequest request, ClusterClient.LocalHandler here)
+      throws IOException {
     bulkhead.run(
         () -> {
           Optional<NodeStream> sent = client.send(request, here);

@@ -11,6 +11,9 @@ public interface Values {
   /** Answers a GET or a HEAD. */
   void get(Exchange exchange, Key key) throws IOException;
 
+  /** The same with the value that the key holds for undo. */
+  void getHeld(Exchange exchange, Key key) throws IOException;
+
   /**
    * As {@link #get}, without waiting for the disk or the client.
    *

@@ -178,6 +178,25 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Stored"}
         default: {$ref: "#/components/responses/Problem"}
+  /kv:held/{key}:
+    parameters:
+      - {$ref: "#/components/parameters/Key"}
+    get:
+      tags: [keys]
+      summary: Read the value that a key holds for undo; for backups
+      responses:
+        "200": {$ref: "#/components/responses/Value"}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      tags: [keys]
+      summary: Give a held value to a key that neither exists nor can be brought back; for restores
+      parameters:
+        - {name: modified_at, in: query, description: when the value was last changed; now by default, schema: {type: string, format: date-time}}
+        - {name: expires_at, in: query, description: when the value expires, schema: {type: string, format: date-time}}
+      requestBody: {$ref: "#/components/requestBodies/Value"}
+      responses:
+        "204": {description: it is held}
+        default: {$ref: "#/components/responses/Problem"}
   /kv:changes:
     get:
       tags: [keys]
@@ -602,6 +621,44 @@ paths:
           description: the token, this once
           content:
             application/json: {schema: {$ref: "#/components/schemas/Token"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /settings:backup:
+    get:
+      tags: [cluster]
+      x-node: master
+      summary: Return public folders, lifecycle rules, and the tokens sealed with the cluster's secret
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
+  /settings:restore:
+    post:
+      tags: [cluster]
+      x-node: master
+      summary: Add saved tokens, public folders and lifecycle rules
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [settings]
+              properties:
+                settings: {type: object, description: "the answer of GET /settings:backup"}
+                force: {type: boolean, description: also in a cluster that is in use}
+                dry_run: {type: boolean, description: change nothing}
+      responses:
+        "200":
+          description: what became of each token and rule that the cluster lacked
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [restored, needs_force, left_out, failed]
+                properties:
+                  restored: {type: array, items: {type: string}}
+                  needs_force: {type: array, description: not restored because the cluster is in use, items: {type: string}}
+                  left_out: {type: array, description: "not restored because the cluster has decided otherwise, with the reason", items: {type: string}}
+                  failed: {type: array, items: {type: object, properties: {name: {type: string}, detail: {type: string}}}}
         default: {$ref: "#/components/responses/Problem"}
   /whoami:
     get:

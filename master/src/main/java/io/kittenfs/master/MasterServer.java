@@ -276,6 +276,15 @@ public final class MasterServer implements Closeable {
                       .addTo(forwarded);
                   new EventRoutes(history, ofEvents).addTo(forwarded);
                   rules.addTo(forwarded);
+                  new SettingsRoutes(
+                          node,
+                          settings,
+                          new RoutedKeys(keys),
+                          propagation,
+                          expiry::wake,
+                          clock,
+                          machine.random())
+                      .addTo(forwarded);
                   new KvRoutes(keys, local, limits, clock, scheduler).addTo(routes);
                   PublicRoutes.addTo(routes, rules, limits.forwarding());
                   S3Routes.addTo(

@@ -104,7 +104,7 @@ final class TokenRoutes {
               + " `kittenfs serve --host ADDRESS`, or all nodes with --cluster-secret-file.");
     }
     NewTokens.Made made = newTokens.read(exchange, clock.instant());
-    requireUsable(made.known());
+    requireUsable(made.known(), settings, node);
     workers.change(node, new CreateToken(made.known()));
     Json.write(
         exchange,
@@ -129,7 +129,8 @@ final class TokenRoutes {
         .orElse(null);
   }
 
-  private void requireUsable(AccessToken token) {
+  /** Refuses a token that would not work as it should in this cluster. */
+  static void requireUsable(AccessToken token, MasterServer.Settings settings, MasterNode node) {
     if (settings
         .http()
         .s3()

@@ -1,5 +1,6 @@
 package io.kittenfs.master;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -37,16 +38,15 @@ final class ViewPropagation {
    * Changes the registry and waits for the nodes, because S3 clients do not repeat a denied
    * request.
    */
-  void change(MasterNode node, RegistryCommand<Void> command) {
+  @CanIgnoreReturnValue
+  <R> R change(MasterNode node, RegistryCommand<R> command) {
+    record Changed<T>(T answer, ClusterFacts facts) {}
     awaitGrace(node);
     MasterPeers standbys = node.use(MasterStore::election).peers();
-    await(
-        node.use(
-            store -> {
-              store.registry().change(command);
-              return store.facts();
-            }),
-        standbys);
+    Changed<R> changed =
+        node.use(store -> new Changed<>(store.registry().change(command), store.facts()));
+    await(changed.facts(), standbys);
+    return changed.answer();
   }
 
   /**

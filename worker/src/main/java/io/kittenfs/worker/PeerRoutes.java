@@ -93,6 +93,9 @@ final class PeerRoutes {
             KvProtocol.FOREVER,
             KvProtocol.HOLD,
             KvProtocol.HELD)
+        .getKey(
+            KvProtocol.HELD_VALUES,
+            answering((exchange, key) -> values(key).getHeld(exchange, key)))
         .getKey("/local/explain", answering(this::explain))
         .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
         .getLater("/local/hints", this::hints)

@@ -170,6 +170,9 @@ final class WorkerRoutes {
     document.put("version", NodeVersion.text());
     facts.master().ifPresent(master -> document.put("master", master.toString()));
     document.put("cluster", identity.cluster().orElse(null));
+    identity
+        .keepDeleted()
+        .ifPresent(time -> document.put("keep_deleted_seconds", time.toSeconds()));
     document.put(
         "routes", List.of("/kv", "/gets", "/map", "/stats", "/metrics", "/health", "/ready"));
     answer(exchange, document);

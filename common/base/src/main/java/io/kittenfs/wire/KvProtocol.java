@@ -5,6 +5,9 @@ public final class KvProtocol {
   /** Route on which owners accept requests about values from other nodes. */
   public static final String VALUES = "/local/kv";
 
+  /** The route of an owner for the value that a key holds. */
+  public static final String HELD_VALUES = "/local/held";
+
   /** Route on which owners report to other nodes what they know of a key. */
   public static final String EXPLAIN = "/local/explain";
 

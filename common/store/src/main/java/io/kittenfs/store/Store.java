@@ -172,6 +172,11 @@ public final class Store implements Closeable {
     return parts.reader.get(key.hash());
   }
 
+  /** As {@link #get}, for the value that the key holds for undo. */
+  public Optional<OpenValue> getHeld(Key key) {
+    return parts.reader.getHeld(key.hash());
+  }
+
   /** As {@link #get}, without opening the value. */
   public Optional<Metadata> metadata(Key key) {
     return metadata(key.hash());

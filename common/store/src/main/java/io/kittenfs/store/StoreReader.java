@@ -105,6 +105,17 @@ final class StoreReader {
         ErrorCode.INTERNAL, "This value's file cannot be read. See this node's log.", failure);
   }
 
+  /** As {@link Store#getHeld}. */
+  Optional<OpenValue> getHeld(KeyHash hash) {
+    return get(hash, same -> damage.watch(() -> log.read(() -> held(hash))));
+  }
+
+  private Optional<StoredRecord> held(KeyHash hash) {
+    int slot = hash.slot(slots);
+    return view.held(slot, view.owned(slot).generation(), hash)
+        .filter(record -> !isExpired(record));
+  }
+
   /** As {@link Store#tryGet}. */
   Optional<OpenValue> tryGet(KeyHash hash) {
     return quick.read(() -> inMemory(hash));

@@ -32,6 +32,8 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       any DELETE /kv/{key}
       any DELETE /kv/{key}?forever=true
       any POST /kv:undo/{key}
+      any GET /kv:held/{key}
+      any PUT /kv:held/{key} with hello
       any POST /kv:undo?prefix={key}&exact=true&since={time}&dry_run=true unless unknown=1
       any GET /kv?prefix={key}&deleted=true
       any GET /kv?prefix={key}&delimiter=/&after={key}&limit={number}
@@ -68,6 +70,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker DELETE /entries/00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff
       worker POST /heartbeat with {}
       worker GET /local/kv/{key}
+      worker GET /local/held/{key}
       worker PUT /local/kv/{key}?ttl={time} with hello
       worker GET /local/kv?prefix={key}&after={key}&limit={number}&group={number}
       worker GET /local/explain/{key}?group={number}
@@ -125,6 +128,8 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       master GET /tokens
       master POST /tokens with {"name": "ci", "rights": ["read", "write"], "prefixes": ["photos/"], "ttl": "30d"}
       master DELETE /tokens/{key}
+      master GET /settings:backup
+      master POST /settings:restore with {"settings": {"sealed_tokens": "AAEC", "public_folders": {"read": ["a/"], "list": []}, "lifecycle_rules": [{"id": "a", "prefix": "a/", "days": 1, "enabled": true, "in_filter": true}]}, "dry_run": true}
       master DELETE /delete/{key}
       master POST /
       master POST /heartbeat with {"process": "a", "incarnation": 1, "index": null, "url": "http://127.0.0.1:1", "createdAt": "2026-01-01T00:00:00Z", "figures": null, "view": null, "heard": null, "slots": null, "moves": null, "groups": [], "uuid": 1}

@@ -37,7 +37,7 @@ record TokenRow(List<AccessToken> tokens) {
    * How long a tombstone is kept, at least. A worker that was away for longer could bring the token
    * back.
    */
-  private static final Duration TOMBSTONE = Duration.ofDays(60);
+  static final Duration TOMBSTONE = Duration.ofDays(60);
 
   TokenRow {
     tokens =

@@ -122,6 +122,20 @@ public final class ValueRoutes implements Values {
         });
   }
 
+  @Override
+  public void getHeld(Exchange exchange, Key key) throws IOException {
+    stores.with(
+        store -> {
+          OpenValue held = store.getHeld(key).orElseThrow(KvResponses::nothingKept);
+          if (exchange.method().equals("HEAD")) {
+            held.close();
+            ValueResponse.head(exchange, held.metadata());
+          } else {
+            ValueResponse.send(exchange, held);
+          }
+        });
+  }
+
   /** Answers GET and HEAD with a small value; see {@link NonBlockingRoute}. */
   @Override
   public boolean tryGet(Exchange exchange, Key key) throws IOException {

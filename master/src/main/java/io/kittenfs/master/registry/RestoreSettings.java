@@ -1,0 +1,174 @@
+package io.kittenfs.master.registry;
+
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either of
+ * them knows as deleted is deleted.
+ *
+ * @param mayChange whether the cluster has no keys, or may be in use
+ * @param isForced whether it may have had rules
+ */
+public record RestoreSettings(
+    SavedTokens tokens,
+    PublicPrefixes open,
+    List<PrefixRules.Expiry> expiries,
+    boolean mayChange,
+    boolean isForced,
+    Instant time)
+    implements RegistryCommand<RestoreSettings.Report> {
+
+  /**
+   * The tokens of a cluster at one time.
+   *
+   * @param all including tombstones
+   */
+  public record SavedTokens(UUID cluster, Instant savedAt, List<AccessToken> all) {}
+
+  /** Something that the cluster has refused. */
+  public record Failure(String name, String detail) {}
+
+  /**
+   * Names each token and rule, unless the cluster had it already.
+   *
+   * @param needsForce not restored, because the cluster is in use
+   * @param leftOut not restored, because the cluster has changed them since; each with the reason
+   */
+  public record Report(
+      List<String> restored, List<String> needsForce, List<String> leftOut, List<Failure> failed) {
+    /** The same with something more that is left out. */
+    public Report leavingOut(String what) {
+      return new Report(restored, needsForce, concat(leftOut, List.of(what)), failed);
+    }
+
+    /** The same with further failures, which matter only if the cluster was to change. */
+    public Report with(List<Failure> others, boolean mayChange) {
+      return mayChange
+          ? new Report(restored, needsForce, leftOut, concat(failed, others))
+          : new Report(
+              restored,
+              concat(needsForce, others.stream().map(Failure::name).toList()),
+              leftOut,
+              failed);
+    }
+  }
+
+  /** What reports call a token. */
+  public static String nameOf(AccessToken token) {
+    return "token " + token.name();
+  }
+
+  @Override
+  public Applied<Report> applyTo(RegistrySnapshot now) {
+    List<String> ofTokens = new ArrayList<>();
+    List<String> ofRules = new ArrayList<>();
+    List<String> leftOut = new ArrayList<>();
+    List<Failure> failed = new ArrayList<>();
+    TokenRow row = tokensAfter(now, ofTokens, leftOut, failed);
+    ChangeRules rules = changeOfRules(now.rules(), ofRules, leftOut);
+    RegistrySnapshot after = now;
+    List<String> restored = new ArrayList<>();
+    List<String> needsForce = new ArrayList<>();
+    (mayChange ? restored : needsForce).addAll(ofTokens);
+    if (mayChange) {
+      after = after.with(row);
+    }
+    // Even without keys: whoever has changed the rules may have closed these folders.
+    boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
+    (mayChangeRules ? restored : needsForce).addAll(ofRules);
+    if (mayChangeRules) {
+      after = rules.applyTo(after).state();
+    }
+    return after.answer(
+        new Report(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
+  }
+
+  private TokenRow tokensAfter(
+      RegistrySnapshot now, List<String> changed, List<String> leftOut, List<Failure> failed) {
+    Map<String, AccessToken> known =
+        now.tokens().tokens().stream().collect(Collectors.toMap(AccessToken::id, token -> token));
+    // First, because a new token may have the access key of a deleted one.
+    TokenRow row =
+        now.tokens().told(tokens.all().stream().filter(AccessToken::wasDeleted).toList());
+    boolean mayHaveForgotten = mayHaveForgotten(now, known.keySet());
+    for (AccessToken token : tokens.all()) {
+      AccessToken own = known.get(token.id());
+      if (token.wasDeleted()) {
+        if (own != null && !own.wasDeleted()) {
+          changed.add("the deletion of " + nameOf(token));
+        }
+      } else if (token.isExpired(time) || (own != null && !own.wasDeleted())) {
+        // There is nothing to restore.
+      } else if (own != null) {
+        leftOut.add(nameOf(token) + " (this cluster has deleted it)");
+      } else if (mayHaveForgotten) {
+        leftOut.add(nameOf(token) + " (this cluster may have deleted it long ago)");
+      } else {
+        try {
+          row = row.with(token);
+          changed.add(nameOf(token));
+        } catch (Refusal e) {
+          failed.add(new Failure(nameOf(token), e.getMessage()));
+        }
+      }
+    }
+    return row;
+  }
+
+  /** Whether this cluster once had the saved tokens, and their tombstones may be gone. */
+  private boolean mayHaveForgotten(RegistrySnapshot now, Set<String> known) {
+    return tokens.savedAt().plus(TokenRow.TOMBSTONE).isBefore(time)
+        && (Objects.equals(tokens.cluster(), now.view().cluster())
+            || tokens.all().stream().map(AccessToken::id).anyMatch(known::contains));
+  }
+
+  private ChangeRules changeOfRules(PrefixRules own, List<String> changed, List<String> leftOut) {
+    Stream.concat(
+            open.read().stream().filter(prefix -> !own.open().mayRead(prefix)),
+            open.list().stream().filter(prefix -> !own.open().mayList(prefix)))
+        .distinct()
+        .forEach(prefix -> changed.add("public folder kv:" + prefix));
+    PublicPrefixes both =
+        new PublicPrefixes(
+            concat(
+                own.open().read(),
+                open.read().stream().filter(prefix -> !own.open().mayRead(prefix)).toList()),
+            concat(
+                own.open().list(),
+                open.list().stream().filter(prefix -> !own.open().mayList(prefix)).toList()));
+    List<PrefixRules.Expiry> all = new ArrayList<>(own.expiries());
+    for (PrefixRules.Expiry rule : expiries) {
+      String name = "lifecycle rule for kv:" + rule.prefix();
+      if (own.expiries().stream().noneMatch(other -> replaces(other, rule))) {
+        all.add(rule);
+        changed.add(name);
+      } else if (!own.expiries().contains(rule)) {
+        leftOut.add(name + " (this cluster has another one)");
+      }
+    }
+    return new ChangeRules(new PrefixRules.Change("", both, all), time);
+  }
+
+  /** An id names one rule of a bucket. */
+  private static boolean replaces(PrefixRules.Expiry own, PrefixRules.Expiry saved) {
+    String bucket = saved.prefix().substring(0, saved.prefix().indexOf('/') + 1);
+    return own.prefix().equals(saved.prefix())
+        || (Objects.equals(own.id(), saved.id()) && own.prefix().startsWith(bucket));
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}
