@@ -1,46 +1,48 @@
 package io.kittenfs.app.backup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.app.client.StandardOutput;
-import io.kittenfs.error.KittenException;
-import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
- * A backup: a tar file with the values in the order of their keys, followed by a list of all keys,
- * including those whose values are in an earlier backup. Extended headers hold each key and its
- * fields; the name of an entry has no meaning. It may be packed with gzip. Immutable.
+ * A backup: a tar file with runs of values, each in the order of their keys, followed by a {@link
+ * Manifest} and by lists of all keys, including those whose values are in an earlier backup.
+ * Extended headers hold each key and its fields; the name of a value's entry has no meaning. It may
+ * be packed with gzip. Earlier releases read the first run and the last entry. Not thread-safe.
  */
-final class Archive {
+final class Archive implements Closeable {
   /**
    * Entry name of the list. The entry of a value with this key differs by its header {@link #KEY}.
    */
   static final String LIST = "kittenfs-keys";
+
+  /** Entry name of the list of held values. */
+  static final String HELD_LIST = "kittenfs-held-keys";
+
+  static final String MANIFEST = "kittenfs-manifest";
 
   /** Prefix of the extended headers that hold the metadata of a value. */
   static final String FIELD = "KITTENFS.";
@@ -50,48 +52,25 @@ final class Archive {
   static final String EXPIRES = FIELD + "expires";
   static final String DIGEST = FIELD + "digest";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** Names the run of a value: its number, or {@link #HELD_RUN}. Omitted in the first. */
+  static final String RUN = FIELD + "run";
+
+  static final String FIRST_RUN = "1";
+  static final String HELD_RUN = "held";
 
   private final String name;
-  private final Path file;
-  private final Path list;
-  private final FileTime written;
+  private final Closer spools = Closer.create();
+  private final Set<String> runs = new LinkedHashSet<>();
+  private final KeyList keys;
+  private final KeyList held;
+  private Path file;
+  private FileTime written;
+  private Optional<Manifest> manifest = Optional.of(Manifest.OF_EARLIER_RELEASE);
 
-  private Archive(String name, Path file, Path list, FileTime written) {
+  private Archive(String name) {
     this.name = name;
-    this.file = file;
-    this.list = list;
-    this.written = written;
-  }
-
-  /**
-   * A key in the list.
-   *
-   * @param etag the version of its value; empty text if the value could not be read
-   * @param times as they were when the list was written: an expiry can change without the version.
-   *     Empty in backups that have only the header {@link #EXPIRES}
-   */
-  record Line(Key key, String etag, GivenTimes times) {
-    static Line ofUnsaved(Key key) {
-      return new Line(key, "", GivenTimes.NONE);
-    }
-
-    boolean isSaved() {
-      return !etag.isEmpty();
-    }
-
-    String json() throws IOException {
-      ObjectNode line = JSON.createObjectNode().put("key", key.text()).put("etag", etag);
-      times.modified().ifPresent(time -> line.put("modified_at", time.toString()));
-      times.expires().ifPresent(time -> line.put("expires_at", time.toString()));
-      return JSON.writeValueAsString(line);
-    }
-
-    private static Line parse(String text) throws IOException {
-      JsonNode line = JSON.readTree(text);
-      return new Line(
-          Key.of(line.path("key").asText()), line.path("etag").asText(), RemoteKeys.times(line));
-    }
+    this.keys = spools.register(new KeyList(name));
+    this.held = spools.register(new KeyList(name));
   }
 
   /** The time in a header field, which may be null. */
@@ -101,20 +80,43 @@ final class Archive {
   }
 
   /**
-   * Reads the list of a backup.
+   * Reads all of a backup but its values.
    *
    * @param path of a file or a pipe; a dash for standard input
    * @throws CommandFailure if it has no list, because it was cut off or is something else
    */
-  static Archive read(Path path) throws IOException {
+  static Archive read(Path path, InputStream standardInput) throws IOException {
     boolean isPiped = path.toString().equals(StandardOutput.NAME);
-    String name = isPiped ? "standard input" : path.toString();
-    Path file = isPiped ? Spool.of(System.in) : Spool.rereadable(path);
+    Archive archive = new Archive(isPiped ? "standard input" : path.toString());
+    try {
+      Path file = isPiped ? Spool.of(standardInput) : Spool.rereadable(path);
+      if (!file.equals(path)) {
+        archive.spools.register(() -> Files.deleteIfExists(file));
+      }
+      archive.scan(file);
+      return archive;
+    } catch (IOException | RuntimeException e) {
+      try (archive) {
+        throw e;
+      }
+    }
+  }
+
+  private void scan(Path rereadable) throws IOException {
+    file = rereadable;
     String why = "its end is missing";
-    try (TarArchiveInputStream tar = open(file)) {
+    try (TarArchiveInputStream tar = open()) {
       for (TarArchiveEntry entry = next(tar); entry != null; entry = next(tar)) {
-        if (entry.getExtraPaxHeader(KEY) == null && entry.getName().equals(LIST)) {
-          return new Archive(name, file, Spool.of(tar), entry.getLastModifiedTime());
+        if (entry.getExtraPaxHeader(KEY) != null) {
+          runs.add(runOf(entry));
+        } else if (entry.getName().equals(MANIFEST)) {
+          manifest = Manifest.read(tar.readAllBytes(), entry.getExtraPaxHeader(DIGEST));
+        } else if (entry.getName().equals(HELD_LIST)) {
+          held.addAll(tar);
+        } else if (entry.getName().equals(LIST)) {
+          keys.addAll(tar);
+          written = entry.getLastModifiedTime();
+          return;
         }
       }
     } catch (FileSystemException e) {
@@ -125,7 +127,7 @@ final class Archive {
     throw new CommandFailure(name + " is not a complete backup, plain or packed with gzip: " + why);
   }
 
-  private static TarArchiveInputStream open(Path file) throws IOException {
+  private TarArchiveInputStream open() throws IOException {
     byte[] start = MoreFiles.asByteSource(file).slice(0, 2).read();
     InputStream bytes = new BufferedInputStream(Files.newInputStream(file));
     return new TarArchiveInputStream(
@@ -143,18 +145,37 @@ final class Archive {
     return entry;
   }
 
+  private static String runOf(TarArchiveEntry value) {
+    return Objects.requireNonNullElse(value.getExtraPaxHeader(RUN), FIRST_RUN);
+  }
+
   boolean isOlderThan(Archive other) {
     return written.compareTo(other.written) < 0;
   }
 
-  /** Opens its values. */
-  Values values() throws IOException {
-    return new Values();
+  /** Empty if it is damaged. */
+  Optional<Manifest> manifest() {
+    return manifest;
   }
 
-  /** Opens its list. */
-  Keys keys() throws IOException {
-    return new Keys();
+  boolean hasValues() {
+    return !runs.isEmpty();
+  }
+
+  /** Opens each run of its present values, or of its held ones. */
+  List<Values> values(boolean areHeld, Closer closer) throws IOException {
+    List<Values> opened = new ArrayList<>();
+    for (String run : runs) {
+      if (run.equals(HELD_RUN) == areHeld) {
+        opened.add(closer.register(new Values(run)));
+      }
+    }
+    return opened;
+  }
+
+  /** Opens the list of its present values, or of its held ones. */
+  KeyList.Reader list(boolean areHeld) throws IOException {
+    return (areHeld ? held : keys).open();
   }
 
   @Override
@@ -162,23 +183,35 @@ final class Archive {
     return name;
   }
 
-  /** The values in a backup. Look them up in ascending order of their keys. Not thread-safe. */
+  @Override
+  public void close() throws IOException {
+    spools.close();
+  }
+
+  /** A run of values. Look them up in ascending order of their keys. Not thread-safe. */
   final class Values implements Closeable {
+    private final String run;
     private final TarArchiveInputStream tar;
     private TarArchiveEntry entry;
 
-    private Values() throws IOException {
-      tar = open(file);
+    private Values(String run) throws IOException {
+      this.run = run;
+      tar = open();
       entry = next(tar);
     }
 
-    /** Moves to the value that a key had in this version; returns whether the backup has it. */
+    Archive archive() {
+      return Archive.this;
+    }
+
+    /** Moves to the value that a key had in this version; returns whether the run has it. */
     boolean find(Line wanted) throws IOException {
       for (; entry != null; entry = next(tar)) {
         String key = entry.getExtraPaxHeader(KEY);
-        int order = key == null ? -1 : Key.of(key).compareTo(wanted.key);
+        int order =
+            key == null || !runOf(entry).equals(run) ? -1 : Key.of(key).compareTo(wanted.key());
         if (order >= 0) {
-          return order == 0 && wanted.etag.equals(entry.getExtraPaxHeader(ETAG));
+          return order == 0 && wanted.etag().equals(entry.getExtraPaxHeader(ETAG));
         }
       }
       return false;
@@ -189,57 +222,14 @@ final class Archive {
       return SavedValue.read(line, entry, tar);
     }
 
+    /** Fails as {@link #read} does, but keeps nothing. */
+    void check() throws IOException {
+      SavedValue.check(entry, tar);
+    }
+
     @Override
     public void close() throws IOException {
       tar.close();
-    }
-  }
-
-  /** The list of keys in a backup. Look keys up in ascending order. Not thread-safe. */
-  final class Keys implements Closeable {
-    private final BufferedReader lines;
-    private Line next;
-
-    private Keys() throws IOException {
-      lines = Files.newBufferedReader(list);
-      advance();
-    }
-
-    private void advance() throws IOException {
-      try {
-        String line = lines.readLine();
-        next = line == null ? null : Line.parse(line);
-      } catch (CharacterCodingException
-          | JsonProcessingException
-          | DateTimeParseException
-          | KittenException e) {
-        throw new CommandFailure("The list of keys in " + name + " is damaged.");
-      }
-    }
-
-    /** The next key; empty after the last one. */
-    Optional<Line> read() throws IOException {
-      Optional<Line> line = Optional.ofNullable(next);
-      if (line.isPresent()) {
-        advance();
-      }
-      return line;
-    }
-
-    /** Whether the backup, or one before it, has this version of a key. */
-    boolean has(Line wanted) throws IOException {
-      while (next != null && next.key.compareTo(wanted.key) < 0) {
-        advance();
-      }
-      return next != null
-          && next.isSaved()
-          && next.key.equals(wanted.key)
-          && next.etag.equals(wanted.etag);
-    }
-
-    @Override
-    public void close() throws IOException {
-      lines.close();
     }
   }
 }

@@ -1,56 +1,57 @@
 package io.kittenfs.app.backup;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.io.ByteSource;
 import com.google.common.io.CountingOutputStream;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
-import io.kittenfs.app.client.Spool;
 import io.kittenfs.app.client.StoredFields;
-import java.io.BufferedWriter;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.InstantSource;
 import java.util.regex.Pattern;
 import okhttp3.Response;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Writes an {@link Archive}. Not thread-safe. */
-final class ArchiveWriter implements Closeable {
+final class ArchiveWriter {
   private static final CharMatcher UNSAFE = CharMatcher.javaIsoControl().or(CharMatcher.is('\\'));
   private static final Pattern PARENT = Pattern.compile("(?<=^|/)\\.\\.(?=/|$)");
 
   private final TarArchiveOutputStream tar;
-  private final Path list;
-  private final BufferedWriter lines;
+  private final InstantSource clock;
 
   /** Writes to a stream, which stays open. */
-  ArchiveWriter(OutputStream out) throws IOException {
+  ArchiveWriter(OutputStream out, InstantSource clock) {
+    this.clock = clock;
     tar = new TarArchiveOutputStream(out, "UTF-8");
     tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
     tar.setAddPaxHeadersForNonAsciiNames(true);
-    list = Spool.create();
-    lines = Files.newBufferedWriter(list);
   }
 
   /**
-   * Adds the value in a response.
+   * Adds the value in a response to a run.
    *
    * @throws CommandFailure when it does not arrive whole; further values can be added
    */
-  void add(String key, Response value) throws IOException {
+  void add(String run, Line line, Response value) throws IOException {
     long size = value.body().contentLength();
     if (size < 0 || value.header("ETag") == null || value.header("Repr-Digest") == null) {
       throw new CommandFailure(
           "a proxy has removed its length, ETag or digest. Set KITTEN_URL to a node.");
     }
-    TarArchiveEntry entry = new TarArchiveEntry(name(key));
-    entry.setSize(size);
+    String key = line.key().text();
+    // Otherwise tar would unpack a held value over the present one.
+    TarArchiveEntry entry =
+        entry(name(run.equals(Archive.HELD_RUN) ? "kittenfs-held/" + key : key), size);
+    if (!run.equals(Archive.FIRST_RUN)) {
+      entry.addPaxHeader(Archive.RUN, run);
+    }
     entry.addPaxHeader(Archive.KEY, key);
-    entry.addPaxHeader(Archive.ETAG, value.header("ETag"));
+    entry.addPaxHeader(Archive.ETAG, line.etag());
     entry.addPaxHeader(Archive.DIGEST, value.header("Repr-Digest"));
     if (value.header("Expires") != null) {
       entry.addPaxHeader(Archive.EXPIRES, value.header("Expires"));
@@ -86,26 +87,31 @@ final class ArchiveWriter implements Closeable {
     tar.closeArchiveEntry();
   }
 
-  /** Adds a key to the list. */
-  void list(Archive.Line line) throws IOException {
-    lines.write(line.json());
-    lines.newLine();
+  private TarArchiveEntry entry(String name, long size) {
+    TarArchiveEntry entry = new TarArchiveEntry(name);
+    entry.setSize(size);
+    entry.setLastModifiedTime(FileTime.from(clock.instant()));
+    return entry;
   }
 
-  /** Writes the list, without which the backup is not complete. */
-  void finish() throws IOException {
-    lines.flush();
-    TarArchiveEntry last = new TarArchiveEntry(Archive.LIST);
-    last.setSize(Files.size(list));
-    tar.putArchiveEntry(last);
-    Files.copy(list, tar);
+  /** Writes the end, without which the backup is not complete. */
+  void finish(Manifest manifest, KeyList held, KeyList keys) throws IOException {
+    byte[] json = manifest.json();
+    TarArchiveEntry entry = entry(Archive.MANIFEST, json.length);
+    entry.addPaxHeader(Archive.DIGEST, Manifest.digest(json));
+    tar.putArchiveEntry(entry);
+    tar.write(json);
     tar.closeArchiveEntry();
+    if (held.bytes().size() > 0) {
+      add(Archive.HELD_LIST, held.bytes());
+    }
+    add(Archive.LIST, keys.bytes());
     tar.finish();
   }
 
-  @Override
-  public void close() throws IOException {
-    lines.close();
-    Files.delete(list);
+  private void add(String name, ByteSource list) throws IOException {
+    tar.putArchiveEntry(entry(name, list.size()));
+    list.copyTo(tar);
+    tar.closeArchiveEntry();
   }
 }

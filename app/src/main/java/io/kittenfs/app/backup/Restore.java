@@ -1,38 +1,34 @@
 package io.kittenfs.app.backup;
 
-import com.google.common.collect.ConcurrentHashMultiset;
-import com.google.common.collect.Iterables;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
-import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.backup.RestoreTarget.Outcome;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Selection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Stores the keys of a backup in a cluster. */
+/** Stores what a backup has in a cluster, or checks the backup. */
 @Command(
     name = "restore",
     description = {
       "Stores the keys of a backup in a cluster of any size, with the values of that time.",
-      "Other keys in the cluster do not change."
+      "Other keys in the cluster do not change. An empty cluster also gets the tokens, public"
+          + " folders and lifecycle rules."
     })
 public final class Restore extends ClientCommand {
-  private static final int PARALLELISM = 8;
-
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
@@ -46,10 +42,34 @@ public final class Restore extends ClientCommand {
       description = "Only restore keys that the cluster lacks; those that it has do not change.")
   private boolean isOnlyMissing;
 
-  private final Multiset<SavedValue.Outcome> outcomes = ConcurrentHashMultiset.create();
+  @Option(
+      names = "--only",
+      paramLabel = "kv:KEY",
+      description = "Only this key, or the keys of this folder.")
+  private String only;
 
-  /** Set by a failure that all further keys would have, too. */
-  private volatile boolean isStopped;
+  @Option(names = "--check", description = "Only compare all digests. Needs no cluster.")
+  private boolean isCheck;
+
+  @Option(
+      names = "--settings",
+      negatable = true,
+      description =
+          "Add the tokens, public folders and lifecycle rules also to a cluster in use; or not even"
+              + " to an empty one.")
+  private Boolean wantsSettings;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask before replacing values that undo cannot bring back.")
+  private boolean isSure;
+
+  @Mixin private Selection selection;
+
+  /** What this command leaves out of the backup. */
+  private final List<String> omissions = new ArrayList<>();
+
+  private boolean hasAsked;
 
   public Restore(CommandContext context) {
     super(context);
@@ -57,127 +77,160 @@ public final class Restore extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    List<Archive> chain = new ArrayList<>();
-    for (Path file : files) {
-      chain.add(Archive.read(file));
+    if (only != null && key(only).isEmpty()) {
+      throw wrong("--only needs a key or a folder, such as kv:photos/.");
     }
-    refuseWrongOrder(chain);
-    refuseMissingValues(chain);
     FailureLog failures = new FailureLog(messages());
-    restore(keys, chain, failures);
-    messages()
-        .printf(
-            "%,d keys restored%s%s%s%s%n",
-            outcomes.count(SavedValue.Outcome.RESTORED),
-            unlessZero(outcomes.count(SavedValue.Outcome.THERE), "were there"),
-            unlessZero(outcomes.count(SavedValue.Outcome.EXPIRED), "have expired"),
-            unlessZero(failures.count(), "failed"),
-            isStopped ? "; any others were not tried" : "");
+    try (Closer closer = Closer.create()) {
+      List<Archive> archives = new ArrayList<>();
+      for (Path file : files) {
+        archives.add(closer.register(Archive.read(file, context().in())));
+      }
+      Chain chain = new Chain(archives, this::isWanted);
+      Chain.Contents contents = examine(chain, failures);
+      if (isCheck) {
+        check(chain, contents, failures);
+      } else {
+        restoreSettings(keys, chain.last(), failures);
+        restore(keys, chain, failures);
+      }
+      Manifest manifest = chain.last().manifest().orElse(Manifest.DAMAGED);
+      messages().println(printable(manifest.notIncluded(omissions)));
+    }
     return failures.exitCode();
   }
 
-  private static String unlessZero(long count, String what) {
+  private boolean isWanted(String key) {
+    String folder = only == null ? "" : RemoteKeys.folder(key(only));
+    if (key.startsWith(folder)) {
+      return !selection.excludes(key.substring(folder.length()));
+    }
+    return key.equals(key(only)) && !selection.excludes(key.substring(key.lastIndexOf('/') + 1));
+  }
+
+  private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {
+    Chain.Contents contents = chain.requireWhole();
+    if (only != null) {
+      if (contents.keys() + contents.held() == 0) {
+        throw new CommandFailure(
+            chain.last() + " has nothing under kv:" + printable(key(only)) + ".",
+            CommandFailure.NOT_FOUND);
+      }
+      omissions.add("keys outside kv:" + key(only));
+    } else {
+      for (Archive unused : contents.unused()) {
+        messages().printf("%s is not used: %s needs none of its values.%n", unused, chain.last());
+      }
+    }
+    if (selection.excludesAny()) {
+      omissions.add("keys that --exclude matches");
+    }
+    for (Archive archive : isCheck ? chain.archives() : List.of(chain.last())) {
+      if (archive.manifest().isEmpty()) {
+        failures.add(archive.toString(), "its manifest is damaged");
+      }
+    }
+    return contents;
+  }
+
+  /** Also reads values that a later backup replaces, since an earlier one can be restored alone. */
+  private void check(Chain chain, Chain.Contents contents, FailureLog failures) throws IOException {
+    for (Archive archive : chain.archives()) {
+      for (boolean areHeld : List.of(false, true)) {
+        new Chain(List.of(archive), chain.isWanted())
+            .visit(
+                areHeld,
+                (line, source) -> {
+                  try {
+                    if (source.isPresent()) {
+                      source.get().check();
+                    } else if (!line.isSaved() && archive.equals(chain.last())) {
+                      throw RestoreRun.unsaved();
+                    }
+                  } catch (CommandFailure e) {
+                    failures.add(archive + ": " + RestoreRun.name(line, areHeld), e);
+                  }
+                  return true;
+                });
+      }
+    }
+    messages()
+        .printf(
+            "%,d keys checked%s%s%n",
+            contents.keys(),
+            unlessZero(contents.held(), "held values"),
+            unlessZero(failures.count(), "failed"));
+  }
+
+  private void restoreSettings(RemoteKeys keys, Archive backup, FailureLog failures)
+      throws IOException {
+    Optional<JsonNode> saved = backup.manifest().flatMap(Manifest::settings);
+    boolean isForced = wantsSettings != null && wantsSettings;
+    if (saved.isEmpty()) {
+      if (isForced) {
+        throw new CommandFailure(backup + " has no " + Settings.NAME + ". Nothing was restored.");
+      }
+    } else if (isForced || (wantsSettings == null && only == null)) {
+      new Settings(keys, failures, omissions)
+          .restore(saved.get(), isForced, selection.isDryRun(), messages());
+    } else {
+      omissions.add(Settings.NAME);
+    }
+  }
+
+  private void restore(RemoteKeys keys, Chain chain, FailureLog failures) throws IOException {
+    boolean isDryRun = selection.isDryRun();
+    RestoreTarget target =
+        new RestoreTarget(keys, this::requireConsent, context().clock(), isOnlyMissing, isDryRun);
+    RestoreRun run = new RestoreRun(chain, failures);
+    // First, because only a key that does not exist takes a held value.
+    Multiset<Outcome> held = run.forEach(true, target::hold);
+    Multiset<Outcome> present =
+        run.forEach(
+            false,
+            value -> {
+              Outcome outcome = target.store(value);
+              if (isDryRun && outcome == Outcome.RESTORED) {
+                out().println("would restore kv:" + printable(value.key()));
+              }
+              return outcome;
+            });
+    messages()
+        .printf(
+            "%,d keys %s%s%s%s%s%s%n",
+            present.count(Outcome.RESTORED),
+            isDryRun ? "would be restored" : "restored",
+            unlessZero(present.count(Outcome.THERE), "were there"),
+            unlessZero(present.count(Outcome.EXPIRED), "have expired"),
+            unlessZero(failures.count(), "failed"),
+            unlessZero(held.count(Outcome.RESTORED), "held values"),
+            run.isStopped() ? "; any others were not tried" : "");
+    if (held.contains(Outcome.LEFT_OUT)) {
+      omissions.add(
+          "%,d held values (they need the admin right, undo, and keys that are not in use)"
+              .formatted(held.count(Outcome.LEFT_OUT)));
+    }
+  }
+
+  static String unlessZero(long count, String what) {
     return count == 0 ? "" : ", %,d %s".formatted(count, what);
   }
 
-  private static void refuseWrongOrder(List<Archive> chain) throws CommandFailure {
-    for (int number = 1; number < chain.size(); number++) {
-      if (chain.get(number).isOlderThan(chain.get(number - 1))) {
-        throw new CommandFailure(
-            ("%s is older than %s. Nothing was restored. Name the backups from the oldest to the"
-                    + " newest.")
-                .formatted(chain.get(number), chain.get(number - 1)));
-      }
+  /** Asks once for all keys. */
+  private synchronized void requireConsent(String key, String why) throws IOException {
+    if (!isSure && selection.isDryRun()) {
+      messages().printf("kv:%s would need --yes: %s.%n", printable(key), why);
+      return;
     }
-  }
-
-  /** A backup made with {@code --since} has only some of its values. */
-  private void refuseMissingValues(List<Archive> chain) throws IOException {
-    AtomicLong all = new AtomicLong();
-    AtomicLong missing = new AtomicLong();
-    visit(
-        chain,
-        (line, source) -> {
-          all.incrementAndGet();
-          if (line.isSaved() && source.isEmpty()) {
-            missing.incrementAndGet();
-          }
-        });
-    if (missing.get() > 0) {
-      throw new CommandFailure(
-          ("%s needs earlier backups for %,d of its %,d keys. Nothing was restored. Name them"
-                  + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
-              .formatted(Iterables.getLast(chain), missing.get(), all.get()));
+    if (!isSure && !hasAsked) {
+      hasAsked = true;
+      isSure =
+          isConfirmed(
+              "Replacing kv:%s cannot be undone: %s. Replace it, and all others like it?"
+                  .formatted(printable(key), why));
     }
-  }
-
-  /** Receives a key, and the newest backup that has its value. */
-  private interface Visitor {
-    void visit(Archive.Line line, Optional<Archive.Values> source) throws IOException;
-  }
-
-  /** Visits the keys of the last backup. All files are sorted, so one pass is enough. */
-  private void visit(List<Archive> chain, Visitor visitor) throws IOException {
-    try (Closer closer = Closer.create();
-        Archive.Keys list = Iterables.getLast(chain).keys()) {
-      List<Archive.Values> backups = new ArrayList<>();
-      for (Archive archive : chain) {
-        backups.add(closer.register(archive.values()));
-      }
-      for (Optional<Archive.Line> line = list.read();
-          line.isPresent() && !isStopped;
-          line = list.read()) {
-        Optional<Archive.Values> source = Optional.empty();
-        for (Archive.Values backup : backups) {
-          if (backup.find(line.get())) {
-            source = Optional.of(backup);
-          }
-        }
-        visitor.visit(line.get(), source);
-      }
-    }
-  }
-
-  private void restore(RemoteKeys keys, List<Archive> chain, FailureLog failures)
-      throws IOException {
-    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
-    Semaphore room = new Semaphore(2 * PARALLELISM);
-    try {
-      visit(
-          chain,
-          (line, source) -> {
-            try {
-              SavedValue value = source.orElseThrow(Restore::unsaved).read(line);
-              room.acquireUninterruptibly();
-              threads.execute(() -> store(keys, value, failures, room));
-            } catch (CommandFailure e) {
-              failures.add("kv:" + line.key().text(), e);
-            }
-          });
-    } finally {
-      threads.shutdown();
-      Uninterruptibles.awaitTerminationUninterruptibly(threads);
-    }
-  }
-
-  private static CommandFailure unsaved() {
-    return new CommandFailure(
-        "the backup could not read it. Restore an earlier one with --missing.");
-  }
-
-  private void store(RemoteKeys keys, SavedValue value, FailureLog failures, Semaphore room) {
-    try (value) {
-      if (!isStopped) {
-        outcomes.add(value.store(keys, isOnlyMissing));
-      }
-    } catch (IOException | RuntimeException | Error e) {
-      // Errors, too: the key must not be missing unnoticed.
-      failures.add("kv:" + value.key(), e);
-      if (CommandFailure.of(e).concernsAllKeys()) {
-        isStopped = true;
-      }
-    } finally {
-      room.release();
+    if (!isSure) {
+      throw new CommandFailure("not replaced, because " + why + ". --yes replaces it.");
     }
   }
 }

@@ -2,24 +2,21 @@ package io.kittenfs.app.backup;
 
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
+import com.google.common.io.ByteStreams;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.app.client.StoredFields;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -42,20 +39,12 @@ record SavedValue(
 
   private static final String DIGEST = "Repr-Digest";
 
-  /** What a restore has done with a value. */
-  enum Outcome {
-    RESTORED,
-    THERE,
-    EXPIRED
-  }
-
   /**
    * Reads the content of an entry.
    *
    * @throws CommandFailure when it is damaged
    */
-  static SavedValue read(Archive.Line line, TarArchiveEntry entry, InputStream content)
-      throws IOException {
+  static SavedValue read(Line line, TarArchiveEntry entry, InputStream content) throws IOException {
     Map<String, String> fields =
         StoredFields.read(name -> entry.getExtraPaxHeader(Archive.FIELD + name));
     GivenTimes times =
@@ -74,54 +63,44 @@ record SavedValue(
     SavedValue value = new SavedValue(line.key().text(), fields, times, body, spool);
     if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
       value.close();
-      throw new CommandFailure("its value is damaged in the backup");
+      throw damaged();
     }
     return value;
   }
 
-  /**
-   * Stores it, unless the key has it already: storing it again would push out the value that is
-   * kept for undo.
-   *
-   * @param isOnlyMissing whether another value stays, too
-   */
-  Outcome store(RemoteKeys keys, boolean isOnlyMissing) throws IOException {
-    Outcome asNew = put(keys, Map.of("If-None-Match", "*"));
-    return asNew != Outcome.THERE || isOnlyMissing || isStored(keys) ? asNew : put(keys, Map.of());
+  /** Fails as {@link #read} does, but keeps nothing. */
+  static void check(TarArchiveEntry entry, InputStream content) throws IOException {
+    HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
+    ByteStreams.exhaust(bytes);
+    if (!Metadata.reprDigestOf(bytes.hash()).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
+      throw damaged();
+    }
   }
 
-  private Outcome put(RemoteKeys keys, Map<String, String> condition) throws IOException {
+  private static CommandFailure damaged() {
+    return new CommandFailure("its value is damaged in the backup");
+  }
+
+  /** Whether it has this digest, as {@code Repr-Digest} shows it. */
+  boolean hasDigest(String digest) {
+    return fields.get(DIGEST).equals(digest);
+  }
+
+  /** Whether the header of a response shows this value, with its fields and its expiry. */
+  boolean isShownBy(Response present) {
+    Map<String, String> shown = StoredFields.read(present::header);
+    shown.put(DIGEST, present.header(DIGEST));
+    return shown.equals(fields)
+        && Archive.httpDate(present.header("Expires"))
+            .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));
+  }
+
+  /** Sends it to a route, if a condition holds. */
+  void put(RemoteKeys keys, String route, Map<String, String> condition) throws IOException {
     Map<String, String> headers = StoredFields.ofPut(fields, body.contentLength());
     headers.putAll(condition);
-    try {
-      keys.put(key, body, headers, RemoteKeys.parameters(times));
-      return Outcome.RESTORED;
-    } catch (CommandFailure e) {
-      if (e.is(ErrorCode.GONE)) {
-        return Outcome.EXPIRED;
-      }
-      if (e.is(ErrorCode.PRECONDITION_FAILED)) {
-        return Outcome.THERE;
-      }
-      throw e;
-    }
-  }
-
-  /** Reads the present value, because a damaged one still has the right fields. */
-  private boolean isStored(RemoteKeys keys) throws IOException {
-    try (Response present = keys.send("GET", key)) {
-      boolean isSame =
-          Stream.concat(StoredFields.NAMES.stream(), Stream.of(DIGEST))
-                  .allMatch(name -> Objects.equals(present.header(name), fields.get(name)))
-              && Archive.httpDate(present.header("Expires"))
-                  .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));
-      if (isSame) {
-        RemoteKeys.copy(present, OutputStream.nullOutputStream());
-      }
-      return isSame;
-    } catch (CommandFailure e) {
-      return false;
-    }
+    keys.put(
+        keys.url(route).addQueryParameter("key", key), body, headers, RemoteKeys.parameters(times));
   }
 
   @Override

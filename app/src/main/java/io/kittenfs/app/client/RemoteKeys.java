@@ -124,9 +124,9 @@ public final class RemoteKeys {
     list(prefix, Map.of(), reader);
   }
 
-  /** Lists all keys, also those beside a damaged record. Of these only the name is known. */
-  public void salvage(Reader reader) throws IOException {
-    list("", Map.of("salvage", "true"), reader);
+  /** As {@link #list}, also keys beside a damaged record. Of these only the name is known. */
+  public void salvage(String prefix, Reader reader) throws IOException {
+    list(prefix, Map.of("salvage", "true"), reader);
   }
 
   private void list(String prefix, Map<String, String> parameters, Reader reader)
@@ -147,7 +147,7 @@ public final class RemoteKeys {
    * @param after the {@code next} of the previous page
    * @param parameters further query parameters
    */
-  JsonNode page(String prefix, Optional<String> after, Map<String, String> parameters)
+  public JsonNode page(String prefix, Optional<String> after, Map<String, String> parameters)
       throws IOException {
     HttpUrl.Builder url =
         url("/kv")
@@ -171,7 +171,16 @@ public final class RemoteKeys {
   public void put(
       String key, RequestBody body, Map<String, String> headers, Map<String, String> parameters)
       throws IOException {
-    HttpUrl.Builder url = url("/kv").addQueryParameter("key", key);
+    put(url("/kv").addQueryParameter("key", key), body, headers, parameters);
+  }
+
+  /** The same with its URL. */
+  public void put(
+      HttpUrl.Builder url,
+      RequestBody body,
+      Map<String, String> headers,
+      Map<String, String> parameters)
+      throws IOException {
     parameters.forEach(url::addQueryParameter);
     Headers.Builder fields = new Headers.Builder();
     headers.forEach(
@@ -349,7 +358,7 @@ public final class RemoteKeys {
   }
 
   /** The same with its URL. */
-  Response send(String method, HttpUrl.Builder url) throws IOException {
+  public Response send(String method, HttpUrl.Builder url) throws IOException {
     return sendWithRetries(request(method, url));
   }
 

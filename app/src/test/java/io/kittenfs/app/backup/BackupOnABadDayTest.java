@@ -116,8 +116,9 @@ class BackupOnABadDayTest {
       add(
           tar,
           new TarArchiveEntry(Archive.LIST),
-          new Archive.Line(Key.of(key), "1", GivenTimes.NONE)
+          new Line(Key.of(key), "1", GivenTimes.NONE)
               .json()
+              .toString()
               .getBytes(StandardCharsets.UTF_8));
     }
 

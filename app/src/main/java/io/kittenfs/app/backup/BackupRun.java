@@ -1,0 +1,286 @@
+package io.kittenfs.app.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.io.Closer;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Selection;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Key;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import okhttp3.Response;
+
+/**
+ * Reads a cluster for one backup. A key that is renamed may move to where the list has been
+ * already, so it lists again until nothing is new. The feed would tell the same, but it either
+ * forgets, or makes the cluster keep the names of deleted keys. Not thread-safe.
+ */
+final class BackupRun {
+  /** A busy cluster always has something new. */
+  private static final int MAX_RUNS = 4;
+
+  private static final String NAME = "this backup";
+
+  private final RemoteKeys keys;
+  private final String folder;
+  private final Selection selection;
+  private final Optional<Archive> since;
+  private final FailureLog failures;
+  private final List<String> omissions = new ArrayList<>();
+
+  private long saved;
+  private long bytes;
+  private long unchanged;
+  private long held;
+  private long heldLeftOut;
+
+  /** How many values it has asked for. */
+  private long requests;
+
+  /**
+   * @param folder the prefix of the keys
+   * @param since its values are left out
+   */
+  BackupRun(
+      RemoteKeys keys,
+      String folder,
+      Selection selection,
+      Optional<Archive> since,
+      FailureLog failures) {
+    this.keys = keys;
+    this.folder = folder;
+    this.selection = selection;
+    this.since = since;
+    this.failures = failures;
+  }
+
+  /** Names the keys whose values {@link #write} would save. */
+  void preview(Consumer<String> names) throws IOException {
+    try (KeyList.Reader before = before(false)) {
+      list(
+          line -> {
+            if (has(before, line)) {
+              unchanged++;
+            } else {
+              saved++;
+              names.accept(line.key().text());
+            }
+          });
+    }
+  }
+
+  /** Writes the whole backup. */
+  Manifest write(ArchiveWriter archive) throws IOException {
+    try (Closer lists = Closer.create()) {
+      KeyList present = lists.register(new KeyList(NAME));
+      run(archive, 1, lists.register(new KeyList(NAME)), present);
+      // Before the further runs, which find a held value that undo brings back meanwhile.
+      KeyList heldKeys = lists.register(new KeyList(NAME));
+      saveHeld(archive, heldKeys);
+      boolean hasNews = true;
+      for (int number = 2; hasNews && number <= MAX_RUNS; number++) {
+        long before = requests;
+        KeyList next = lists.register(new KeyList(NAME));
+        run(archive, number, present, next);
+        present = next;
+        hasNews = requests > before;
+      }
+      if (hasNews) {
+        omissions.add("the last changes of keys that kept changing");
+      }
+      Manifest manifest = manifest();
+      archive.finish(manifest, heldKeys, present);
+      return manifest;
+    }
+  }
+
+  private interface LineReader {
+    void read(Line line) throws IOException;
+  }
+
+  private void list(LineReader reader) throws IOException {
+    keys.salvage(
+        folder,
+        entry -> {
+          if (isWanted(entry.key())) {
+            reader.read(new Line(Key.of(entry.key()), entry.etag(), entry.times()));
+          }
+        });
+  }
+
+  private boolean isWanted(String key) {
+    return !selection.excludes(key.substring(folder.length()));
+  }
+
+  private KeyList.Reader before(boolean areHeld) throws IOException {
+    return since.isPresent() ? since.get().list(areHeld) : new KeyList(NAME).open();
+  }
+
+  /** Whether an earlier backup has this version where all releases find it. */
+  private static boolean has(KeyList.Reader before, Line wanted) throws IOException {
+    return before
+        .find(wanted.key())
+        .filter(line -> line.isSaved() && line.ofFirstRun().isEmpty())
+        .filter(line -> line.etag().equals(wanted.etag()))
+        .isPresent();
+  }
+
+  /**
+   * Saves the values that the runs so far lack. Keys that are gone stay in the list, since their
+   * new names may be missed.
+   */
+  private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
+      throws IOException {
+    try (KeyList.Reader known = soFar.open();
+        KeyList.Reader before = before(false)) {
+      list(
+          listed -> {
+            while (known.isBefore(listed.key())) {
+              next.add(known.read().orElseThrow());
+            }
+            Optional<Line> line = known.find(listed.key());
+            if (number == 1 && has(before, listed)) {
+              line = Optional.of(listed);
+              unchanged++;
+            } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
+              line = save(archive, number, listed, line);
+            }
+            if (line.isPresent()) {
+              next.add(line.get());
+            }
+          });
+      while (known.hasNext()) {
+        next.add(known.read().orElseThrow());
+      }
+    }
+  }
+
+  /** A key that has failed was named, and one beside a damaged record has no version. */
+  private static boolean isOutdated(Line known, Line listed) {
+    return known.isSaved() && listed.isSaved() && !known.etag().equals(listed.etag());
+  }
+
+  /** Returns the line that the key has afterwards. */
+  private Optional<Line> save(ArchiveWriter archive, int run, Line listed, Optional<Line> former)
+      throws IOException {
+    Key key = listed.key();
+    requests++;
+    try (Response value = keys.send("GET", key.text())) {
+      // The list has milliseconds, but the key may have changed since.
+      Line line = listed.etag().equals(value.header("ETag")) ? listed : line(key, value);
+      archive.add(Integer.toString(run), line, value);
+      saved += former.isEmpty() ? 1 : 0;
+      bytes += value.body().contentLength();
+      return Optional.of(run == 1 ? line : line.replacing(former));
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys()) {
+        throw e;
+      }
+      if (e.is(ErrorCode.NOT_FOUND)) {
+        // It was deleted since it was listed.
+        return former;
+      }
+      failures.add("kv:" + key.text(), e);
+      return former.or(() -> Optional.of(Line.ofUnsaved(key)));
+    }
+  }
+
+  private static Line line(Key key, Response value) {
+    return new Line(
+        key,
+        value.header("ETag"),
+        new GivenTimes(
+            Archive.httpDate(value.header("Last-Modified")),
+            Archive.httpDate(value.header("Expires"))));
+  }
+
+  private void saveHeld(ArchiveWriter archive, KeyList list) throws IOException {
+    try (KeyList.Reader before = before(true)) {
+      FormerValue.list(
+          keys,
+          folder,
+          value -> {
+            if (!value.isHeld() || !isWanted(value.key())) {
+              return;
+            }
+            if (has(before, value.line()) || saveHeld(archive, value.line())) {
+              list.add(value.line());
+              held++;
+            }
+          });
+    } catch (CommandFailure e) {
+      // Earlier releases do not know this list.
+      if (!Settings.isNotOffered(e) && !e.is(ErrorCode.INVALID_REQUEST)) {
+        failures.add("Held values", e);
+      }
+      omissions.add("held values (they could not be read)");
+    }
+    if (heldLeftOut > 0) {
+      omissions.add(
+          "%,d held values (they need the admin right, and nodes of this release)"
+              .formatted(heldLeftOut));
+    }
+  }
+
+  private boolean saveHeld(ArchiveWriter archive, Line line) throws IOException {
+    String key = line.key().text();
+    try (Response value =
+        keys.send("GET", keys.url(FormerValue.HELD_ROUTE).addQueryParameter("key", key))) {
+      archive.add(Archive.HELD_RUN, line, value);
+      bytes += value.body().contentLength();
+      return true;
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys()) {
+        throw e;
+      }
+      if (!Settings.isNotOffered(e)) {
+        failures.add("The held value of kv:" + key, e);
+      } else if (!e.is(ErrorCode.NOT_FOUND)
+          || FormerValue.of(keys, key).filter(FormerValue::isHeld).isPresent()) {
+        heldLeftOut++;
+      }
+      return false;
+    }
+  }
+
+  private Manifest manifest() throws IOException {
+    if (selection.excludesAny()) {
+      omissions.add("keys that the backup's --exclude matches");
+    }
+    Optional<JsonNode> settings = Optional.empty();
+    if (folder.isEmpty()) {
+      settings = new Settings(keys, failures, omissions).save();
+    } else {
+      omissions.add("keys outside kv:" + folder);
+      omissions.add(Settings.NAME);
+    }
+    return new Manifest(cluster(), folder, since.isPresent(), settings, List.copyOf(omissions));
+  }
+
+  private String cluster() {
+    try {
+      return keys.ask("/").path("cluster").asText("");
+    } catch (IOException e) {
+      // A proxy may hide the route. The id only helps to notice a wrong file.
+      return "";
+    }
+  }
+
+  /** What it has done, in words. */
+  String summary() {
+    return "%,d keys %s, %,d unchanged (earlier backup: %s)%s%s"
+        .formatted(
+            saved,
+            selection.isDryRun() ? "would be saved" : "saved (%,d bytes)".formatted(bytes),
+            unchanged,
+            since.map(Archive::toString).orElse("none"),
+            Restore.unlessZero(failures.count(), "failed"),
+            Restore.unlessZero(held, "held values"));
+  }
+}

@@ -1,0 +1,114 @@
+package io.kittenfs.app.backup;
+
+import com.google.common.collect.Iterables;
+import com.google.common.io.Closer;
+import io.kittenfs.app.client.CommandFailure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/**
+ * A backup, after those that it continues.
+ *
+ * @param isWanted selects keys
+ */
+record Chain(List<Archive> archives, Predicate<String> isWanted) {
+  /** Receives a key, and the newest backup that has its value. */
+  interface Visitor {
+    /** Returns whether to go on. */
+    boolean visit(Line line, Optional<Archive.Values> source) throws IOException;
+  }
+
+  /**
+   * @param keys how many keys are wanted
+   * @param held how many held values are
+   * @param unused the files whose values are all outdated
+   */
+  record Contents(long keys, long held, Set<Archive> unused) {}
+
+  Archive last() {
+    return Iterables.getLast(archives);
+  }
+
+  /**
+   * Visits the keys of the last backup, or its held values. All runs are sorted, so it reads each
+   * once.
+   */
+  void visit(boolean areHeld, Visitor visitor) throws IOException {
+    try (Closer closer = Closer.create();
+        KeyList.Reader list = last().list(areHeld)) {
+      List<Archive.Values> runs = new ArrayList<>();
+      for (Archive archive : archives) {
+        runs.addAll(archive.values(areHeld, closer));
+      }
+      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+        if (isWanted.test(line.get().key().text())
+            && !visitor.visit(line.get(), find(runs, line.get()))) {
+          return;
+        }
+      }
+    }
+  }
+
+  private static Optional<Archive.Values> find(List<Archive.Values> runs, Line line)
+      throws IOException {
+    Optional<Archive.Values> source = Optional.empty();
+    for (Archive.Values run : runs) {
+      if (run.find(line)) {
+        source = Optional.of(run);
+      }
+    }
+    return source;
+  }
+
+  /** Fails unless the files belong together, and have the values of all wanted keys. */
+  Contents requireWhole() throws IOException {
+    for (int number = 1; number < archives.size(); number++) {
+      requireOrder(archives.get(number - 1), archives.get(number));
+    }
+    Set<Archive> unused = new LinkedHashSet<>(archives);
+    unused.removeIf(archive -> archive.equals(last()) || !archive.hasValues());
+    return new Contents(count(false, unused), count(true, unused), unused);
+  }
+
+  private static void requireOrder(Archive earlier, Archive later) throws CommandFailure {
+    if (later.manifest().flatMap(it -> earlier.manifest().filter(it::isUnrelatedTo)).isPresent()) {
+      throw new CommandFailure(
+          ("%s is of another cluster or folder than %s. Nothing was restored. Give each a command"
+                  + " of its own.")
+              .formatted(later, earlier));
+    }
+    if (later.isOlderThan(earlier)) {
+      throw new CommandFailure(
+          ("%s is older than %s. Nothing was restored. Name the backups from the oldest to the"
+                  + " newest.")
+              .formatted(later, earlier));
+    }
+  }
+
+  /** A backup made with {@code --since} has only some of its values. */
+  private long count(boolean areHeld, Set<Archive> unused) throws IOException {
+    AtomicLong all = new AtomicLong();
+    AtomicLong missing = new AtomicLong();
+    visit(
+        areHeld,
+        (line, source) -> {
+          all.incrementAndGet();
+          source.ifPresent(values -> unused.remove(values.archive()));
+          missing.addAndGet(line.isSaved() && source.isEmpty() ? 1 : 0);
+          return true;
+        });
+    if (missing.get() > 0) {
+      throw new CommandFailure(
+          ("%s needs earlier backups for %,d of its %,d %s. Nothing was restored. Name them"
+                  + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
+              .formatted(last(), missing.get(), all.get(), areHeld ? "held values" : "keys"));
+    }
+    return all.get();
+  }
+}

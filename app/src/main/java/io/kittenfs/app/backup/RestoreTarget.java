@@ -1,0 +1,217 @@
+package io.kittenfs.app.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import okhttp3.Response;
+
+/** Stores saved values in a cluster, and loses nothing there without consent. Thread-safe. */
+final class RestoreTarget {
+  private static final int MAX_ATTEMPTS = 8;
+
+  /** The network may be why a value does not arrive. */
+  private static final int READ_ATTEMPTS = 3;
+
+  /** What a restore has done with a value. */
+  enum Outcome {
+    RESTORED,
+    THERE,
+    EXPIRED,
+    /** A held value that the cluster cannot take. */
+    LEFT_OUT
+  }
+
+  /** Decides about a change that undo cannot revert. */
+  interface Consent {
+    /** Throws unless the key may be replaced. */
+    void require(String key, String why) throws IOException;
+  }
+
+  private final RemoteKeys keys;
+  private final Consent consent;
+  private final InstantSource clock;
+  private final boolean isOnlyMissing;
+  private final boolean isDryRun;
+
+  /** Null until it is needed. */
+  private JsonNode status;
+
+  /**
+   * @param isOnlyMissing whether other values stay
+   */
+  RestoreTarget(
+      RemoteKeys keys,
+      Consent consent,
+      InstantSource clock,
+      boolean isOnlyMissing,
+      boolean isDryRun) {
+    this.keys = keys;
+    this.consent = consent;
+    this.clock = clock;
+    this.isOnlyMissing = isOnlyMissing;
+    this.isDryRun = isDryRun;
+  }
+
+  /**
+   * Stores a value, unless the key has it already: storing it again would push out the value that
+   * is kept for undo.
+   */
+  Outcome store(SavedValue value) throws IOException {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Outcome asNew = put(value, "/kv", Map.of("If-None-Match", "*"));
+      if (asNew != Outcome.THERE || isOnlyMissing) {
+        return asNew;
+      }
+      Optional<Outcome> outcome = replace(value);
+      if (outcome.isPresent()) {
+        return outcome.get();
+      }
+    }
+    throw new CommandFailure("others keep changing it");
+  }
+
+  /** Empty if the key has changed meanwhile. */
+  private Optional<Outcome> replace(SavedValue value) throws IOException {
+    Map<String, String> condition;
+    Optional<String> loss;
+    try (Response present = keys.send("HEAD", value.key())) {
+      boolean isSame = value.isShownBy(present);
+      if (isSame && isReadable(value.key(), READ_ATTEMPTS)) {
+        return Optional.of(Outcome.THERE);
+      }
+      if (present.header("ETag") == null) {
+        throw new CommandFailure("a proxy has removed its ETag. Set KITTEN_URL to a node.");
+      }
+      condition = Map.of("If-Match", present.header("ETag"));
+      loss = isSame ? lossByRepair(value.key()) : loss(value.key(), present.header("Repr-Digest"));
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND)) {
+        return Optional.empty();
+      }
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+      condition = Map.of();
+      loss = Optional.of("this token cannot read what undo keeps");
+    }
+    if (loss.isPresent()) {
+      consent.require(value.key(), loss.get());
+    }
+    return isDryRun
+        ? Optional.of(Outcome.RESTORED)
+        : Optional.of(put(value, "/kv", condition)).filter(outcome -> outcome != Outcome.THERE);
+  }
+
+  /** A damaged value still has the right fields. */
+  private boolean isReadable(String key, int attempts) throws IOException {
+    try (Response present = keys.send("GET", key)) {
+      RemoteKeys.copy(present, OutputStream.nullOutputStream());
+      return true;
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys() || e.is(ErrorCode.UNAVAILABLE) || e.is(ErrorCode.NOT_FOUND)) {
+        throw e;
+      }
+      return attempts > 1 && isReadable(key, attempts - 1);
+    }
+  }
+
+  /** What is lost if a value that cannot be read is stored again. */
+  private Optional<String> lossByRepair(String key) throws IOException {
+    return FormerValue.of(keys, key)
+        .filter(former -> !former.isHeld())
+        .map(former -> "it cannot be read, and would displace the earlier value that undo keeps");
+  }
+
+  /** Why undo could not bring back the present value of a key after it was replaced. */
+  private Optional<String> loss(String key, String digest) throws IOException {
+    JsonNode seconds = keepDeletedSeconds();
+    if (!seconds.isNumber()) {
+      return Optional.of("this node does not tell whether undo keeps replaced values");
+    }
+    if (seconds.asLong() == 0) {
+      return Optional.of("the cluster keeps nothing for undo");
+    }
+    return FormerValue.of(keys, key)
+        .filter(former -> former.mayBeHeld() && !former.digest().equals(digest))
+        .map(former -> "undo holds an earlier value, and would not keep the present one");
+  }
+
+  private synchronized JsonNode keepDeletedSeconds() throws IOException {
+    if (status == null) {
+      try {
+        status = keys.read(keys.url("/"));
+      } catch (CommandFailure e) {
+        if (e.mayPass()) {
+          throw e;
+        }
+        // A proxy may hide the route.
+        status = MissingNode.getInstance();
+      }
+    }
+    return status.path("keep_deleted_seconds");
+  }
+
+  /** Makes a value the held one of its key, if the cluster has nothing of that key. */
+  Outcome hold(SavedValue value) throws IOException {
+    try {
+      Optional<FormerValue> former = FormerValue.of(keys, value.key());
+      if (former.isPresent()) {
+        return value.hasDigest(former.get().digest()) ? Outcome.THERE : Outcome.LEFT_OUT;
+      }
+      if (keepDeletedSeconds().asLong() == 0) {
+        return Outcome.LEFT_OUT;
+      }
+      Outcome outcome = put(value, FormerValue.HELD_ROUTE, Map.of());
+      return outcome == Outcome.THERE ? Outcome.LEFT_OUT : outcome;
+    } catch (CommandFailure e) {
+      if (!e.concernsAllKeys() && (Settings.isNotOffered(e) || e.is(ErrorCode.INVALID_REQUEST))) {
+        return Outcome.LEFT_OUT;
+      }
+      throw e;
+    }
+  }
+
+  /** In a dry run, it tells what would happen if the key had to be new. */
+  private Outcome put(SavedValue value, String route, Map<String, String> condition)
+      throws IOException {
+    if (isDryRun) {
+      if (value.times().expires().filter(end -> !end.isAfter(clock.instant())).isPresent()) {
+        return Outcome.EXPIRED;
+      }
+      return keys.exists(value.key()) ? Outcome.THERE : Outcome.RESTORED;
+    }
+    try {
+      value.put(keys, route, condition);
+      return Outcome.RESTORED;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.GONE)) {
+        return Outcome.EXPIRED;
+      }
+      if (e.is(ErrorCode.PRECONDITION_FAILED)) {
+        return Outcome.THERE;
+      }
+      if (e.is(ErrorCode.INVALID_REQUEST) && e.getMessage().contains("Unknown parameter")) {
+        throw new EarlierRelease(e);
+      }
+      throw e;
+    }
+  }
+
+  /** The cluster cannot store the times of values, so all keys would fail. */
+  static final class EarlierRelease extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private EarlierRelease(CommandFailure refusal) {
+      super(
+          "the cluster runs an earlier release. Use the kittenfs restore of that release.",
+          refusal);
+    }
+  }
+}
