@@ -184,7 +184,6 @@ public final class Serve implements Callable<Integer> {
       throw KittenException.invalid("Nothing was changed: " + old.get());
     }
     environment.putAll(MinioVariables.translate(environment, warnings::add));
-    environment.put("KITTEN_MINIO", "true");
     isPlain = true;
     host = Objects.requireNonNullElse(host, "0.0.0.0");
   }

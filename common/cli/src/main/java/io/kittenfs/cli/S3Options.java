@@ -1,6 +1,5 @@
 package io.kittenfs.cli;
 
-import com.google.common.collect.Maps;
 import com.google.common.net.InternetDomainName;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.S3Settings;
@@ -8,7 +7,6 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.ChosenKeys;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -46,21 +44,6 @@ public final class S3Options {
       split = ",",
       description = "Buckets that exist without being created. [KITTEN_BUCKETS]")
   private List<String> buckets;
-
-  /**
-   * The same as variables, for the nodes that a command starts; without those that were not given.
-   */
-  public Map<String, String> asVariables() {
-    return Maps.filterValues(
-        Map.of(
-            "KITTEN_S3_DOMAIN",
-            String.join(",", stripped(domains)),
-            "KITTEN_BUCKETS",
-            String.join(",", stripped(buckets)),
-            "KITTEN_STRICT_BUCKETS",
-            Objects.toString(strictBuckets, "")),
-        value -> !value.isEmpty());
-  }
 
   private static List<String> stripped(List<String> names) {
     return names == null ? List.of() : names.stream().map(String::strip).toList();
