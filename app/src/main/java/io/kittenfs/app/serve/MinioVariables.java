@@ -52,7 +52,6 @@ final class MinioVariables {
                 .findFirst()
                 .ifPresent(value -> added.put(ours, value)));
     added.keySet().removeIf(name -> EnvironmentDefaults.read(environment, name).isPresent());
-    added.put(S3Options.MINIO, "true");
     if (Stream.of(S3Options.ROOT_USER, S3Options.ROOT_PASSWORD)
         .anyMatch(
             name ->
