@@ -102,7 +102,7 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("http", "tasks", "wire", "model", "error")
+        .from("http", "files", "tasks", "wire", "model", "error")
         .from("http.request", "http", "model", "error")
         .from("http.access", "http.request", "http", "wire", "model", "error")
         .from("metrics")
