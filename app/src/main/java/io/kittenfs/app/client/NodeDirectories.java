@@ -25,6 +25,11 @@ public final class NodeDirectories {
     }
   }
 
+  /** Whether {@link #requireOutside} would fail. */
+  public static boolean contain(Path path) throws IOException {
+    return find(path).isPresent();
+  }
+
   private static Optional<Path> find(Path path) throws IOException {
     Path wanted = path.toAbsolutePath();
     Path existing = wanted;

@@ -11,6 +11,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -52,7 +53,12 @@ public final class PartFile implements Closeable {
         FileChannel.open(
             path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode);
     boolean unused = tryLock(channel);
-    Runtime.getRuntime().addShutdownHook(atExit);
+    try {
+      Runtime.getRuntime().addShutdownHook(atExit);
+    } catch (IllegalStateException e) {
+      close();
+      throw new IOException("the command is ending", e);
+    }
   }
 
   /** Whether a file is from a command that runs, or was killed. */
@@ -104,6 +110,11 @@ public final class PartFile implements Closeable {
     channel.force(true);
   }
 
+  /** Gives the file its real name, in one step. A file of that name is replaced. */
+  public void moveTo(Path file) throws IOException {
+    Files.move(path, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+  }
+
   private void deleteQuietly() {
     try {
       Files.deleteIfExists(path);
@@ -115,9 +126,14 @@ public final class PartFile implements Closeable {
   /** Deletes the file, unless it was renamed. */
   @Override
   public void close() throws IOException {
-    Runtime.getRuntime().removeShutdownHook(atExit);
     try (channel) {
       Files.deleteIfExists(path);
+    } finally {
+      try {
+        Runtime.getRuntime().removeShutdownHook(atExit);
+      } catch (IllegalStateException e) {
+        // The process is ending.
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package io.kittenfs.app.cp;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.NodeDirectories;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,8 +17,15 @@ import okhttp3.Response;
  *
  * @param root the file must be inside this directory, even if links lead elsewhere; empty for a
  *     file that the user has named
+ * @param folder empty if the user has chosen the name of the file
  */
-public record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> root, Path file)
+public record Download(
+    RemoteKeys keys,
+    RemoteKeys.Entry entry,
+    Optional<Path> root,
+    Path file,
+    Optional<TargetFolder> folder,
+    Leftovers leftovers)
     implements Transfers.Transfer {
   @Override
   public String name() {
@@ -35,7 +43,7 @@ public record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> r
   }
 
   /** Writes a value, and compares its digest at the end. */
-  static void write(RemoteKeys keys, String key, OutputStream out) throws IOException {
+  public static void write(RemoteKeys keys, String key, OutputStream out) throws IOException {
     try (Response answer = keys.send("GET", key)) {
       RemoteKeys.copy(answer, out);
     }
@@ -48,22 +56,37 @@ public record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> r
 
   @Override
   public boolean run() throws IOException {
-    if (isThere()) {
-      return false;
-    }
+    NodeDirectories.requireOutside(file);
     if (root.isPresent()) {
       requireInside(root.get());
+    } else {
+      createFolder(file.toAbsolutePath().getParent());
+    }
+    return folder.isPresent() ? folder.get().write(file, this::store) : store();
+  }
+
+  private boolean store() throws IOException {
+    if (!isFolder(entry)) {
+      leftovers.removeBeside(file);
+    }
+    if (hasValue(file, entry)) {
+      return false;
     }
     if (isFolder(entry)) {
       createFolder(file);
     } else {
-      createFolder(file.toAbsolutePath().getParent());
       TargetFile.write(file, out -> write(keys, entry.key(), out));
     }
     return true;
   }
 
-  private boolean isThere() throws IOException {
+  /** Whether there is nothing to do. */
+  boolean isThere() throws IOException {
+    return (folder.isEmpty() || folder.get().has(file)) && hasValue(file, entry);
+  }
+
+  /** Whether a file has the value of a key, or is the folder that it marks. */
+  public static boolean hasValue(Path file, RemoteKeys.Entry entry) throws IOException {
     return isFolder(entry)
         ? Files.isDirectory(file)
         : Files.isRegularFile(file)
@@ -74,14 +97,14 @@ public record Download(RemoteKeys keys, RemoteKeys.Entry entry, Optional<Path> r
                 .equals(entry.digest());
   }
 
-  private void requireInside(Path folder) throws IOException {
-    createFolder(folder);
+  private void requireInside(Path top) throws IOException {
+    createFolder(top);
     Path existing = file.toAbsolutePath();
     while (!Files.exists(existing)) {
       existing = existing.getParent();
     }
-    if (!existing.toRealPath().startsWith(folder.toRealPath())) {
-      throw new CommandFailure("a link leads out of " + folder + "; skipped");
+    if (!existing.toRealPath().startsWith(top.toRealPath())) {
+      throw new CommandFailure("a link leads out of " + top + "; skipped");
     }
   }
 

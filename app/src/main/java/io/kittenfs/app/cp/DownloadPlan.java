@@ -1,12 +1,10 @@
 package io.kittenfs.app.cp;
 
-import com.google.common.base.Splitter;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,12 +32,16 @@ public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
         && !to.endsWith("/")
         && !to.endsWith(target.getFileSystem().getSeparator())
         && !Files.isDirectory(target)) {
-      return List.of(new Download(keys, found.get(0), Optional.empty(), target));
+      return List.of(
+          new Download(
+              keys, found.get(0), Optional.empty(), target, Optional.empty(), new Leftovers()));
     }
     Optional<Path> root = isFile ? Optional.empty() : Optional.of(target);
+    TargetFolder folder = new TargetFolder(target);
+    Leftovers leftovers = new Leftovers();
     Map<Path, Download> downloads = new LinkedHashMap<>();
     for (RemoteKeys.Entry entry : found) {
-      Path file = file(entry, source, target);
+      Path file = file(entry, source, target, folder).orElse(null);
       if (file == null) {
         failures.add("kv:" + entry.key(), "cannot be a file below " + target);
       } else if (downloads.containsKey(file)) {
@@ -47,7 +49,7 @@ public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
             "kv:" + entry.key(),
             "will not overwrite " + file + ", which is copied from " + downloads.get(file).name());
       } else {
-        downloads.put(file, new Download(keys, entry, root, file));
+        downloads.put(file, new Download(keys, entry, root, file, Optional.of(folder), leftovers));
       }
     }
     return List.copyOf(downloads.values());
@@ -63,8 +65,9 @@ public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
     return found;
   }
 
-  /** Null if the key cannot be a path. */
-  private static Path file(RemoteKeys.Entry entry, String source, Path target) {
+  /** Empty if the key cannot be a path. */
+  private static Optional<Path> file(
+      RemoteKeys.Entry entry, String source, Path target, TargetFolder folder) {
     String name =
         entry
             .key()
@@ -73,29 +76,10 @@ public record DownloadPlan(RemoteKeys keys, FailureLog failures) {
                     ? source.lastIndexOf('/') + 1
                     : RemoteKeys.folder(source).length());
     if (Download.isFolder(entry)) {
-      return name.isEmpty() ? target : place(target, name.substring(0, name.length() - 1));
+      return name.isEmpty()
+          ? Optional.of(target)
+          : folder.place(name.substring(0, name.length() - 1));
     }
-    return place(target, name);
-  }
-
-  /** The file for a key below a folder; null if the key is not a valid relative path. */
-  public static Path place(Path folder, String key) {
-    Path file = folder;
-    for (String part : Splitter.on('/').split(key)) {
-      try {
-        Path name = folder.getFileSystem().getPath(part);
-        if (part.isEmpty()
-            || part.equals(".")
-            || part.equals("..")
-            || name.isAbsolute()
-            || name.getNameCount() != 1) {
-          return null;
-        }
-        file = file.resolve(name);
-      } catch (InvalidPathException e) {
-        return null;
-      }
-    }
-    return file;
+    return folder.place(name);
   }
 }

@@ -1,27 +1,21 @@
 package io.kittenfs.app.cp;
 
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.PartFile;
 import io.kittenfs.app.client.Spool;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.UUID;
-import java.util.regex.Pattern;
 
 /**
  * Writes a file with the result of GNU cp: an existing one keeps its mode, owner and links, and a
  * pipe or device is written into. A regular file changes only when all of its content has arrived.
  */
-final class TargetFile {
-  private static final Pattern UNFINISHED = Pattern.compile("\\.kittenfs-[0-9a-f-]{36,64}\\.part");
-
+public final class TargetFile {
   /** The bytes of a file. */
   interface Content {
     void writeTo(OutputStream out) throws IOException;
@@ -31,7 +25,7 @@ final class TargetFile {
 
   /** Whether a file is from a download that runs, or was killed. */
   static boolean isUnfinished(Path file) {
-    return UNFINISHED.matcher(file.getFileName().toString()).matches();
+    return PartFile.isOne(file);
   }
 
   static void write(Path file, Content content) throws IOException {
@@ -55,71 +49,69 @@ final class TargetFile {
     }
   }
 
-  private static Path beside(Path file) {
-    return file.resolveSibling(".kittenfs-" + UUID.randomUUID() + ".part");
-  }
-
-  /**
-   * Deletes a file when the result is closed, or the process ends. Unlike deleteOnExit, keeps
-   * nothing in memory.
-   */
-  private static Closeable temporary(Path part) {
-    Thread atExit =
-        new Thread(
-            () -> {
-              boolean unused = part.toFile().delete();
-            });
-    Runtime.getRuntime().addShutdownHook(atExit);
-    return () -> {
-      Files.deleteIfExists(part);
-      Runtime.getRuntime().removeShutdownHook(atExit);
-    };
-  }
-
   private static void create(Path file, Content content) throws IOException {
-    Path part = beside(file);
-    Closeable cleanup = temporary(part);
-    try (cleanup) {
-      writeInto(part, content);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+    try (PartFile part = new PartFile(file.toAbsolutePath().getParent(), false)) {
+      content.writeTo(part.out());
+      part.moveTo(file);
     }
   }
 
   private static void replace(Path file, Content content) throws IOException {
-    if (!file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-      create(file.toRealPath(), content);
-      return;
-    }
     Path real = file.toRealPath();
-    boolean isBeside = Files.isWritable(real.getParent());
-    Path part =
-        isBeside
-            ? Files.createFile(
-                beside(real),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
-            : Spool.create();
-    Closeable cleanup = temporary(part);
-    try (cleanup) {
-      writeInto(part, content);
-      if (!isBeside || !tryToRename(part, file)) {
-        writeInto(file, out -> Files.copy(part, out));
+    if (!hasUnixAttributes(file)) {
+      create(real, content);
+    } else if (Files.isWritable(real.getParent())) {
+      try (PartFile part = new PartFile(real.getParent(), true)) {
+        content.writeTo(part.out());
+        if (!tryToRename(part, file)) {
+          writeInto(file, out -> Files.copy(part.path(), out));
+        }
+      }
+    } else {
+      Path spool = Spool.create();
+      try {
+        writeInto(spool, content);
+        writeInto(file, out -> Files.copy(spool, out));
+      } finally {
+        Files.deleteIfExists(spool);
       }
     }
   }
 
   /** Replaces a file in one step, unless that would change its links or its owner. */
-  private static boolean tryToRename(Path part, Path file) throws IOException {
-    if (Files.isSymbolicLink(file) || !Files.getAttribute(file, "unix:nlink").equals(1)) {
+  private static boolean tryToRename(PartFile part, Path file) throws IOException {
+    if (Files.isSymbolicLink(file) || hasHardLinks(file) || !tryToCopyAccess(file, part.path())) {
       return false;
     }
     try {
-      for (String attribute : List.of("unix:uid", "unix:gid", "posix:permissions")) {
-        Files.setAttribute(part, attribute, Files.getAttribute(file, attribute));
-      }
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      part.moveTo(file);
       return true;
     } catch (FileSystemException e) {
       return false;
     }
+  }
+
+  /** Whether a file is known to have further names. */
+  public static boolean hasHardLinks(Path file) throws IOException {
+    return hasUnixAttributes(file) && !Files.getAttribute(file, "unix:nlink").equals(1);
+  }
+
+  /** Gives a file the mode, group and owner of another; false if it did not get all. */
+  public static boolean tryToCopyAccess(Path from, Path to) throws IOException {
+    if (!hasUnixAttributes(from)) {
+      return false;
+    }
+    try {
+      for (String attribute : List.of("posix:permissions", "posix:group", "posix:owner")) {
+        Files.setAttribute(to, attribute, Files.getAttribute(from, attribute));
+      }
+      return true;
+    } catch (FileSystemException e) {
+      return false;
+    }
+  }
+
+  private static boolean hasUnixAttributes(Path file) {
+    return file.getFileSystem().supportedFileAttributeViews().contains("unix");
   }
 }

@@ -24,13 +24,18 @@ import okio.BufferedSink;
 
 /** A copy below a prefix of a cluster, with all stored fields and the times that it may set. */
 final class ClusterTarget implements MirrorTarget {
+  private final RemoteKeys source;
   private final RemoteKeys keys;
   private final String prefix;
 
   /** Null until the cluster was asked. */
   private Boolean setsModified;
 
-  ClusterTarget(RemoteKeys keys, String prefix) {
+  /** Holds while the state is the one that was last read. */
+  private Map<String, String> stateCondition = Map.of();
+
+  ClusterTarget(RemoteKeys source, RemoteKeys keys, String prefix) {
+    this.source = source;
     this.keys = keys;
     this.prefix = prefix;
   }
@@ -48,10 +53,23 @@ final class ClusterTarget implements MirrorTarget {
   }
 
   @Override
-  public boolean copy(RemoteKeys source, RemoteKeys.Entry entry, String name) throws IOException {
+  public String describe(String name) {
+    return "kv:" + prefix + name;
+  }
+
+  @Override
+  public void open() {}
+
+  @Override
+  public boolean contains(String name) throws IOException {
+    return isKey(prefix + name) && head(prefix + name).isPresent();
+  }
+
+  @Override
+  public boolean isCurrent(RemoteKeys.Entry entry, String name) throws IOException {
     String key = prefix + name;
     if (key.isEmpty() && Download.isFolder(entry)) {
-      return false;
+      return true;
     }
     if (!isKey(key)) {
       throw new CommandFailure("its key in the copy must have 1 to " + Key.MAX_BYTES + " bytes");
@@ -65,11 +83,16 @@ final class ClusterTarget implements MirrorTarget {
                     .equals(it.get(ValueHeaders.DIGEST)))
         .isPresent()) {
       try (Response wanted = source.send("HEAD", entry.key())) {
-        if (describe(wanted.headers(), withModified)
-            .equals(describe(present.get(), withModified))) {
-          return false;
-        }
+        return fields(wanted.headers(), withModified).equals(fields(present.get(), withModified));
       }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean copy(RemoteKeys.Entry entry, String name) throws IOException {
+    if (isCurrent(entry, name)) {
+      return false;
     }
     try (Response value = source.send("GET", entry.key())) {
       // The feed has milliseconds, but the key may have changed since.
@@ -82,7 +105,11 @@ final class ClusterTarget implements MirrorTarget {
       Map<String, String> headers =
           StoredFields.ofPut(StoredFields.read(value::header), value.body().contentLength());
       headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST, ""));
-      put(key, new Relay(value), headers, withModified ? times : times.withoutModified());
+      put(
+          prefix + name,
+          new Relay(value),
+          headers,
+          setsModified() ? times : times.withoutModified());
       return true;
     }
   }
@@ -98,7 +125,7 @@ final class ClusterTarget implements MirrorTarget {
     return setsModified;
   }
 
-  private static List<Object> describe(Headers value, boolean withModified) {
+  private static List<Object> fields(Headers value, boolean withModified) {
     return List.of(
         StoredFields.read(value::get),
         value.values(ValueHeaders.DIGEST),
@@ -156,7 +183,7 @@ final class ClusterTarget implements MirrorTarget {
 
   @Override
   public boolean delete(String name) throws IOException {
-    if (!isKey(prefix + name) || head(prefix + name).isEmpty()) {
+    if (!contains(name)) {
       return false;
     }
     there(() -> keys.send("DELETE", prefix + name)).close();
@@ -171,10 +198,17 @@ final class ClusterTarget implements MirrorTarget {
   @Override
   public Optional<byte[]> readState() throws IOException {
     if (there(() -> keys.find(prefix + MirrorState.NAME)).isEmpty()) {
+      stateCondition = Map.of("If-None-Match", "*");
       return Optional.empty();
     }
     try (Response state = there(() -> keys.send("GET", prefix + MirrorState.NAME))) {
-      return Optional.of(state.body().bytes());
+      stateCondition = Map.of("If-Match", state.header("ETag", ""));
+      try {
+        return Optional.of(state.body().bytes());
+      } catch (IOException e) {
+        throw CommandFailure.unavailable(
+            "The answer of KITTEN_TO_URL broke off: " + e.getMessage());
+      }
     }
   }
 
@@ -183,9 +217,12 @@ final class ClusterTarget implements MirrorTarget {
     put(
         prefix + MirrorState.NAME,
         RequestBody.create(state, MediaType.get("application/json")),
-        Map.of(),
+        stateCondition,
         GivenTimes.NONE);
   }
+
+  @Override
+  public void close() {}
 
   private void put(String key, RequestBody body, Map<String, String> headers, GivenTimes times)
       throws IOException {

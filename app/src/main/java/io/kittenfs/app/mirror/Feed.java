@@ -3,14 +3,25 @@ package io.kittenfs.app.mirror;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The changes below a prefix, page by page. */
 record Feed(RemoteKeys keys, String prefix) {
   static final String START = "start";
+
+  private static final Pattern UPLOAD =
+      Pattern.compile(Pattern.quote(PartKey.PREFIX) + "(done/)?[0-9a-f]{32}(/.*)?");
+
+  /** Whether a key belongs to an S3 upload, whose object comes when it is complete. */
+  static boolean isOfUpload(String key) {
+    return UPLOAD.matcher(key).matches();
+  }
 
   /** See {@code GET /kv:changes}. */
   record Page(
@@ -27,12 +38,20 @@ record Feed(RemoteKeys keys, String prefix) {
 
   /** The page after a cursor; if it waits, up to twenty seconds for a change. */
   Page next(String since, boolean waits) throws IOException {
-    JsonNode page =
-        keys.read(
-            keys.url(KvProtocol.CHANGES)
-                .addQueryParameter("prefix", prefix)
-                .addQueryParameter("since", since)
-                .addQueryParameter("wait", waits ? "20s" : "0s"));
+    JsonNode page;
+    try {
+      page =
+          keys.read(
+              keys.url(KvProtocol.CHANGES)
+                  .addQueryParameter("prefix", prefix)
+                  .addQueryParameter("since", since)
+                  .addQueryParameter("wait", waits ? "20s" : "0s"));
+    } catch (CommandFailure e) {
+      throw e.is(ErrorCode.NOT_FOUND)
+          ? new CommandFailure(
+              "The cluster of KITTEN_URL has no feed of changes. If it runs an earlier release, upgrade it; kittenfs cp works without the feed.")
+          : e;
+    }
     if (!page.path("changes").isArray() || !page.hasNonNull("cursor")) {
       throw new CommandFailure("The answer is no page of changes. Check KITTEN_URL.");
     }

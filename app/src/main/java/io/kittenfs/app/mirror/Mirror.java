@@ -1,19 +1,18 @@
 package io.kittenfs.app.mirror;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Stopwatch;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
-import io.kittenfs.wire.WireJson;
+import io.kittenfs.app.client.Selection;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,6 +53,13 @@ public final class Mirror extends ClientCommand {
           "Compare all keys, and take the source as right even if it is new or has lost data.")
   private boolean resets;
 
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask before the first run into a place that has other content.")
+  private boolean isSure;
+
+  @Mixin private final Selection selection = new Selection();
+
   public Mirror(CommandContext context) {
     super(context);
   }
@@ -64,20 +70,50 @@ public final class Mirror extends ClientCommand {
       throw wrong(
           "Name a folder of the cluster and a place for its copy, as in: kittenfs mirror kv:photos/ photos");
     }
+    if (follows && selection.isDryRun()) {
+      throw wrong("--dry-run and --follow exclude each other.");
+    }
     Feed feed = new Feed(keys, RemoteKeys.folder(key(from)));
-    MirrorTarget target = target(feed);
-    try (MirrorSteps steps =
-        new MirrorSteps(
-            feed, target, state(target, feed.prefix()), deletes, messages(), context().clock())) {
-      return follows ? follow(steps) : catchUp(steps);
+    Scope scope = new Scope(feed.prefix(), selection, deletes);
+    try (MirrorTarget target =
+        selection.isDryRun() ? new DryTarget(target(feed), out()) : target(feed)) {
+      SavedState saved = new SavedState(target);
+      MirrorState state = state(saved, feed.prefix());
+      if (!saved.exists()) {
+        allowFirstRun(feed, scope, target);
+      }
+      target.open();
+      try (Copier copier = new Copier(feed, target, scope, state, messages())) {
+        MirrorSteps steps =
+            new MirrorSteps(feed, saved, state, copier, scope, messages(), context().clock());
+        return follows ? follow(steps) : catchUp(steps, copier);
+      }
+    }
+  }
+
+  private void allowFirstRun(Feed feed, Scope scope, MirrorTarget target) throws IOException {
+    if (feed.keys().isEmpty(feed.prefix())) {
+      CommandFailure nothing = CommandFailure.nothingUnder(printable(feed.prefix()));
+      if (!follows) {
+        throw nothing;
+      }
+      messages().println(nothing.getMessage() + " Waiting for keys.");
+    }
+    if (isSure || selection.isDryRun()) {
+      return;
+    }
+    Optional<String> content = new OtherContent(feed, scope, target).describe();
+    if (content.isPresent()
+        && !isConfirmed(
+            "%s is no mirror yet, and has other content:%n%sThis run and later ones may overwrite all of it, or delete it with --delete. Go on?"
+                .formatted(printable(to), content.get()))) {
+      throw new CommandFailure("Nothing was changed. Choose an empty place, or add --yes.");
     }
   }
 
   private MirrorTarget target(Feed source) throws IOException {
     if (!isRemote(to)) {
-      Path folder = localPath(to);
-      return new FolderTarget(
-          (Files.isDirectory(folder) ? folder : Files.createDirectories(folder)).toRealPath());
+      return FolderTarget.at(localPath(to), source, messages());
     }
     String prefix = RemoteKeys.folder(key(to));
     RemoteKeys second;
@@ -92,17 +128,13 @@ public final class Mirror extends ClientCommand {
         && id.equals(source.keys().ask("/").path("cluster"))) {
       throw wrong("KITTEN_TO_URL names the same cluster, and one folder is inside the other.");
     }
-    return new ClusterTarget(second, prefix);
+    return new ClusterTarget(source.keys(), second, prefix);
   }
 
-  private MirrorState state(MirrorTarget target, String prefix) throws IOException {
-    Optional<byte[]> saved = resets ? Optional.empty() : target.readState();
+  private MirrorState state(SavedState saved, String prefix) throws IOException {
     MirrorState state;
     try {
-      state =
-          saved.isEmpty()
-              ? MirrorState.first(prefix)
-              : WireJson.read(saved.get(), MirrorState.class);
+      state = resets || !saved.exists() ? MirrorState.first(prefix) : saved.parse();
     } catch (IOException e) {
       throw new CommandFailure(MirrorState.NAME + " in " + to + " is damaged. Add --reset.");
     }
@@ -116,7 +148,7 @@ public final class Mirror extends ClientCommand {
     return state;
   }
 
-  private int catchUp(MirrorSteps steps) throws IOException {
+  private int catchUp(MirrorSteps steps, Copier copier) throws IOException {
     try {
       Feed.Page page = steps.step(false, true);
       while (page.more()) {
@@ -126,23 +158,26 @@ public final class Mirror extends ClientCommand {
         throw new CommandFailure("The copy is not complete. " + page.delayed().get());
       }
       return steps.hasDoneAll() ? ExitCode.OK : CommandFailure.FAILED;
+    } catch (CommandFailure e) {
+      throw e.mayPass() && copier.hasChangedAny() ? e.after("The copy is not complete.") : e;
     } finally {
-      messages().println(steps.report());
+      messages().println(selection.isDryRun() ? "Dry run: nothing was changed." : steps.report());
     }
   }
 
   private int follow(MirrorSteps steps) throws IOException {
-    Retries retries = new Retries(messages());
-    Stopwatch sinceReport = Stopwatch.createUnstarted();
+    Retries retries = new Retries(messages(), context().pause());
+    Instant reportedAt = Instant.EPOCH;
     while (true) {
       boolean isReportDue =
-          !sinceReport.isRunning() || sinceReport.elapsed().compareTo(REPORT_INTERVAL) >= 0;
+          Duration.between(reportedAt, context().clock().instant()).abs().compareTo(REPORT_INTERVAL)
+              >= 0;
       try {
         Feed.Page page = steps.step(!isReportDue, isReportDue);
         retries.succeeded();
         if (isReportDue) {
           messages().println(steps.report() + page.delayed().map(why -> " " + why).orElse(""));
-          sinceReport.reset().start();
+          reportedAt = context().clock().instant();
         }
       } catch (CommandFailure e) {
         if (!e.mayPass()) {

@@ -5,14 +5,17 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.WireName;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * How far a mirror is. It is kept in the copy, so that it is lost with it.
  *
  * @param cluster the id of the source; empty text before the first page
  * @param failed the names that could not be copied or deleted, and are tried again
- * @param completeAt the copy has all that the source had then, but for those; null before the first
- *     time
+ * @param moreFailed how many further keys could not be copied; the copy lacks their names
+ * @param excluded the patterns whose keys may have changed before the cursor without being copied
+ * @param completeAt the copy has all that the source had then, but for what is excluded; null
+ *     before the first time
  */
 record MirrorState(
     String cluster,
@@ -20,6 +23,9 @@ record MirrorState(
     String cursor,
     Extras extras,
     List<String> failed,
+    Long moreFailed,
+    List<String> excluded,
+    List<LastChanges.Change> lastChanges,
     Instant completeAt) {
   /** Its name in the copy. */
   static final String NAME = InternalKeys.MIRROR_STATE;
@@ -33,17 +39,17 @@ record MirrorState(
     MAYBE_LOST
   }
 
+  /** Earlier releases did not write all members. */
   MirrorState {
     Preconditions.checkArgument(
         cluster != null && prefix != null && cursor != null && extras != null && failed != null);
+    moreFailed = Objects.requireNonNullElse(moreFailed, 0L);
+    excluded = Objects.requireNonNullElse(excluded, List.of());
+    lastChanges = Objects.requireNonNullElse(lastChanges, List.of());
   }
 
   static MirrorState first(String prefix) {
-    return new MirrorState("", prefix, Feed.START, Extras.POSSIBLE, List.of(), null);
-  }
-
-  /** After the source has refused the cursor. */
-  MirrorState startingOver() {
-    return new MirrorState(cluster, prefix, Feed.START, Extras.MAYBE_LOST, List.of(), completeAt);
+    return new MirrorState(
+        "", prefix, Feed.START, Extras.POSSIBLE, List.of(), 0L, List.of(), List.of(), null);
   }
 }

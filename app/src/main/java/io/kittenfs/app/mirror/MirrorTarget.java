@@ -1,21 +1,33 @@
 package io.kittenfs.app.mirror;
 
 import io.kittenfs.app.client.RemoteKeys;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 
 /**
  * The copy of a mirror. Its names are keys without the prefix. Changes are durable when they
- * return. Thread-safe.
+ * return. Thread-safe, but for the state.
  */
-interface MirrorTarget {
+interface MirrorTarget extends Closeable {
   /** Receives names. */
   interface Names {
     void accept(String name) throws IOException;
   }
 
+  /** The file or key with this name, as users write it. */
+  String describe(String name);
+
+  /** Prepares for changes. Nothing changes before. */
+  void open() throws IOException;
+
+  boolean contains(String name) throws IOException;
+
+  /** Whether a name has the value of a key. Fails if it never can. */
+  boolean isCurrent(RemoteKeys.Entry entry, String name) throws IOException;
+
   /** Gives a name the value of a key, unless it has it. Returns whether it was copied. */
-  boolean copy(RemoteKeys source, RemoteKeys.Entry entry, String name) throws IOException;
+  boolean copy(RemoteKeys.Entry entry, String name) throws IOException;
 
   /** Returns whether there was something to delete. */
   boolean delete(String name) throws IOException;
@@ -26,5 +38,6 @@ interface MirrorTarget {
   /** The content of {@link MirrorState#NAME}. */
   Optional<byte[]> readState() throws IOException;
 
+  /** Replaces the state that was last read. Fails if another mirror has written one since. */
   void writeState(byte[] state) throws IOException;
 }

@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.NodeDirectories;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StandardOutput;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.files.SyncedFile;
 import io.kittenfs.files.TextFile;
+import io.kittenfs.model.PartKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public final class Watch extends ClientCommand {
       names = "--post",
       paramLabel = "URL",
       description =
-          "Post each change as JSON, again and again until the answer is a 2xx. Needs --cursor.")
+          "Post each change as JSON, again and again until the answer is a 2xx; 413 and 422 skip it. Needs --cursor.")
   private String webhook;
 
   public Watch(CommandContext context) {
@@ -59,9 +60,13 @@ public final class Watch extends ClientCommand {
       throw wrong(
           "--post needs a URL with http:// or https://, and --cursor FILE, so that a restart loses no change.");
     }
-    Retries retries = new Retries(messages());
+    if (file != null) {
+      NodeDirectories.requireOutside(file);
+    }
+    Retries retries = new Retries(messages(), context().pause());
     Optional<Webhook> receiver =
-        Optional.ofNullable(webhook).map(url -> new Webhook(HttpUrl.get(url), retries));
+        Optional.ofNullable(webhook)
+            .map(url -> new Webhook(HttpUrl.get(url), retries, messages(), context().clock()));
     Feed feed = new Feed(keys, key(place));
     String since =
         file != null && Files.exists(file)
@@ -74,13 +79,17 @@ public final class Watch extends ClientCommand {
       }
       page.delayed().ifPresent(messages()::println);
       for (JsonNode change : page.changes()) {
+        if (Feed.isOfUpload(change.path("key").asText())
+            && !feed.prefix().startsWith(PartKey.PREFIX)) {
+          continue;
+        }
         receiver.ifPresent(it -> it.deliver(change));
         out().println(isJson ? change.toString() : describe(change));
       }
       out().flush();
       StandardOutput.check();
       if (file != null && !page.cursor().equals(since)) {
-        SyncedFile.replace(file, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
+        DurableFiles.replace(file, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
       }
       since = page.cursor();
     }

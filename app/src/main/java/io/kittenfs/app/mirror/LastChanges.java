@@ -1,0 +1,116 @@
+package io.kittenfs.app.mirror;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Preconditions;
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.RemoteKeys;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The newest changes that a copy has got. A source that was set back has lost these first, and its
+ * feed does not say so.
+ */
+record LastChanges(List<Change> all) {
+  static final LastChanges NONE = new LastChanges(List.of());
+
+  /** Of values, and of deletions. One would do, if it could not be changed again. */
+  private static final int KEPT = 16;
+
+  /** A later value has a greater number in its ETag. */
+  private static final Comparator<Change> BY_AGE =
+      Comparator.comparingInt((Change change) -> change.etag().length())
+          .thenComparing(Change::etag);
+
+  /**
+   * The state of a key.
+   *
+   * @param etag empty text if it was deleted
+   */
+  record Change(String key, String etag) {
+    Change {
+      Preconditions.checkArgument(key != null && etag != null);
+    }
+  }
+
+  private static Change of(JsonNode change) {
+    return new Change(
+        change.path("key").asText(), change.has("deleted") ? "" : change.path("etag").asText());
+  }
+
+  private static Set<String> keys(List<JsonNode> changes) {
+    return changes.stream().map(it -> it.path("key").asText()).collect(Collectors.toSet());
+  }
+
+  /** Without the keys that have changed again. */
+  LastChanges without(List<JsonNode> changes) {
+    Set<String> keys = keys(changes);
+    return new LastChanges(all.stream().filter(it -> !keys.contains(it.key())).toList());
+  }
+
+  /** With the newest of these. A value that expires vanishes before the feed says so. */
+  LastChanges with(List<JsonNode> changes) {
+    List<Change> both =
+        Stream.concat(
+                changes.stream().filter(it -> !it.hasNonNull("expires_at")).map(LastChanges::of),
+                without(changes).all().stream())
+            .toList();
+    return new LastChanges(
+        Stream.concat(
+                both.stream()
+                    .filter(it -> !it.etag().isEmpty())
+                    .sorted(BY_AGE.reversed())
+                    .limit(KEPT),
+                both.stream().filter(it -> it.etag().isEmpty()).limit(KEPT))
+            .toList());
+  }
+
+  /** Fails if the feed reports an older value than before. */
+  void requireNoOlder(List<JsonNode> changes) throws CommandFailure {
+    for (JsonNode reported : changes) {
+      Change change = of(reported);
+      if (!change.etag().isEmpty()
+          && all.stream()
+              .anyMatch(it -> it.key().equals(change.key()) && BY_AGE.compare(it, change) > 0)) {
+        throw setBack(change.key());
+      }
+    }
+  }
+
+  /** Fails if a key has another state now, and the feed after the cursor does not report it. */
+  void requireIn(Feed feed, String cursor) throws IOException {
+    Set<String> unexplained = new HashSet<>();
+    for (Change change : all) {
+      if (!feed.keys()
+          .find(change.key())
+          .map(RemoteKeys.Entry::etag)
+          .orElse("")
+          .equals(change.etag())) {
+        unexplained.add(change.key());
+      }
+    }
+    for (String since = cursor; !unexplained.isEmpty(); ) {
+      Feed.Page page = feed.next(since, false);
+      unexplained.removeAll(keys(page.changes()));
+      if (!unexplained.isEmpty() && !page.more()) {
+        throw page.delayed()
+            .map(CommandFailure::unavailable)
+            .orElseGet(() -> setBack(unexplained.iterator().next()));
+      }
+      since = page.cursor();
+    }
+  }
+
+  private static CommandFailure setBack(String key) {
+    return new CommandFailure(
+        "The source was set back: it lacks changes that the copy has, such as that of kv:"
+            + ClientCommand.printable(key)
+            + ". The copy stays as it is. Take from it what the source has lost, then add --reset.");
+  }
+}

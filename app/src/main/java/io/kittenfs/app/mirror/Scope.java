@@ -1,0 +1,22 @@
+package io.kittenfs.app.mirror;
+
+import io.kittenfs.app.client.Selection;
+
+/**
+ * What a mirror may touch.
+ *
+ * @param prefix of the source
+ */
+record Scope(String prefix, Selection selection, boolean deletes) {
+  /** The state of a mirror, and S3 uploads. */
+  boolean isInternal(String name) {
+    return name.equals(MirrorState.NAME)
+        || name.equals(MirrorState.NAME + ".next")
+        || Feed.isOfUpload(prefix + name);
+  }
+
+  /** Whether a name is neither copied nor deleted. */
+  boolean skips(String name) {
+    return isInternal(name) || selection.excludes(name);
+  }
+}
