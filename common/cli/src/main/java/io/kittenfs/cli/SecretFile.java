@@ -46,7 +46,10 @@ final class SecretFile {
     boolean isReadOnly = !mode.contains(PosixFilePermission.OWNER_WRITE) || !Files.isWritable(file);
     if (mode.contains(PosixFilePermission.OTHERS_WRITE)
         || (mode.contains(PosixFilePermission.OTHERS_READ) && !isReadOnly)) {
-      throw invalid("Other users of this machine may read it. Run chmod 600 " + file);
+      throw invalid(
+          "Other users of this machine may read it. Run chmod 600 "
+              + file
+              + " or, on a file system with fixed modes, mount it with file_mode=0600 (CIFS) or fmask=0177 (exFAT), or set KITTEN_CLUSTER_SECRET_FILE to a copy on another disk.");
     }
   }
 }
