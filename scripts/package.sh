@@ -87,11 +87,13 @@ lib=/usr/lib/kittenfs
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
   systemctl try-restart kittenfs.service || true
+  systemctl try-restart kittenfs-mirror.service 2>/dev/null || true
 fi
 POSTINST
 cat >"$root/DEBIAN/prerm" <<'PRERM'
 #!/bin/sh
 if [ "$1" = remove ] && [ -d /run/systemd/system ]; then
+  systemctl disable --now kittenfs-mirror.service 2>/dev/null || true
   systemctl disable --now kittenfs.service || true
 fi
 rm -f /usr/lib/kittenfs/kittenfs.jsa
