@@ -7,6 +7,7 @@ import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ import java.util.Optional;
 public record KeyVersions(RemoteKeys keys) {
   private static final String DELETED = "deleted";
 
-  public Map<String, ListingEntry> present(String prefix) throws IOException {
+  Map<String, ListingEntry> present(String prefix) throws IOException {
     return list(prefix, Map.of());
   }
 
@@ -29,10 +30,26 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /** The kept values that no later one displaces. */
-  public Map<String, ListingEntry> held(String prefix) throws IOException {
+  Map<String, ListingEntry> held(String prefix) throws IOException {
     Map<String, ListingEntry> held = kept(prefix);
     held.values().removeIf(value -> value.held() == null || !value.held());
     return held;
+  }
+
+  /** The keys whose present value undo would not keep; in doubt, all. */
+  public List<String> unprotected(String prefix) throws IOException {
+    if (isUndoOff().orElse(true)) {
+      return List.copyOf(present(prefix).keySet());
+    }
+    Map<String, ListingEntry> held = held(prefix);
+    if (held.isEmpty()) {
+      return List.of();
+    }
+    return present(prefix).values().stream()
+        .filter(value -> held.containsKey(value.key()))
+        .filter(value -> !held.get(value.key()).digest().equals(value.digest()))
+        .map(ListingEntry::key)
+        .toList();
   }
 
   /** The value that undo would bring back for one key. */
@@ -46,7 +63,7 @@ public record KeyVersions(RemoteKeys keys) {
    * Whether the cluster says that it keeps nothing. Only masters tell, and not to every token.
    * Empty if the node fails to answer now.
    */
-  public Optional<Boolean> isUndoOff() throws IOException {
+  Optional<Boolean> isUndoOff() throws IOException {
     try {
       return Optional.of(keys.ask("/").path("keep_deleted_seconds").asLong(-1) == 0);
     } catch (CommandFailure e) {

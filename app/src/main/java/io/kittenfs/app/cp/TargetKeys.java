@@ -7,9 +7,7 @@ import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,26 +88,14 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
         .toList();
   }
 
-  /** The keys whose present value undo would not keep; in doubt, all. */
   private List<String> unprotected(String prefix) throws IOException {
-    KeyVersions versions = new KeyVersions(keys);
-    List<String> found = new ArrayList<>();
     try {
-      boolean isUndoOff = versions.isUndoOff().orElse(true);
-      Map<String, ListingEntry> held = versions.held(prefix);
-      if (isUndoOff || !held.isEmpty()) {
-        for (ListingEntry present : versions.present(prefix).values()) {
-          ListingEntry former = held.get(present.key());
-          if (isUndoOff || (former != null && !former.digest().equals(present.digest()))) {
-            found.add(present.key());
-          }
-        }
-      }
+      return new KeyVersions(keys).unprotected(prefix);
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.FORBIDDEN)) {
-        throw e;
+      if (e.is(ErrorCode.FORBIDDEN)) {
+        return List.of();
       }
+      throw e;
     }
-    return found;
   }
 }
