@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -23,10 +24,10 @@ public final class Directories {
 
   /**
    * Makes the names in this directory durable. Windows cannot and need not: its file system orders
-   * changes of names itself.
+   * changes of names itself. Neither can a file system in memory.
    */
   public static void sync(Path directory) throws IOException {
-    if (CAN_SYNC) {
+    if (CAN_SYNC && directory.getFileSystem().equals(FileSystems.getDefault())) {
       try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
         channel.force(true);
       }
