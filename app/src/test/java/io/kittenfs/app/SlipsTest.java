@@ -45,18 +45,10 @@ class SlipsTest {
     for (String line :
         List.of(
             "mv -y %s kv:x/",
-            "cp -y %s kv:x/",
-            "cp %s x",
-            "cp %s -",
-            "rm -rf %s",
-            "undo %s",
-            "cat %s",
-            "stat %s",
-            "share %s")) {
+            "cp -y %s kv:x/", "cp %s -", "rm -rf %s", "undo %s", "cat %s", "stat %s", "share %s")) {
       assertThat(shell.run(line.formatted(slip))).as(line).isEqualTo(2);
     }
     assertThat(everything()).isEqualTo(before);
-    assertThat(shell.file("x")).doesNotExist();
   }
 
   @ParameterizedTest
@@ -65,6 +57,8 @@ class SlipsTest {
         "mv kv:a/ kv:",
         "mv -y kv:a/ kv:/",
         "cp a kv:/",
+        "cp kv:/ x",
+        "cp KV:a/ x",
         "cp a kv://x/",
         "cp a KV:x",
         "cp notes.txt kv:a",
@@ -95,7 +89,8 @@ class SlipsTest {
             "rm /x",
             "rm kv:notes.txt",
             "cp notes.txt kv:",
-            "cp -y kv: all")) {
+            "cp kv:a/1 kv:",
+            "cp kv: all")) {
       assertThat(shell.run(line)).as("%s: %s", line, shell.messages()).isZero();
     }
     assertThat(shell.file("all/notes.txt")).exists();

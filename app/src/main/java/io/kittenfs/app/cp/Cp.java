@@ -88,9 +88,6 @@ public final class Cp extends ClientCommand {
 
   private int download(RemoteKeys keys, String from, String to) throws IOException {
     boolean isPrinted = to.equals(StandardOutput.NAME);
-    if (key(from).isEmpty() && !isPrinted && !flags.isSure()) {
-      throw wrong("kv: stands for all keys; is a variable empty? If you mean all, add --yes.");
-    }
     String source = key(from).isEmpty() && !isPrinted ? "" : keyOrFolder(from);
     Selection selection = flags.selection();
     if (isPrinted) {

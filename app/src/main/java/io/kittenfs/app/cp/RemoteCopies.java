@@ -29,7 +29,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
     if (sources.size() > 1 && !target.isFolder()) {
       throw command.wrong("For several keys, end TO with a slash: kv:" + target.to() + "/");
     }
-    if (target.to().isEmpty() && !flags.isSure()) {
+    if (isMove && target.to().isEmpty() && !flags.isSure()) {
       throw command.wrong(
           "kv: is the top of the cluster; is a variable empty? If you mean it, add --yes.");
     }
