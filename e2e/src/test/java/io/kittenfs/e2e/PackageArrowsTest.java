@@ -374,7 +374,7 @@ class PackageArrowsTest {
             "files",
             "model",
             "error")
-        .from("app.backup", "app.client", "files", "model", "error")
+        .from("app.backup", "app.client", "files", "wire", "model", "error")
         .from("app.cp", "app.client", "model", "error")
         .from("app.mirror", "app.cp", "app.client", "keys", "files", "wire", "model", "error")
         .from(

@@ -635,17 +635,13 @@ paths:
       tags: [cluster]
       x-node: master
       summary: Add saved tokens, public folders and lifecycle rules
+      parameters:
+        - {name: force, in: query, description: also in a cluster that is in use, schema: {type: boolean}}
+        - {name: dry_run, in: query, description: change nothing, schema: {type: boolean}}
       requestBody:
         required: true
         content:
-          application/json:
-            schema:
-              type: object
-              required: [settings]
-              properties:
-                settings: {type: object, description: "the answer of GET /settings:backup"}
-                force: {type: boolean, description: also in a cluster that is in use}
-                dry_run: {type: boolean, description: change nothing}
+          application/json: {schema: {type: object, description: "the answer of GET /settings:backup"}}
       responses:
         "200":
           description: what became of each token and rule that the cluster lacked

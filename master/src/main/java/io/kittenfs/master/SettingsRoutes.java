@@ -48,9 +48,6 @@ record SettingsRoutes(
   /** Enough for the most tokens and tombstones that a cluster can have. */
   private static final int MAX_BODY_BYTES = 12 << 20;
 
-  private static final String EXPLANATION =
-      "Send {\"settings\": …} with the answer of GET /settings:backup, and optionally force and dry_run.";
-
   /**
    * Backups contain this, so every later release must read it.
    *
@@ -70,17 +67,10 @@ record SettingsRoutes(
     }
   }
 
-  /** The body of a request. */
-  record Wanted(Saved settings, Boolean force, Boolean dryRun) {
-    Wanted {
-      Objects.requireNonNull(settings, "settings");
-      force = Objects.requireNonNullElse(force, false);
-      dryRun = Objects.requireNonNullElse(dryRun, false);
-    }
-  }
-
   void addTo(Routes routes) {
-    routes.get("/settings:backup", this::save).post("/settings:restore", this::restore);
+    routes
+        .get("/settings:backup", this::save)
+        .post("/settings:restore", this::restore, "force", "dry_run");
   }
 
   private RegistrySnapshot snapshot() {
@@ -101,13 +91,11 @@ record SettingsRoutes(
   }
 
   private void restore(Exchange exchange) throws IOException {
-    Wanted wanted =
-        JsonBodies.parseOnly(
-            JsonBodies.body(exchange, MAX_BODY_BYTES, EXPLANATION),
-            Wanted.class,
-            Set.of("settings", "force", "dry_run"),
-            EXPLANATION);
-    Saved saved = wanted.settings();
+    boolean isForced = exchange.query().flag("force");
+    boolean isDryRun = exchange.query().flag("dry_run");
+    Saved saved =
+        JsonBodies.read(
+            exchange, Saved.class, MAX_BODY_BYTES, "Send the answer of GET /settings:backup.");
     if (!saved.publicFolders().equals(PublicPrefixes.NONE)) {
       node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
     }
@@ -117,13 +105,13 @@ record SettingsRoutes(
             usableTokens(saved, failures),
             saved.publicFolders(),
             saved.lifecycleRules(),
-            wanted.force() || isEmpty(),
-            wanted.force(),
+            isForced || isEmpty(),
+            isForced,
             clock.instant());
     RegistrySnapshot before = snapshot();
     RegistryCommand.Applied<Report> planned = command.applyTo(before);
     Report report = planned.answer();
-    if (!wanted.dryRun() && planned.state() != before) {
+    if (!isDryRun && planned.state() != before) {
       report = nodes.change(node, command);
       rulesChanged.run();
     }

@@ -65,13 +65,13 @@ public final class Backup extends ClientCommand {
     try (Archive before = since == null ? null : Archive.read(since, context().in())) {
       BackupRun run = new BackupRun(keys, folder, selection, Optional.ofNullable(before), failures);
       if (selection.isDryRun()) {
-        run.preview(key -> out().println("would save kv:" + printable(key)));
+        run.preview(key -> Selection.would(this, "save", "kv:" + key));
         messages().println(run.summary());
       } else {
         Manifest manifest =
             file.isPresent() ? create(run, file.get()) : write(run, new StandardOutput());
         messages().println(run.summary());
-        if (manifest.settings().filter(it -> it.has("sealed_tokens")).isPresent()) {
+        if (manifest.settings().filter(Settings::hasTokens).isPresent()) {
           messages()
               .println("Keep a copy of the cluster's secret: only it opens the saved tokens.");
         }
@@ -85,10 +85,10 @@ public final class Backup extends ClientCommand {
     if (places.size() == 1) {
       return "";
     }
-    if (!isRemote(places.get(0)) || key(places.get(0)).isEmpty()) {
+    if (!isRemote(places.get(0))) {
       throw wrong("Name a folder such as kv:photos/ before the file, or none for all keys.");
     }
-    return RemoteKeys.folder(key(places.get(0)));
+    return RemoteKeys.folder(keyOrFolder(places.get(0)));
   }
 
   /** Empty for standard output. */

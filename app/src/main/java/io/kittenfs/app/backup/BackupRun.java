@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.Closer;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
+import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +117,7 @@ final class BackupRun {
   }
 
   private boolean isWanted(String key) {
-    return !selection.excludes(key.substring(folder.length()));
+    return !selection.excludes(key, folder);
   }
 
   private KeyList.Reader before(boolean areHeld) throws IOException {
@@ -202,18 +204,16 @@ final class BackupRun {
 
   private void saveHeld(ArchiveWriter archive, KeyList list) throws IOException {
     try (KeyList.Reader before = before(true)) {
-      FormerValue.list(
-          keys,
-          folder,
-          value -> {
-            if (!value.isHeld() || !isWanted(value.key())) {
-              return;
-            }
-            if (has(before, value.line()) || saveHeld(archive, value.line())) {
-              list.add(value.line());
-              held++;
-            }
-          });
+      new KeyVersions(keys)
+          .readHeld(
+              folder,
+              value -> {
+                Line line = Line.ofHeld(value);
+                if (isWanted(value.key()) && (has(before, line) || saveHeld(archive, line))) {
+                  list.add(line);
+                  held++;
+                }
+              });
     } catch (CommandFailure e) {
       // Earlier releases do not know this list.
       if (!Settings.isNotOffered(e) && !e.is(ErrorCode.INVALID_REQUEST)) {
@@ -231,7 +231,7 @@ final class BackupRun {
   private boolean saveHeld(ArchiveWriter archive, Line line) throws IOException {
     String key = line.key().text();
     try (Response value =
-        keys.send("GET", keys.url(FormerValue.HELD_ROUTE).addQueryParameter("key", key))) {
+        keys.send("GET", keys.url(SavedValue.HELD_ROUTE).addQueryParameter("key", key))) {
       archive.add(Archive.HELD_RUN, line, value);
       bytes += value.body().contentLength();
       return true;
@@ -242,7 +242,7 @@ final class BackupRun {
       if (!Settings.isNotOffered(e)) {
         failures.add("The held value of kv:" + key, e);
       } else if (!e.is(ErrorCode.NOT_FOUND)
-          || FormerValue.of(keys, key).filter(FormerValue::isHeld).isPresent()) {
+          || new KeyVersions(keys).keptFor(key).filter(ListingEntry::mayBeHeld).isPresent()) {
         heldLeftOut++;
       }
       return false;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
+import io.kittenfs.wire.ListingEntry;
 import java.util.Optional;
 
 /**
@@ -25,6 +26,14 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
 
   static Line ofUnsaved(Key key) {
     return new Line(key, "", GivenTimes.NONE);
+  }
+
+  /** A held value has no ETag, so its content and its time stand for its version. */
+  static Line ofHeld(ListingEntry held) {
+    return new Line(
+        Key.of(held.key()),
+        held.digest() + " " + held.modifiedAt(),
+        new GivenTimes(Optional.of(held.modifiedAt()), Optional.ofNullable(held.expiresAt())));
   }
 
   boolean isSaved() {

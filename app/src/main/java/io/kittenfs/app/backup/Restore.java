@@ -77,16 +77,14 @@ public final class Restore extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (only != null && key(only).isEmpty()) {
-      throw wrong("--only needs a key or a folder, such as kv:photos/.");
-    }
+    String named = only == null ? "" : keyOrFolder(only);
     FailureLog failures = new FailureLog(messages());
     try (Closer closer = Closer.create()) {
       List<Archive> archives = new ArrayList<>();
       for (Path file : files) {
         archives.add(closer.register(Archive.read(file, context().in())));
       }
-      Chain chain = new Chain(archives, this::isWanted);
+      Chain chain = new Chain(archives, key -> isWanted(key, named));
       Chain.Contents contents = examine(chain, failures);
       if (isCheck) {
         check(chain, contents, failures);
@@ -100,12 +98,9 @@ public final class Restore extends ClientCommand {
     return failures.exitCode();
   }
 
-  private boolean isWanted(String key) {
-    String folder = only == null ? "" : RemoteKeys.folder(key(only));
-    if (key.startsWith(folder)) {
-      return !selection.excludes(key.substring(folder.length()));
-    }
-    return key.equals(key(only)) && !selection.excludes(key.substring(key.lastIndexOf('/') + 1));
+  private boolean isWanted(String key, String named) {
+    return (key.equals(named) || key.startsWith(RemoteKeys.folder(named)))
+        && !selection.excludes(key, named);
   }
 
   private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {
@@ -191,7 +186,7 @@ public final class Restore extends ClientCommand {
             value -> {
               Outcome outcome = target.store(value);
               if (isDryRun && outcome == Outcome.RESTORED) {
-                out().println("would restore kv:" + printable(value.key()));
+                Selection.would(this, "restore", "kv:" + value.key());
               }
               return outcome;
             });

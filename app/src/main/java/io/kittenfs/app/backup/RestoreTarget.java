@@ -1,10 +1,10 @@
 package io.kittenfs.app.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
@@ -35,13 +35,14 @@ final class RestoreTarget {
   }
 
   private final RemoteKeys keys;
+  private final KeyVersions versions;
   private final Consent consent;
   private final InstantSource clock;
   private final boolean isOnlyMissing;
   private final boolean isDryRun;
 
-  /** Null until it is needed. */
-  private JsonNode status;
+  /** Empty until a node has told. */
+  private Optional<Boolean> isUndoOff = Optional.empty();
 
   /**
    * @param isOnlyMissing whether other values stay
@@ -53,6 +54,7 @@ final class RestoreTarget {
       boolean isOnlyMissing,
       boolean isDryRun) {
     this.keys = keys;
+    this.versions = new KeyVersions(keys);
     this.consent = consent;
     this.clock = clock;
     this.isOnlyMissing = isOnlyMissing;
@@ -124,51 +126,42 @@ final class RestoreTarget {
 
   /** What is lost if a value that cannot be read is stored again. */
   private Optional<String> lossByRepair(String key) throws IOException {
-    return FormerValue.of(keys, key)
-        .filter(former -> !former.isHeld())
+    return versions
+        .keptFor(key)
+        .filter(former -> !former.mayBeHeld())
         .map(former -> "it cannot be read, and would displace the earlier value that undo keeps");
   }
 
   /** Why undo could not bring back the present value of a key after it was replaced. */
   private Optional<String> loss(String key, String digest) throws IOException {
-    JsonNode seconds = keepDeletedSeconds();
-    if (!seconds.isNumber()) {
-      return Optional.of("this node does not tell whether undo keeps replaced values");
-    }
-    if (seconds.asLong() == 0) {
+    if (isUndoOff()) {
       return Optional.of("the cluster keeps nothing for undo");
     }
-    return FormerValue.of(keys, key)
-        .filter(former -> former.mayBeHeld() && !former.digest().equals(digest))
+    return versions
+        .keptFor(key)
+        .filter(former -> former.mayBeHeld() && !SavedValue.isDigestOf(digest, former))
         .map(former -> "undo holds an earlier value, and would not keep the present one");
   }
 
-  private synchronized JsonNode keepDeletedSeconds() throws IOException {
-    if (status == null) {
-      try {
-        status = keys.read(keys.url("/"));
-      } catch (CommandFailure e) {
-        if (e.mayPass()) {
-          throw e;
-        }
-        // A proxy may hide the route.
-        status = MissingNode.getInstance();
-      }
+  private synchronized boolean isUndoOff() throws IOException {
+    if (isUndoOff.isEmpty()) {
+      isUndoOff = versions.isUndoOff();
     }
-    return status.path("keep_deleted_seconds");
+    return isUndoOff.orElseThrow(
+        () ->
+            CommandFailure.unavailable(
+                "the node does not tell now whether undo is on. Try again."));
   }
 
   /** Makes a value the held one of its key, if the cluster has nothing of that key. */
   Outcome hold(SavedValue value) throws IOException {
     try {
-      Optional<FormerValue> former = FormerValue.of(keys, value.key());
+      Optional<ListingEntry> former = versions.keptFor(value.key());
       if (former.isPresent()) {
-        return value.hasDigest(former.get().digest()) ? Outcome.THERE : Outcome.LEFT_OUT;
+        return value.hasContentOf(former.get()) ? Outcome.THERE : Outcome.LEFT_OUT;
       }
-      if (keepDeletedSeconds().asLong() == 0) {
-        return Outcome.LEFT_OUT;
-      }
-      Outcome outcome = put(value, FormerValue.HELD_ROUTE, Map.of());
+      Outcome outcome =
+          isUndoOff() ? Outcome.LEFT_OUT : put(value, SavedValue.HELD_ROUTE, Map.of());
       return outcome == Outcome.THERE ? Outcome.LEFT_OUT : outcome;
     } catch (CommandFailure e) {
       if (!e.concernsAllKeys() && (Settings.isNotOffered(e) || e.is(ErrorCode.INVALID_REQUEST))) {

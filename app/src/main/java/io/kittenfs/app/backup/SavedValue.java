@@ -1,5 +1,6 @@
 package io.kittenfs.app.backup;
 
+import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
 import com.google.common.io.ByteStreams;
@@ -9,6 +10,7 @@ import io.kittenfs.app.client.Spool;
 import io.kittenfs.app.client.StoredFields;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.wire.ListingEntry;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +36,9 @@ record SavedValue(
     RequestBody body,
     Optional<Path> spool)
     implements Closeable {
+  /** The route for the values that keys hold. */
+  static final String HELD_ROUTE = "/kv:held";
+
   /** Larger values are buffered on disk instead of in memory. */
   private static final int SMALL_BYTES = 1 << 20;
 
@@ -81,9 +86,14 @@ record SavedValue(
     return new CommandFailure("its value is damaged in the backup");
   }
 
-  /** Whether it has this digest, as {@code Repr-Digest} shows it. */
-  boolean hasDigest(String digest) {
-    return fields.get(DIGEST).equals(digest);
+  boolean hasContentOf(ListingEntry listed) {
+    return isDigestOf(fields.get(DIGEST), listed);
+  }
+
+  /** Compares {@code Repr-Digest} with the digest in a list. */
+  static boolean isDigestOf(String field, ListingEntry listed) {
+    HashCode sha256 = HashCode.fromString(listed.digest().replaceFirst("^sha-256:", ""));
+    return Metadata.reprDigestOf(sha256).equals(field);
   }
 
   /** Whether the header of a response shows this value, with its fields and its expiry. */

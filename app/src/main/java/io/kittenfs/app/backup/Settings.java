@@ -9,9 +9,9 @@ import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import okhttp3.HttpUrl;
 
 /**
  * Saves and restores the tokens, public folders and lifecycle rules of a cluster.
@@ -31,6 +31,10 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
             ErrorCode.NOT_FOUND,
             ErrorCode.METHOD_NOT_ALLOWED)
         .anyMatch(refusal::is);
+  }
+
+  static boolean hasTokens(JsonNode saved) {
+    return saved.has("sealed_tokens");
   }
 
   private static String remedy(CommandFailure refusal) {
@@ -59,13 +63,20 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
    */
   void restore(JsonNode saved, boolean isForced, boolean isDryRun, PrintWriter messages)
       throws IOException {
+    if (!hasTokens(saved)
+        && Stream.of("/public_folders/read", "/public_folders/list", "/lifecycle_rules")
+            .allMatch(list -> saved.at(list).isEmpty())) {
+      return;
+    }
+    HttpUrl.Builder url =
+        keys.url("/settings:restore").addQueryParameter("force", Boolean.toString(isForced));
     JsonNode report;
     try {
-      report =
-          keys.post(
-              "/settings:restore",
-              Map.of("settings", saved, "force", isForced, "dry_run", isDryRun));
+      report = keys.read(isDryRun ? url.addQueryParameter("dry_run", "true") : url, saved);
     } catch (CommandFailure e) {
+      if (e.concernsAllKeys()) {
+        throw e;
+      }
       if (isForced || !isNotOffered(e)) {
         messages.println(
             "No key was restored, because " + NAME + " come first. --no-settings skips them.");

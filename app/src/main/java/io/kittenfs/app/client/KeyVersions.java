@@ -31,8 +31,8 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** The kept values that no later one displaces. */
   Map<String, ListingEntry> held(String prefix) throws IOException {
-    Map<String, ListingEntry> held = kept(prefix);
-    held.values().removeIf(value -> value.held() == null || !value.held());
+    Map<String, ListingEntry> held = new LinkedHashMap<>();
+    readHeld(prefix, value -> held.put(value.key(), value));
     return held;
   }
 
@@ -53,17 +53,17 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /** The value that undo would bring back for one key. */
-  Optional<ListingEntry> keptFor(String key) throws IOException {
+  public Optional<ListingEntry> keptFor(String key) throws IOException {
     JsonNode first =
         keys.page(key, Optional.empty(), Map.of(DELETED, "all", "limit", "1")).path("keys").path(0);
     return first.path("key").asText().equals(key) ? Optional.of(entry(first)) : Optional.empty();
   }
 
   /**
-   * Whether the cluster says that it keeps nothing. Only masters tell, and not to every token.
-   * Empty if the node fails to answer now.
+   * Whether the cluster says that it keeps nothing. Earlier workers do not tell, nor any node to
+   * every token. Empty if the node fails to answer now.
    */
-  Optional<Boolean> isUndoOff() throws IOException {
+  public Optional<Boolean> isUndoOff() throws IOException {
     try {
       return Optional.of(keys.ask("/").path("keep_deleted_seconds").asLong(-1) == 0);
     } catch (CommandFailure e) {
@@ -74,15 +74,37 @@ public record KeyVersions(RemoteKeys keys) {
   private Map<String, ListingEntry> list(String prefix, Map<String, String> parameters)
       throws IOException {
     Map<String, ListingEntry> found = new LinkedHashMap<>();
+    list(prefix, parameters, entry -> found.put(entry.key(), entry));
+    return found;
+  }
+
+  /** Receives values one by one. */
+  public interface Reader {
+    void read(ListingEntry value) throws IOException;
+  }
+
+  /** As {@link #held}, with constant memory. */
+  public void readHeld(String prefix, Reader reader) throws IOException {
+    list(
+        prefix,
+        Map.of(DELETED, "all"),
+        value -> {
+          if (value.held() != null && value.held()) {
+            reader.read(value);
+          }
+        });
+  }
+
+  private void list(String prefix, Map<String, String> parameters, Reader reader)
+      throws IOException {
     Optional<String> after = Optional.empty();
     do {
       JsonNode page = keys.page(prefix, after, parameters);
       for (JsonNode listed : page.path("keys")) {
-        found.put(listed.path("key").asText(), entry(listed));
+        reader.read(entry(listed));
       }
       after = Optional.ofNullable(page.path("next").asText(null));
     } while (after.isPresent());
-    return found;
   }
 
   private static ListingEntry entry(JsonNode listed) throws IOException {

@@ -147,7 +147,7 @@ public final class RemoteKeys {
    * @param after the {@code next} of the previous page
    * @param parameters further query parameters
    */
-  public JsonNode page(String prefix, Optional<String> after, Map<String, String> parameters)
+  JsonNode page(String prefix, Optional<String> after, Map<String, String> parameters)
       throws IOException {
     HttpUrl.Builder url =
         url("/kv")
@@ -331,7 +331,18 @@ public final class RemoteKeys {
 
   /** As {@link #ask(String)}, but waits for an election or a takeover. */
   public JsonNode read(HttpUrl.Builder url) throws IOException {
-    Response answer = sendWithRetries(request("GET", url));
+    return read(request("GET", url));
+  }
+
+  /** The same after posting a document. Only for a change that can be repeated. */
+  public JsonNode read(HttpUrl.Builder url, JsonNode document) throws IOException {
+    RequestBody body =
+        RequestBody.create(JSON.writeValueAsBytes(document), MediaType.get("application/json"));
+    return read(new Request.Builder().url(url.build()).post(body).build());
+  }
+
+  private JsonNode read(Request request) throws IOException {
+    Response answer = sendWithRetries(request);
     try (answer) {
       return JSON.readTree(answer.body().bytes());
     } catch (JsonProcessingException e) {

@@ -38,12 +38,7 @@ class FieldsOfS3InBackupsTest {
               Stream.of("Content-Disposition", "Cache-Control", "x-amz-tagging-count", "ETag")
                   .map(object::header))
           .containsExactly(name, "no-cache", "1", '"' + parts + '"');
-      assertThat(
-              machine
-                  .client()
-                  .send("GET", "/box/plain", "Authorization: AWS any")
-                  .header("Cache-Control"))
-          .isNull();
+      assertThat(machine.client().send("GET", "/kv/box/plain").header("Kitten-Stored")).isNull();
     }
   }
 }
