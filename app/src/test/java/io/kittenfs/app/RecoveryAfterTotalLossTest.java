@@ -86,7 +86,7 @@ class RecoveryAfterTotalLossTest {
   }
 
   private static int statusOfVisitor(OneMachine machine) {
-    return machine.client().send("GET", "/site/index").status();
+    return machine.client().send("GET", "/kv/site/index").status();
   }
 
   @Test
