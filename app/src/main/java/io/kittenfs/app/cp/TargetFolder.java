@@ -94,7 +94,13 @@ public final class TargetFolder {
         create(file.getParent());
         requireOwnName(file);
       }
-      return write.run();
+      boolean isWritten = write.run();
+      // On Linux, exFAT drops a final dot without an error.
+      if (isWritten && !isRoot(file) && file.toString().endsWith(".") && !isSpelledSo(file)) {
+        Files.delete(file);
+        throw new CommandFailure("cannot be a file below " + root);
+      }
+      return isWritten;
     } finally {
       lock.unlock();
     }
