@@ -10,6 +10,7 @@ import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.cp.Download;
 import io.kittenfs.app.cp.TargetFile;
 import io.kittenfs.app.cp.TargetFolder;
+import io.kittenfs.files.Directories;
 import io.kittenfs.files.SyncedFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,7 +69,7 @@ final class FolderTarget implements MirrorTarget {
   public void open() throws IOException {
     if (!Files.isDirectory(root)) {
       Files.createDirectory(root);
-      DurableFiles.sync(root.getParent());
+      Directories.sync(root.getParent());
     }
     lock = Optional.of(new FolderLock(root));
     new FolderWalk(
@@ -138,7 +139,7 @@ final class FolderTarget implements MirrorTarget {
     requireState();
     boolean isCopied = folder.write(file, () -> store(entry, name, file));
     for (Path changed = file; isBelowRoot(changed); changed = changed.getParent()) {
-      DurableFiles.sync(changed.getParent());
+      Directories.sync(changed.getParent());
     }
     return isCopied;
   }
@@ -216,7 +217,7 @@ final class FolderTarget implements MirrorTarget {
       left = left.getParent();
     }
     if (Files.isDirectory(left)) {
-      DurableFiles.sync(left);
+      Directories.sync(left);
     }
   }
 
@@ -257,7 +258,7 @@ final class FolderTarget implements MirrorTarget {
 
   @Override
   public void writeState(byte[] state) throws IOException {
-    DurableFiles.replace(root.resolve(MirrorState.NAME), state);
+    SyncedFile.replace(root.resolve(MirrorState.NAME), state);
   }
 
   @Override

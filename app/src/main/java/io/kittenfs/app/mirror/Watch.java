@@ -8,6 +8,7 @@ import io.kittenfs.app.client.NodeDirectories;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StandardOutput;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.SyncedFile;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.model.PartKey;
 import java.io.IOException;
@@ -89,7 +90,7 @@ public final class Watch extends ClientCommand {
       out().flush();
       StandardOutput.check();
       if (file != null && !page.cursor().equals(since)) {
-        DurableFiles.replace(file, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
+        SyncedFile.replace(file, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
       }
       since = page.cursor();
     }

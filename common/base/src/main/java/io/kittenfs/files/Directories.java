@@ -93,7 +93,7 @@ public final class Directories {
 
   /** Moves a file whose content is synced to its final name, durably, in one step. */
   public static void moveInto(Path file, Path target) throws IOException {
-    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     sync(target.toAbsolutePath().getParent());
   }
 }
