@@ -57,12 +57,15 @@ public record Download(
   @Override
   public boolean run() throws IOException {
     NodeDirectories.requireOutside(file);
+    if (folder.isEmpty()) {
+      createFolder(file.toAbsolutePath().getParent());
+      return store();
+    }
+    folder.get().createRootOnce();
     if (root.isPresent()) {
       requireInside(root.get());
-    } else {
-      createFolder(file.toAbsolutePath().getParent());
     }
-    return folder.isPresent() ? folder.get().write(file, this::store) : store();
+    return folder.get().write(file, this::store);
   }
 
   private boolean store() throws IOException {
@@ -98,7 +101,6 @@ public record Download(
   }
 
   private void requireInside(Path top) throws IOException {
-    createFolder(top);
     Path existing = file.toAbsolutePath();
     while (!Files.exists(existing)) {
       existing = existing.getParent();

@@ -37,6 +37,7 @@ public final class TargetFolder {
 
   private final Path root;
   private final Striped<Lock> locks = Striped.lock(1024);
+  private boolean hasCreatedRoot;
 
   public TargetFolder(Path root) {
     this.root = root;
@@ -104,6 +105,15 @@ public final class TargetFolder {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Creates the root at the first call only: later it is missing because its disk is away. */
+  synchronized void createRootOnce() throws IOException {
+    // Some releases of Java refuse a link to a folder.
+    if (!hasCreatedRoot && !Files.isDirectory(root)) {
+      Files.createDirectories(root);
+    }
+    hasCreatedRoot = true;
   }
 
   /** Creates a folder and those above it, but never the root: its disk may be away. */
