@@ -1,0 +1,104 @@
+package io.kittenfs.app.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.app.OneMachine;
+import io.kittenfs.app.client.RemoteKeys;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A real cluster, which the model reads and changes without the commands. */
+final class Cluster implements Closeable {
+  private final Path data;
+  private final Path snapshot;
+  private OneMachine machine;
+
+  Cluster(Path directory) throws IOException {
+    data = Files.createDirectories(directory.resolve("data"));
+    snapshot = directory.resolve("snapshot");
+    machine = new OneMachine(data);
+  }
+
+  String url() {
+    return "http://localhost:" + machine.client().port();
+  }
+
+  void put(String key, String value) {
+    machine.put(key, value);
+  }
+
+  void delete(String key) {
+    assertThat(machine.client().send("DELETE", "/kv?key=" + OneMachine.encoded(key)).status())
+        .isIn(204, 404);
+  }
+
+  /** Stores a value under a new key, and deletes the old one. */
+  void rename(String key, String newKey) {
+    put(newKey, machine.get(key));
+    delete(key);
+  }
+
+  /** Deletes all keys with a prefix for good. */
+  void clear(String prefix) {
+    assertThat(machine.client().send("DELETE", "/kv?exact&forever&prefix=" + prefix).status())
+        .isEqualTo(200);
+  }
+
+  /** The digest of each key. */
+  Map<String, String> present() {
+    return list("");
+  }
+
+  /** The digest of each value that undo can bring back. */
+  Map<String, String> kept() {
+    return list("&deleted=all");
+  }
+
+  private Map<String, String> list(String parameters) {
+    Map<String, String> digests = new TreeMap<>();
+    machine
+        .client()
+        .send("GET", "/kv?prefix=" + parameters)
+        .json()
+        .path("keys")
+        .valueStream()
+        .map(RemoteKeys::entry)
+        .forEach(entry -> digests.put(entry.key(), entry.digest()));
+    return digests;
+  }
+
+  /** Copies the directory of the stopped cluster. */
+  void takeSnapshot() throws IOException {
+    restartAfterCopying(data, snapshot);
+  }
+
+  /** Puts that copy back. */
+  void setBack() throws IOException {
+    restartAfterCopying(snapshot, data);
+  }
+
+  private void restartAfterCopying(Path from, Path to) throws IOException {
+    machine.close();
+    if (Files.exists(to)) {
+      MoreFiles.deleteRecursively(to, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+    machine = new OneMachine(data);
+  }
+
+  @Override
+  public void close() throws IOException {
+    machine.close();
+  }
+}
