@@ -72,8 +72,8 @@ final class History {
   private Map<String, String> saved = Map.of();
   private Map<String, byte[]> earlierDisk = Map.of();
 
-  /** Keys whose present value an undo has put there. Another one leaves them alone. */
-  private final Set<String> undone = new HashSet<>();
+  /** Keys whose value may be older than the kept one. The undo of a folder leaves them alone. */
+  private final Set<String> datedBack = new HashSet<>();
 
   private boolean wasSetBack;
   private int counter;
@@ -143,7 +143,7 @@ final class History {
       } else {
         world.first().put("s/" + name, name.endsWith("/") ? "" : newValue());
       }
-      undone.remove(name);
+      datedBack.remove(name);
     }
   }
 
@@ -171,7 +171,7 @@ final class History {
           case 3 -> choices.of(Job.move(now, SOURCE, "kv:t/"), Job.move(now, "kv:t/", SOURCE));
           case 4 -> Job.remove(choices.of(SOURCE, SOURCE + "d/"));
           case 5 -> Job.undo(now, SOURCE, false);
-          case 6, 7 -> Job.undo(now, SOURCE, undone.isEmpty());
+          case 6, 7 -> Job.undo(now, SOURCE, datedBack.isEmpty());
           case 8, 9 -> backup();
           case 10 -> backups.isEmpty() ? backup() : Job.restore(backups, saved);
           default -> mirror(now);
@@ -199,7 +199,10 @@ final class History {
     }
     Attempts attempts = new Attempts(job, before);
     Fault fault = faultFor(job);
-    int exitCode = attempts.run(fault, choices.of(1, 2, 3, 4, choices.between(5, 25)));
+    int request = choices.of(1, 2, 3, 4, choices.between(5, 25));
+    // Before its first download, cp creates a target that is missing.
+    boolean isTooEarly = fault == Fault.TARGET_VANISHES && job.command().equals("cp");
+    int exitCode = attempts.run(fault, isTooEarly ? request + 1 : request);
     boolean isRepeatable = !job.command().equals("backup") || !attempts.hasLeftFile();
     if (isRepeatable && (exitCode != 0 || choices.nextInt(3) == 0)) {
       exitCode = attempts.run(Fault.NONE, 0);
@@ -209,8 +212,8 @@ final class History {
       assertThat(exitCode).as("exit code without a fault").isIn(0, 3);
       attempts.checkDone(world.snapshot());
     }
-    if (job.command().equals("undo")) {
-      undone.addAll(job.wanted().keySet());
+    if (Set.of("undo", "restore", "mv").contains(job.command())) {
+      datedBack.addAll(world.snapshot().below(SOURCE).keySet());
     }
   }
 
