@@ -22,7 +22,7 @@ public final class CommandFailure extends IOException {
   static final int UNAVAILABLE = 5;
 
   /** The value may have been stored. */
-  static final int UNKNOWN = 6;
+  public static final int UNKNOWN = 6;
 
   static final String MAY_BE_MADE = "The change may or may not have been made.";
 
@@ -171,7 +171,7 @@ public final class CommandFailure extends IOException {
     return status == UNREACHABLE || status / 100 == 3 || is(ErrorCode.UNAUTHENTICATED);
   }
 
-  int exitCode() {
+  public int exitCode() {
     return exitCode;
   }
 

@@ -49,6 +49,8 @@ final class Copier implements AutoCloseable {
   /** Whether the same holds for all that {@link #moreFailed} counts. */
   private boolean isCountFresh;
 
+  private volatile boolean hasUnknownOutcome;
+
   Copier(Feed feed, MirrorTarget target, Scope scope, MirrorState state, PrintWriter messages) {
     this.feed = feed;
     this.target = target;
@@ -190,6 +192,7 @@ final class Copier implements AutoCloseable {
     if (failure.mayPass() || failure.concernsAllKeys()) {
       throw failure;
     }
+    hasUnknownOutcome |= failure.exitCode() == CommandFailure.UNKNOWN;
     if (!failed.contains(name)) {
       if (failed.size() >= MAX_MISSING && mayBeMissing(name)) {
         moreFailed.incrementAndGet();
@@ -225,6 +228,11 @@ final class Copier implements AutoCloseable {
 
   long failures() {
     return failed.size() + moreFailed.get();
+  }
+
+  /** The exit code of a run that has left something undone. */
+  int failureCode() {
+    return hasUnknownOutcome ? CommandFailure.UNKNOWN : CommandFailure.FAILED;
   }
 
   boolean hasChangedAny() {

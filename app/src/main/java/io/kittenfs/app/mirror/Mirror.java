@@ -157,7 +157,7 @@ public final class Mirror extends ClientCommand {
       if (page.delayed().isPresent()) {
         throw new CommandFailure("The copy is not complete. " + page.delayed().get());
       }
-      return steps.hasDoneAll() ? ExitCode.OK : CommandFailure.FAILED;
+      return steps.hasDoneAll() ? ExitCode.OK : copier.failureCode();
     } catch (CommandFailure e) {
       throw e.mayPass() && copier.hasChangedAny() ? e.after("The copy is not complete.") : e;
     } finally {
