@@ -84,7 +84,7 @@ final class Transfers {
     return failures.exitCode();
   }
 
-  /** The bar is visible only on a terminal. */
+  /** The bar is visible only on a terminal. A fixed width spares the search for one. */
   private static ProgressBar progress(long bytes) {
     ProgressBarBuilder progress =
         new ProgressBarBuilder()
@@ -94,7 +94,7 @@ final class Transfers {
             .showSpeed();
     return Ansi.AUTO.enabled()
         ? progress.build()
-        : progress.setConsumer(new DelegatingProgressBarConsumer(line -> {})).build();
+        : progress.setConsumer(new DelegatingProgressBarConsumer(line -> {}, 80)).build();
   }
 
   private void run(Transfer transfer, ProgressBar progress) {
