@@ -16,9 +16,12 @@ import java.util.stream.Stream;
 
 /** A real cluster, which the model reads and changes without the commands. */
 final class Cluster implements Closeable {
+  private static final int RESETS_PER_START = 10;
+
   private final Path data;
   private final Path snapshot;
   private OneMachine machine;
+  private int resets;
 
   Cluster(Path directory) throws IOException {
     data = Files.createDirectories(directory.resolve("data"));
@@ -43,6 +46,17 @@ final class Cluster implements Closeable {
   void rename(String key, String newKey) {
     put(newKey, machine.get(key));
     delete(key);
+  }
+
+  /** Deletes all keys. Their dead rows slow lists down, so now and then it starts anew. */
+  void reset() throws IOException {
+    if (++resets % RESETS_PER_START != 0) {
+      clear("");
+      return;
+    }
+    machine.close();
+    MoreFiles.deleteDirectoryContents(data, RecursiveDeleteOption.ALLOW_INSECURE);
+    machine = new OneMachine(data);
   }
 
   /** Deletes all keys with a prefix for good. */

@@ -19,8 +19,8 @@ class CommandsModelTest {
       Seeds.each(
           20,
           choices -> {
-            first.clear("");
-            second.clear("");
+            first.reset();
+            second.reset();
             LocalFiles.Rules rules = choices.of(LocalFiles.Rules.values());
             try (LocalFiles files = new LocalFiles(rules)) {
               World world = new World(first, second, files, pool);
