@@ -1,16 +1,14 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ObjectArrays;
-import io.kittenfs.app.serve.ProcessNodes;
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.app.serve.KittenServer;
+import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
-import io.kittenfs.master.MasterServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,7 +17,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +25,7 @@ import java.util.Optional;
 public final class OneMachine implements Closeable {
   private final int port = LeasedPorts.next();
   private final RawClient client = new RawClient(port);
-  private final ProcessNodes nodes = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
+  private final KittenServer server;
   private final String[] credentials;
   private StringWriter out = new StringWriter();
   private StringWriter messages = new StringWriter();
@@ -50,15 +47,7 @@ public final class OneMachine implements Closeable {
       environment.put("KITTEN_CLUSTER_SECRET_FILE", file.toString());
     }
     credentials = secret.map(GuardedRoutes::bearer).stream().toArray(String[]::new);
-    MasterServer master =
-        nodes.startMaster(
-            io.kittenfs.master.Main.settings(
-                environment, "--port=" + port, "--data=" + data.resolve("m"), "--new-cluster"));
-    nodes.startWorker(
-        io.kittenfs.worker.Main.settings(
-            environment, "--port=0", "--data=" + data.resolve("w"), "--master=" + master.url()),
-        reason -> {});
-    await().until(() -> master.whyNotReady().isEmpty());
+    server = KittenServer.start(ServerSettings.of(data, port, environment));
   }
 
   /** Runs a command and returns its exit code. */
@@ -125,6 +114,6 @@ public final class OneMachine implements Closeable {
 
   @Override
   public void close() throws IOException {
-    nodes.close();
+    server.close();
   }
 }

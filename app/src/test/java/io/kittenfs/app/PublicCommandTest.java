@@ -25,7 +25,7 @@ class PublicCommandTest {
       assertThat(machine.run("public", "kv:site/img/")).isZero();
       assertThat(machine.run("public", "kv:docs/", "--list")).isZero();
     }
-    MoreFiles.deleteRecursively(data.resolve("m"), RecursiveDeleteOption.ALLOW_INSECURE);
+    MoreFiles.deleteRecursively(data.resolve("master"), RecursiveDeleteOption.ALLOW_INSECURE);
     try (OneMachine machine = new OneMachine(data)) {
       assertThat(machine.run("public")).isZero();
       assertThat(machine.out().lines())

@@ -157,6 +157,7 @@ class PackageArrowsTest {
             "http.access",
             "http.request",
             "http",
+            "tasks",
             "wire",
             "model",
             "error")
@@ -386,10 +387,10 @@ class PackageArrowsTest {
             "master.membership",
             "worker",
             "worker.groups.storage",
-            "kv",
             "machine",
             "cli",
-            "cluster",
+            "http.server",
+            "tasks",
             "files",
             "wire",
             "model",
@@ -417,7 +418,7 @@ class PackageArrowsTest {
         .that()
         .haveNameMatching("io\\.kittenfs\\.((kv|s3|keys)\\.|worker\\.Adoption).*")
         .and()
-        .haveNameNotMatching(".*\\.(KvRoutes|LocalKeys|RequestProxy|Explanation)\\b.*")
+        .haveNameNotMatching(".*\\.(KeyProtocols|KvRoutes|LocalKeys|RequestProxy|Explanation)\\b.*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
@@ -452,14 +453,14 @@ class PackageArrowsTest {
         .check(CLASSES);
   }
 
-  /** Except for Jetty's threads, hooks for the JVM, and work that is interrupted. */
+  /** Except for Jetty's threads and hooks for the JVM. */
   @Test
   void onlyTheSchedulerCreatesThreads() {
     noClasses()
         .that()
         .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app..")
         .and()
-        .haveNameNotMatching(".*\\.(RequestThread|JettyConnections|NodeProcess|SlowAnswer).*")
+        .haveNameNotMatching(".*\\.(RequestThread|JettyConnections|NodeProcess).*")
         .should()
         .callConstructorWhere(
             target(owner(assignableTo(Thread.class).or(assignableTo(ThreadPoolExecutor.class)))))
@@ -480,7 +481,7 @@ class PackageArrowsTest {
             "io.kittenfs.http.server",
             "io.kittenfs.raft.ratis")
         .and()
-        .haveNameNotMatching(".*\\.(Rehearsal|SlowAnswer).*")
+        .haveNameNotMatching(".*\\.Rehearsal.*")
         .should()
         .callMethod(System.class, "nanoTime")
         .orShould()

@@ -87,6 +87,7 @@ class FailuresOfOwnersTest {
               limits,
               S3Settings.DEFAULT,
               clock,
+              client.scheduler(),
               new SecureRandom());
           routes.command(
               "/adopt",

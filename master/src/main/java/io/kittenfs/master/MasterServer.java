@@ -12,15 +12,13 @@ import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.SpaceGuard;
-import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
-import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.kv.KeyProtocols;
 import io.kittenfs.kv.LocalKeys;
-import io.kittenfs.kv.PublicRoutes;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
@@ -244,7 +242,6 @@ public final class MasterServer implements Closeable {
     ExpirySweep expiry =
         parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, clock, scheduler));
     RuleRoutes rules = new RuleRoutes(node, client.http(), propagation, clock, expiry::wake);
-    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
     Port.Service http =
         parts.register(
             port.serve(
@@ -285,16 +282,9 @@ public final class MasterServer implements Closeable {
                           clock,
                           machine.random())
                       .addTo(forwarded);
-                  new KvRoutes(keys, local, limits, clock, scheduler).addTo(routes);
-                  PublicRoutes.addTo(routes, rules, limits.forwarding());
-                  S3Routes.addTo(
-                      routes,
-                      new RoutedKeys(keys),
-                      rules,
-                      limits,
-                      settings.http().s3(),
-                      clock,
-                      machine.random());
+                  new KeyProtocols(
+                          keys, local, rules, settings.http().s3(), clock, machine.random())
+                      .addTo(routes, S3Routes::addTo);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(forwarded);
                 }));
     if (!settings.newCluster()) {

@@ -22,6 +22,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.ValuePart;
@@ -67,6 +68,7 @@ final class MultipartUploads {
   private final ObjectRoutes objects;
   private final RandomGenerator random;
   private final InstantSource clock;
+  private final Scheduler scheduler;
   private final Executor cleanup;
   private final PartChecksums partChecksums;
 
@@ -94,6 +96,7 @@ final class MultipartUploads {
       ObjectRoutes objects,
       RandomGenerator random,
       InstantSource clock,
+      Scheduler scheduler,
       Executor cleanup) {
     this.cleanup = cleanup;
     this.partChecksums = new PartChecksums(keys);
@@ -101,6 +104,7 @@ final class MultipartUploads {
     this.objects = objects;
     this.random = random;
     this.clock = clock;
+    this.scheduler = scheduler;
   }
 
   private static Key part(String id, int number, Target target) {
@@ -151,7 +155,7 @@ final class MultipartUploads {
       return;
     }
     Target source = objects.source(exchange, signer);
-    SlowAnswer answer = new SlowAnswer(exchange);
+    SlowAnswer answer = new SlowAnswer(exchange, scheduler);
     try {
       ValueInfo value =
           CopySteps.source(keys, source.key(), ObjectFields.conditionsOnSource(exchange));
@@ -200,7 +204,7 @@ final class MultipartUploads {
     ChangeOptions change = ObjectFields.ofPut(exchange, signer);
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
-    SlowAnswer answer = new SlowAnswer(exchange);
+    SlowAnswer answer = new SlowAnswer(exchange, scheduler);
     try {
       List<Part> uploaded = parts(id);
       List<Part> parts = chosen(uploaded, wanted);

@@ -20,6 +20,7 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,11 +38,13 @@ final class ObjectRoutes {
   private final ClusterKeys keys;
   private final AccessControl control;
   private final InstantSource clock;
+  private final Scheduler scheduler;
 
-  ObjectRoutes(ClusterKeys keys, AccessControl control, InstantSource clock) {
+  ObjectRoutes(ClusterKeys keys, AccessControl control, InstantSource clock, Scheduler scheduler) {
     this.keys = keys;
     this.control = control;
     this.clock = clock;
+    this.scheduler = scheduler;
   }
 
   private static PutOptions options(Exchange exchange, Signer signer) {
@@ -94,7 +97,7 @@ final class ObjectRoutes {
   /** PUT with a source: the value does not pass the client. */
   void copy(Exchange exchange, Signer signer, Target target) throws IOException {
     Target source = source(exchange, signer);
-    SlowAnswer answer = new SlowAnswer(exchange);
+    SlowAnswer answer = new SlowAnswer(exchange, scheduler);
     try {
       String etag = ObjectFields.etag(copyOnce(exchange, signer, source, target, answer));
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
@@ -210,7 +213,7 @@ final class ObjectRoutes {
             "Object",
             List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
             MAX_DELETED);
-    SlowAnswer slow = new SlowAnswer(exchange);
+    SlowAnswer slow = new SlowAnswer(exchange, scheduler);
     Xml answer = Xml.of("DeleteResult");
     for (Map<String, String> object : wanted) {
       String key = object.get("Key");

@@ -15,6 +15,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +46,7 @@ public final class S3Routes {
       Bulkheads limits,
       S3Settings settings,
       InstantSource clock,
+      Scheduler scheduler,
       RandomGenerator random) {
     this.control = routes.control();
     this.names = routes.hostNames();
@@ -53,10 +55,10 @@ public final class S3Routes {
     this.signatures = new Signatures(control, clock);
     this.buckets = new Buckets(keys, settings, names, rules);
     this.downloads = new Downloads(keys, buckets, settings);
-    this.objects = new ObjectRoutes(keys, control, clock);
+    this.objects = new ObjectRoutes(keys, control, clock, scheduler);
 
     this.listings = new Listings(keys);
-    this.uploads = new MultipartUploads(keys, objects, random, clock, limits.cleanup());
+    this.uploads = new MultipartUploads(keys, objects, random, clock, scheduler, limits.cleanup());
     this.forms = new FormUploads(objects, buckets, signatures, control, clock);
     this.descriptions = new Descriptions(keys);
     this.forwarding = limits.forwarding();
@@ -76,8 +78,9 @@ public final class S3Routes {
       Bulkheads limits,
       S3Settings settings,
       InstantSource clock,
+      Scheduler scheduler,
       RandomGenerator random) {
-    S3Routes s3 = new S3Routes(routes, keys, rules, limits, settings, clock, random);
+    S3Routes s3 = new S3Routes(routes, keys, rules, limits, settings, clock, scheduler, random);
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
   }
 

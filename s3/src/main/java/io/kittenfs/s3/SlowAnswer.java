@@ -1,17 +1,15 @@
 package io.kittenfs.s3;
 
-import com.google.common.base.Stopwatch;
 import com.google.common.base.Throwables;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * An answer to a request that may take minutes. Sends a space now and then, as AWS does, so that
@@ -21,16 +19,19 @@ final class SlowAnswer {
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
   private final Exchange exchange;
-  private final Stopwatch sinceLast = Stopwatch.createStarted();
+  private final Scheduler scheduler;
+  private long lastSent;
   private boolean hasBegun;
 
-  SlowAnswer(Exchange exchange) {
+  SlowAnswer(Exchange exchange, Scheduler scheduler) {
     this.exchange = exchange;
+    this.scheduler = scheduler;
+    this.lastSent = scheduler.nanoTime();
   }
 
   /** Sends a space if nothing was sent for a while. Called often. */
   void keepAlive() throws IOException {
-    if (sinceLast.elapsed().compareTo(PAUSE) < 0) {
+    if (scheduler.nanoTime() - lastSent < PAUSE.toNanos()) {
       return;
     }
     if (!hasBegun) {
@@ -41,7 +42,7 @@ final class SlowAnswer {
     }
     write(" ");
     exchange.output().flush();
-    sinceLast.reset().start();
+    lastSent = scheduler.nanoTime();
   }
 
   private void write(String text) throws IOException {
@@ -50,24 +51,28 @@ final class SlowAnswer {
 
   /** Does work on another thread, and keeps the client waiting meanwhile. */
   <T> T await(Callable<T> work) throws IOException {
-    FutureTask<T> task = new FutureTask<>(work);
-    Thread thread = new Thread(task, "s3-copy");
-    thread.setDaemon(true);
-    thread.start();
-    while (true) {
-      try {
-        return task.get(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (TimeoutException e) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    scheduler.threads("s3-copy").execute(() -> run(work, result));
+    try {
+      while (!scheduler.await(result, PAUSE)) {
         keepAlive();
-      } catch (ExecutionException e) {
-        Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
-        Throwables.throwIfUnchecked(e.getCause());
-        throw new IllegalStateException(e.getCause());
-      } catch (InterruptedException e) {
-        task.cancel(true);
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException();
       }
+      return result.join();
+    } catch (CompletionException e) {
+      Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
+      Throwables.throwIfUnchecked(e.getCause());
+      throw new IllegalStateException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  private static <T> void run(Callable<T> work, CompletableFuture<T> result) {
+    try {
+      result.complete(work.call());
+    } catch (Exception | Error e) {
+      result.completeExceptionally(e);
     }
   }
 

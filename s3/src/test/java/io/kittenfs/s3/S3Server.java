@@ -72,6 +72,7 @@ final class S3Server implements BeforeAllCallback, AfterAllCallback {
                   Bulkheads.forHeap(1 << 30, new SystemScheduler()),
                   settings.s3(),
                   clock,
+                  new SystemScheduler(),
                   new SecureRandom());
             });
   }

@@ -12,15 +12,12 @@ import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
-import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.RuleChanges;
-import io.kittenfs.kv.KvRoutes;
+import io.kittenfs.kv.KeyProtocols;
 import io.kittenfs.kv.LocalKeys;
-import io.kittenfs.kv.PublicRoutes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
@@ -351,18 +348,14 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
-    ClusterKeys cluster = new RoutedKeys(client);
-    new KvRoutes(client, local, limits, clock, scheduler).addTo(routes);
-    PublicRoutes.addTo(routes, rules, limits.forwarding());
-    S3Routes.addTo(routes, cluster, rules, limits, s3, clock, random);
+    new KeyProtocols(client, local, rules, s3, clock, random).addTo(routes, S3Routes::addTo);
     new PeerRoutes(keys, identity, maps).addTo(routes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
     new GroupScrubRoutes(replicas, keeper, scrubs).addTo(routes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
     new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
-    routes.command("/adopt", new Adoption(own, cluster, clock)::adopt);
+    routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
   }
 
   private void heartbeat(Exchange exchange) {

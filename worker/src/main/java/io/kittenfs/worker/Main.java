@@ -5,7 +5,6 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.UserHome;
-import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.worker.groups.storage.Rehearsal;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
@@ -99,7 +98,7 @@ public final class Main implements Callable<Integer> {
               // The exit code of wrong flags, because a restart would not help either.
               end.complete(ExitCode.USAGE);
             },
-            WorkerMachine.ofSystem(observer, new LocalWorkers<>()));
+            WorkerMachine.ofSystem(observer));
     NodeProcess.closeAtExit(server);
     return end.join();
   }

@@ -16,19 +16,23 @@ import java.util.function.ToLongFunction;
  * @param observer receives the steps of moves from this worker
  * @param local the workers in its process, to which it adds itself
  */
-record WorkerMachine(
+public record WorkerMachine(
     Machine base,
     ConsensusLibrary consensus,
     ToLongFunction<Path> usableBytes,
     MoveObserver observer,
     LocalWorkers<LocalKeys> local) {
-  /** The real machine. */
-  static WorkerMachine ofSystem(MoveObserver observer, LocalWorkers<LocalKeys> local) {
+  /** The real machine, without workers yet. */
+  public static WorkerMachine ofSystem() {
+    return ofSystem(MoveObserver.NONE);
+  }
+
+  static WorkerMachine ofSystem(MoveObserver observer) {
     return new WorkerMachine(
         new SystemMachine(),
         ConsensusLibrary.RATIS,
         directory -> directory.toFile().getUsableSpace(),
         observer,
-        local);
+        new LocalWorkers<>());
   }
 }

@@ -4,13 +4,11 @@ import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.Jitter;
-import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
-import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;
@@ -20,7 +18,6 @@ import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.LogMetrics;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
-import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.RegistrationHooks;
 import io.kittenfs.worker.registration.WorkerClock;
@@ -69,21 +66,11 @@ public final class WorkerServer implements Closeable {
    */
   public static WorkerServer start(
       WorkerSettings settings, InstantSource clock, Consumer<String> mustStop) throws IOException {
-    return start(settings, clock, mustStop, new LocalWorkers<>());
+    return start(settings, clock, mustStop, WorkerMachine.ofSystem());
   }
 
-  /** As above, beside other nodes in this process, which use the stores of its workers directly. */
+  /** As above, on this machine, whose other nodes use its stores directly. */
   public static WorkerServer start(
-      WorkerSettings settings,
-      InstantSource clock,
-      Consumer<String> mustStop,
-      LocalWorkers<LocalKeys> local)
-      throws IOException {
-    return start(settings, clock, mustStop, WorkerMachine.ofSystem(MoveObserver.NONE, local));
-  }
-
-  /** As above, with the given network, disk and clock. */
-  static WorkerServer start(
       WorkerSettings settings,
       InstantSource clock,
       Consumer<String> mustStop,
@@ -205,7 +192,7 @@ public final class WorkerServer implements Closeable {
   }
 
   /** The URL under which other nodes reach it. */
-  String url() {
+  public String url() {
     return url.last().toString();
   }
 

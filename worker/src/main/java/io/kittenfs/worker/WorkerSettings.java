@@ -8,6 +8,7 @@ import io.kittenfs.worker.values.BodyRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings of a worker.
@@ -48,4 +49,26 @@ public record WorkerSettings(
     boolean startWithoutMaster,
     boolean trustsNetwork,
     Duration heartbeat,
-    Optional<String> zone) {}
+    Optional<String> zone) {
+  /** The same settings, with a master that it asks before the others. */
+  public WorkerSettings withFirstMaster(NodeUrl first) {
+    return new WorkerSettings(
+        http,
+        data,
+        Stream.concat(Stream.of(first), masters.stream()).toList(),
+        advertise,
+        engine,
+        fsync,
+        minFree,
+        bodies,
+        moveRate,
+        movePause,
+        raftPort,
+        logKept,
+        verifyRate,
+        startWithoutMaster,
+        trustsNetwork,
+        heartbeat,
+        zone);
+  }
+}

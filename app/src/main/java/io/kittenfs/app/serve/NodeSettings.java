@@ -5,12 +5,14 @@ import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.master.MasterServer;
+import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Help.Visibility;
@@ -138,6 +140,39 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
   }
 
   /**
+   * A server whose workers follow its master.
+   *
+   * @param list the masters of {@code --join}, with commas between them
+   * @param founds whether this machine is new in that list
+   */
+  ServerSettings server(Home.Node place, Optional<String> list, boolean isNew, boolean founds)
+      throws IOException {
+    MasterServer.Settings master =
+        list.map(urls -> master(place, "--join=" + urls))
+            .orElseGet(
+                () -> master(place, "--new-cluster=" + isNew).withTimes(MasterTimes.ONE_MACHINE));
+    return new ServerSettings(
+        founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
+        Optional.of(master),
+        workers(flags.isOpen() ? place.port() + 1 : 0, list.orElse("")));
+  }
+
+  /** A server that joins the master of another machine. */
+  ServerSettings joiningServer(Placement placement, String master) throws IOException {
+    List<WorkerSettings> workers = workers(placement.workerPort(), master);
+    Optional<MasterServer.Settings> standby =
+        placement.masterPort() != 0 && (flags.isOpen() || placement.isBeyondThisMachine())
+            ? Optional.of(
+                master(flags.home().masters(placement.masterPort()).get(0), "--join=" + master))
+            : Optional.empty();
+    return new ServerSettings(ServerSettings.Order.WORKERS_FIRST, standby, workers);
+  }
+
+  private List<WorkerSettings> workers(int port, String masters) throws IOException {
+    return flags.home().workers(port).stream().map(place -> worker(place, masters)).toList();
+  }
+
+  /**
    * @param cluster the flag by which the master founds or joins a cluster
    */
   MasterServer.Settings master(Home.Node place, String cluster) {
@@ -145,12 +180,11 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
   }
 
   /**
-   * @param masters their URLs, with commas between them
+   * @param masters their URLs, with commas between them; may be empty
    */
   WorkerSettings worker(Home.Node place, String masters) {
-    return parse(
-        () ->
-            io.kittenfs.worker.Main.settings(variables, flags.with(place, "--master=" + masters)));
+    String[] all = masters.isEmpty() ? flags.with(place) : flags.with(place, "--master=" + masters);
+    return parse(() -> io.kittenfs.worker.Main.settings(variables, all));
   }
 
   private <T> T parse(Supplier<T> settings) {

@@ -7,9 +7,9 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
-import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.groups.storage.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +115,10 @@ public final class Serve implements Callable<Integer> {
 
   /** A start whose secret and certificates exist, and whose nodes do not run yet. */
   record Plan(
-      Placement placement, NodeProtection protection, NodeSettings nodes, Startup.Before before) {}
+      Placement placement,
+      NodeProtection protection,
+      NodeSettings nodes,
+      StartReport.Before before) {}
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
@@ -132,16 +135,51 @@ public final class Serve implements Callable<Integer> {
     } finally {
       warnings.forEach(command.commandLine().getErr()::println);
     }
-    ProcessNodes running = new ProcessNodes(InstantSource.system(), new LocalWorkers<>());
-    NodeProcess.closeAtExit(running);
+    return join == null || plan.placement().hasList() ? serve(plan) : join(plan);
+  }
+
+  /** Runs a master and workers. */
+  private int serve(Plan plan) throws IOException {
+    NodeSettings nodes = plan.nodes();
     Placement placement = plan.placement();
-    Startup startup = new Startup(placement, plan.nodes(), running, command.commandLine());
-    if (join == null || placement.hasList()) {
-      startup.serve(master(plan.nodes().flags().home(), placement), plan.before());
-    } else {
-      startup.join(isPlain);
+    Optional<String> list = placement.join().map(masters -> masters.flag(nodes.flags().hasTls()));
+    ServerSettings settings =
+        nodes.server(
+            master(nodes.flags().home(), placement),
+            list,
+            plan.before().isNew(),
+            placement.own().isPresent() && !plan.before().hadJoined());
+    StartReport report = new StartReport(settings, nodes, command.commandLine());
+    KittenServer server = start(settings, report);
+    if (server.awaitReady()) {
+      report.printReady(server, list, plan.before());
     }
-    return startup.awaitEnd();
+    return report.awaitEnd();
+  }
+
+  /** Runs workers for the cluster of another machine, and a standby master where it can. */
+  private int join(Plan plan) throws IOException {
+    NodeFlags flags = plan.nodes().flags();
+    Home home = flags.home();
+    boolean hasTls =
+        flags.hasTls() || (!isPlain && home.hasOwnSecretFile() && Files.exists(home.secret()));
+    String master = plan.placement().join().orElseThrow().flag(hasTls);
+    ServerSettings settings = plan.nodes().joiningServer(plan.placement(), master);
+    StartReport report = new StartReport(settings, plan.nodes(), command.commandLine());
+    KittenServer server = start(settings, report);
+    if (server.awaitReady()) {
+      report.printJoined(server, master);
+    }
+    return report.awaitEnd();
+  }
+
+  private static KittenServer start(ServerSettings settings, StartReport report)
+      throws IOException {
+    KittenServer server =
+        new KittenServer(settings, WorkerMachine.ofSystem(), InstantSource.system(), report);
+    NodeProcess.closeAtExit(server);
+    server.startNodes();
+    return server;
   }
 
   /**
@@ -163,8 +201,8 @@ public final class Serve implements Callable<Integer> {
     ServeProtection files =
         new ServeProtection(directory, environment, placement, isPlain, warnings::add);
     Home home = files.home();
-    Startup.Before before =
-        new Startup.Before(
+    StartReport.Before before =
+        new StartReport.Before(
             new Home(directory).isNew(),
             Files.exists(home.secret()),
             home.hasJoined(),

@@ -6,10 +6,11 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -22,8 +23,8 @@ public final class SystemScheduler implements Scheduler {
   private static final Duration RETRY = Duration.ofMillis(100);
 
   private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, daemons("timer"));
-  private final Executor pool;
+      new ScheduledThreadPoolExecutor(1, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
+  private final ThreadPoolExecutor pool;
 
   /** A scheduler that has no thread yet. */
   public SystemScheduler() {
@@ -31,10 +32,19 @@ public final class SystemScheduler implements Scheduler {
   }
 
   SystemScheduler(ThreadFactory threads) {
-    this.pool = Executors.newCachedThreadPool(threads);
+    this.pool =
+        new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), threads);
     timer.setRemoveOnCancelPolicy(true);
     timer.setKeepAliveTime(1, TimeUnit.MINUTES);
     timer.allowCoreThreadTimeOut(true);
+  }
+
+  /** Drops all timers, also later ones, and lets each thread end with its task. */
+  public void releaseThreads() {
+    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    timer.shutdown();
+    pool.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
   }
 
   private static ThreadFactory daemons(String name) {

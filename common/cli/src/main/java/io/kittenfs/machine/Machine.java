@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** The machine of one node: the real one, or a simulated one. Thread-safe. */
+/** The machine of one process: the real one, or a simulated one. Thread-safe. */
 public interface Machine {
   /** Its steady clock and its threads. */
   Scheduler scheduler();
+
+  /** Ends its timer and its idle threads, after all its nodes were closed. */
+  default void releaseThreads() {}
 
   /** For ids, names and pauses; not for secrets. */
   RandomGenerator random();

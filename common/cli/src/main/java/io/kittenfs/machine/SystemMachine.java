@@ -18,12 +18,17 @@ import java.util.random.RandomGenerator;
 
 /** The real machine. */
 public final class SystemMachine implements Machine {
-  private final Scheduler scheduler = new SystemScheduler();
+  private final SystemScheduler scheduler = new SystemScheduler();
   private final RandomGenerator random = new SecureRandom();
 
   @Override
   public Scheduler scheduler() {
     return scheduler;
+  }
+
+  @Override
+  public void releaseThreads() {
+    scheduler.releaseThreads();
   }
 
   @Override

@@ -1,8 +1,9 @@
 package io.kittenfs.e2e.dev;
 
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.app.serve.ProcessNodes;
+import io.kittenfs.app.serve.KittenServer;
+import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;
@@ -12,11 +13,9 @@ import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.fixture.GenerousWaits;
 import io.kittenfs.kv.LocalKeys;
-import io.kittenfs.master.MasterServer;
-import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.worker.WorkerMachine;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,37 +27,27 @@ import java.util.Random;
 
 /** A master and a worker as {@code kittenfs serve} runs them, and clients of their keys. */
 public final class OneProcess implements Closeable {
-  private final LocalWorkers<LocalKeys> local = new LocalWorkers<>();
-  private final ProcessNodes nodes = new ProcessNodes(InstantSource.system(), local);
+  private final WorkerMachine machine = WorkerMachine.ofSystem();
+  private final KittenServer server;
   private final NodeClient connections = TestClients.of(Optional::empty);
   private final ClusterMap map;
 
   /** Starts them, and waits until they are ready. */
   public OneProcess(Path data) throws IOException {
-    MasterServer master =
-        nodes.startMaster(
-            io.kittenfs.master.Main.settings(
-                    Map.of(),
-                    "--port=0",
-                    "--data=" + data.resolve("master"),
-                    "--min-free=0",
-                    "--new-cluster")
-                .withTimes(MasterTimes.ONE_MACHINE));
-    nodes.startWorker(
-        io.kittenfs.worker.Main.settings(
-            Map.of(),
-            "--port=0",
-            "--data=" + data.resolve("worker"),
-            "--min-free=0",
-            "--master=" + master.url()),
-        reason -> {});
-    await().until(() -> master.whyNotReady().isEmpty());
-    map = connections.map(NodeAddress.ofMaster(NodeUrl.parse(master.url())), GenerousWaits.TIMEOUT);
+    server =
+        new KittenServer(
+            ServerSettings.of(data, 0, Map.of("KITTEN_MIN_FREE", "0")),
+            machine,
+            InstantSource.system(),
+            reason -> {});
+    server.startNodes();
+    assertThat(server.awaitReady()).isTrue();
+    map = connections.map(NodeAddress.ofMaster(server.address()), GenerousWaits.TIMEOUT);
   }
 
   /** Has the worker. */
   public LocalWorkers<LocalKeys> local() {
-    return local;
+    return machine.local();
   }
 
   /** The map of the cluster. */
@@ -82,7 +71,7 @@ public final class OneProcess implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (nodes) {
+    try (server) {
       connections.close();
     }
   }

@@ -1,0 +1,232 @@
+package io.kittenfs.app.serve;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.io.Closer;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.master.MasterServer;
+import io.kittenfs.master.standby.Role;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.worker.WorkerMachine;
+import io.kittenfs.worker.WorkerServer;
+import io.kittenfs.worker.WorkerSettings;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * One machine of a cluster: a master and workers in this process, each of which uses the stores of
+ * all these workers directly. It prints nothing. One thread starts it, and any may close it.
+ */
+public final class KittenServer implements Closeable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+  /** For waits on other machines. */
+  private static final Duration SLOW_POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** What passes sooner is not worth a message. */
+  private static final Duration QUIET = Duration.ofSeconds(5);
+
+  private final ServerSettings settings;
+  private final WorkerMachine machine;
+  private final InstantSource clock;
+  private final Listener listener;
+  private final List<WorkerServer> workers = new ArrayList<>();
+  private Optional<MasterServer> master = Optional.empty();
+
+  /** Completes when it is closed, or when a worker must stop. */
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
+
+  /** Closed first: the workers report their stop. */
+  private final Closer registrations = Closer.create();
+
+  /** Then the master finishes its requests. */
+  private final Closer ofMaster = Closer.create();
+
+  /** Closed last, because those requests use their stores. */
+  private final Closer ofWorkers = Closer.create();
+
+  /** Receives what an operator should know. */
+  public interface Listener {
+    /** A master has refused a worker for good. Called on any thread. */
+    void mustStop(String reason);
+
+    /** The same thing has kept the server from being ready for some seconds. */
+    default void waits(String obstacle) {}
+
+    /** The standby master cannot start; the workers go on without it. */
+    default void hasNoStandby(KittenException cause) {}
+  }
+
+  /** A server that does not run yet. Close it also if its start fails. */
+  public KittenServer(
+      ServerSettings settings, WorkerMachine machine, InstantSource clock, Listener listener) {
+    this.settings = settings;
+    this.machine = machine;
+    this.clock = clock;
+    this.listener = listener;
+  }
+
+  /**
+   * Starts a server on the real machine, and waits until it is ready.
+   *
+   * @throws IOException when a directory cannot be used, or a master refuses a worker
+   * @throws KittenException when another process uses a directory or a port
+   */
+  public static KittenServer start(ServerSettings settings) throws IOException {
+    CompletableFuture<String> refusal = new CompletableFuture<>();
+    KittenServer server =
+        new KittenServer(
+            settings, WorkerMachine.ofSystem(), InstantSource.system(), refusal::complete);
+    try {
+      server.startNodes();
+      if (!server.awaitReady()) {
+        throw new IOException("This worker must stop: " + refusal.join());
+      }
+      return server;
+    } catch (IOException | RuntimeException e) {
+      try (server) {
+        throw e;
+      }
+    }
+  }
+
+  /** Starts the nodes, once. They then listen, but may not serve all keys yet. */
+  public void startNodes() throws IOException {
+    if (joins()) {
+      // First, so that they keep their ports.
+      for (WorkerSettings worker : settings.workers()) {
+        startWorker(worker);
+      }
+      startStandby();
+      return;
+    }
+    MasterServer started = startMaster();
+    if (settings.order() == ServerSettings.Order.AFTER_FOUNDING
+        && !await(() -> whyNotFounded(started.role()))) {
+      return;
+    }
+    for (WorkerSettings worker : settings.workers()) {
+      startWorker(worker.withFirstMaster(address()));
+    }
+  }
+
+  private boolean joins() {
+    return settings.order() == ServerSettings.Order.WORKERS_FIRST;
+  }
+
+  private static Optional<String> whyNotFounded(Role role) {
+    return role.kind() == Role.Kind.STARTING ? Optional.of(role.reason()) : Optional.empty();
+  }
+
+  private MasterServer startMaster() throws IOException {
+    MasterServer started =
+        ofMaster.register(
+            MasterServer.start(
+                settings.master().orElseThrow(), clock, machine.base(), machine.local()));
+    master = Optional.of(started);
+    return started;
+  }
+
+  private void startStandby() throws IOException {
+    try {
+      if (settings.master().isPresent()) {
+        MasterServer unused = startMaster();
+      }
+    } catch (KittenException e) {
+      listener.hasNoStandby(e);
+    }
+  }
+
+  private void startWorker(WorkerSettings worker) throws IOException {
+    WorkerServer started =
+        ofWorkers.register(WorkerServer.start(worker, clock, this::mustStop, machine));
+    registrations.register(started::deregister);
+    workers.add(started);
+  }
+
+  private void mustStop(String reason) {
+    listener.mustStop(reason);
+    end.complete(null);
+  }
+
+  /**
+   * Waits until it serves all keys or, if it joins another machine, until it is accepted.
+   *
+   * @return false if it was closed, or a worker must stop
+   */
+  public boolean awaitReady() {
+    return await(joins() ? this::whyNotAccepted : master.orElseThrow()::whyNotReady);
+  }
+
+  private Optional<String> whyNotAccepted() {
+    if (workers.stream().allMatch(worker -> worker.view().cluster() != null)) {
+      return Optional.empty();
+    }
+    List<String> masters =
+        settings.workers().get(0).masters().stream().map(NodeUrl::toString).toList();
+    return Optional.of("Waiting for " + String.join(",", masters) + " to accept this machine.");
+  }
+
+  private boolean await(Supplier<Optional<String>> obstacle) {
+    Duration pause =
+        settings.workers().get(0).masters().isEmpty() ? POLL_INTERVAL : SLOW_POLL_INTERVAL;
+    Multiset<String> polls = HashMultiset.create();
+    while (!end.isDone()) {
+      Optional<String> now = obstacle.get();
+      if (now.isEmpty()) {
+        break;
+      }
+      if (polls.add(now.get(), 1) == QUIET.dividedBy(pause)) {
+        listener.waits(now.get());
+      }
+      boolean unused = machine.base().scheduler().awaitUninterruptibly(end, pause);
+    }
+    return !end.isDone();
+  }
+
+  /** Where clients reach it: at its master, or else at its first worker. */
+  public NodeUrl address() {
+    if (master.isEmpty()) {
+      return workerAddresses().get(0);
+    }
+    NodeUrl listening = NodeUrl.parse(master.get().url());
+    String host =
+        settings.master().orElseThrow().join().advertise().map(NodeUrl::host).orElse("localhost");
+    return new NodeUrl(listening.scheme(), host, listening.port());
+  }
+
+  /** Where other nodes reach its workers. */
+  public List<NodeUrl> workerAddresses() {
+    return workers.stream().map(worker -> NodeUrl.parse(worker.url())).toList();
+  }
+
+  /** What its master does; empty if it runs none. */
+  Optional<Role> role() {
+    return master.map(MasterServer::role);
+  }
+
+  /** What it knows of its cluster. */
+  ClusterView view() {
+    return joins() ? workers.get(0).view() : master.orElseThrow().view();
+  }
+
+  /** Waits for the requests in flight, and frees all ports, directories and threads. Idempotent. */
+  @Override
+  public void close() throws IOException {
+    end.complete(null);
+    try (ofWorkers;
+        ofMaster) {
+      registrations.close();
+    } finally {
+      machine.base().releaseThreads();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.kittenfs.app.serve;
+
+import io.kittenfs.master.MasterServer;
+import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.worker.WorkerSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The settings of a {@link KittenServer}.
+ *
+ * @param master may be empty only with {@link Order#WORKERS_FIRST}
+ * @param workers at least one
+ */
+public record ServerSettings(
+    Order order, Optional<MasterServer.Settings> master, List<WorkerSettings> workers) {
+  /** The order in which the nodes start. */
+  public enum Order {
+    /** The workers ask this master before those in their settings. */
+    MASTER_FIRST,
+    /** The same, but the workers start only when the masters have founded their cluster. */
+    AFTER_FOUNDING,
+    /** The workers join another machine. The master is a standby, if it can start. */
+    WORKERS_FIRST
+  }
+
+  public ServerSettings {
+    workers = List.copyOf(workers);
+    if (workers.isEmpty() || (master.isEmpty() && order != Order.WORKERS_FIRST)) {
+      throw new IllegalArgumentException("A server needs a worker, and a master unless it joins.");
+    }
+  }
+
+  /** The defaults: a cluster of one machine, on a free port of loopback, without tokens. */
+  public static ServerSettings of(Path directory) {
+    return of(directory, 0, Map.of());
+  }
+
+  /**
+   * The same on this port.
+   *
+   * @param variables replace defaults, such as {@code KITTEN_KEEP_DELETED}
+   */
+  public static ServerSettings of(Path directory, int port, Map<String, String> variables) {
+    Path worker = directory.resolve("worker");
+    return new ServerSettings(
+        Order.MASTER_FIRST,
+        Optional.of(
+            io.kittenfs.master.Main.settings(
+                    variables,
+                    "--port=" + port,
+                    "--data=" + directory.resolve("master"),
+                    "--new-cluster=" + !worker.toFile().exists())
+                .withTimes(MasterTimes.ONE_MACHINE)),
+        List.of(io.kittenfs.worker.Main.settings(variables, "--port=0", "--data=" + worker)));
+  }
+}

@@ -1,0 +1,120 @@
+package io.kittenfs.app.serve;
+
+import io.kittenfs.app.home.Home;
+import io.kittenfs.app.home.NodeFlags;
+import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.cli.S3Options;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.master.standby.Role;
+import io.kittenfs.model.ChosenKeys;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine;
+import picocli.CommandLine.ExitCode;
+
+/** What {@code kittenfs serve} prints about its server. */
+final class StartReport implements KittenServer.Listener {
+  private static final String HOW_TO_STOP = "Ctrl-C stops it.";
+
+  private final ServerSettings settings;
+  private final NodeFlags flags;
+  private final Home home;
+  private final NodeSettings nodes;
+  private final PrintWriter out;
+  private final PrintWriter errors;
+
+  /** Completed with the exit code when a worker must stop. */
+  private final CompletableFuture<Integer> end = new CompletableFuture<>();
+
+  StartReport(ServerSettings settings, NodeSettings nodes, CommandLine command) {
+    this.settings = settings;
+    this.flags = nodes.flags();
+    this.home = flags.home();
+    this.nodes = nodes;
+    this.out = command.getOut();
+    this.errors = command.getErr();
+  }
+
+  /**
+   * What the directory had before this start.
+   *
+   * @param isNew whether it had nothing
+   * @param generatesSecret whether it had no secret, and none was given
+   */
+  record Before(boolean isNew, boolean hadSecret, boolean hadJoined, boolean generatesSecret) {}
+
+  /**
+   * For a server that serves all keys.
+   *
+   * @param list the masters of {@code --join}, with commas between them
+   */
+  void printReady(KittenServer server, Optional<String> list, Before before) throws IOException {
+    String url = flags.url(server.address().port());
+    out.printf("KittenFS is ready: %s/%n", url);
+    out.printf(
+        "Data is in %s%s%n%n",
+        home.directory().toAbsolutePath().normalize(), before.isNew() ? " (new)" : "");
+    FirstSteps steps = new FirstSteps(out, nodes);
+    if (list.isPresent()) {
+      steps.printCopies(server.view(), url);
+    }
+    Optional<ChosenKeys> root = S3Options.root(nodes.variables());
+    if (root.isPresent()) {
+      steps.printRoot(url, root.get().accessKey());
+    } else if (Files.exists(home.secret())) {
+      boolean needsToken =
+          (!before.hadSecret() || !before.hadJoined())
+              && server.role().orElseThrow().kind() == Role.Kind.ACTING
+              && server.view().tokens().isEmpty();
+      steps.printUse(url, list.orElse(url), before.generatesSecret() || needsToken);
+    } else {
+      out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
+    }
+    if (flags.isOpen() && home.hasCertificate() && Files.exists(home.secret())) {
+      steps.printJoin(list.orElse(url), before.generatesSecret());
+    }
+    out.println(HOW_TO_STOP);
+  }
+
+  /** For a server that this master of another machine has accepted. */
+  void printJoined(KittenServer server, String master) {
+    server
+        .workerAddresses()
+        .forEach(
+            worker -> out.printf("A worker at %s joins %s.%n", flags.url(worker.port()), master));
+    Optional<String> standby = server.role().map(role -> flags.url(server.address().port()));
+    standby.ifPresent(url -> out.printf("This machine answers everything at %s/%n", url));
+    out.println();
+    new FirstSteps(out, nodes).printCopies(server.view(), standby.orElse(master));
+    out.println(HOW_TO_STOP);
+  }
+
+  @Override
+  public void hasNoStandby(KittenException cause) {
+    errors.println(
+        "Warning: this machine runs no standby master, and cannot take over: "
+            + (cause.code() == ErrorCode.CONFLICT
+                ? "port " + settings.master().orElseThrow().http().port() + " is taken."
+                : cause.getMessage()));
+  }
+
+  @Override
+  public void waits(String obstacle) {
+    errors.println(obstacle);
+  }
+
+  @Override
+  public void mustStop(String reason) {
+    errors.println("This worker must stop: " + reason);
+    end.complete(ExitCode.USAGE);
+  }
+
+  /** Waits until a worker must stop, and returns the exit code. */
+  int awaitEnd() {
+    return end.join();
+  }
+}

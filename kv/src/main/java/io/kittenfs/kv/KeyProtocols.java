@@ -1,0 +1,50 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.RoutedKeys;
+import io.kittenfs.http.Bulkheads;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.tasks.Scheduler;
+import java.time.InstantSource;
+import java.util.random.RandomGenerator;
+
+/**
+ * The ways in which every node offers the keys of the cluster: {@code /kv}, public folders and S3.
+ *
+ * @param local the workers in this process
+ * @param random must be unpredictable
+ */
+public record KeyProtocols(
+    ClusterClient client,
+    LocalWorkers<LocalKeys> local,
+    RuleChanges rules,
+    S3Settings s3,
+    InstantSource clock,
+    RandomGenerator random) {
+  /** Adds the routes of S3, whose module is independent of this one. */
+  @FunctionalInterface
+  public interface S3 {
+    void addTo(
+        Routes routes,
+        ClusterKeys keys,
+        RuleChanges rules,
+        Bulkheads limits,
+        S3Settings settings,
+        InstantSource clock,
+        Scheduler scheduler,
+        RandomGenerator random);
+  }
+
+  /** Adds all three, with limits that they share. */
+  public void addTo(Routes routes, S3 s3Routes) {
+    Scheduler scheduler = client.scheduler();
+    Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
+    new KvRoutes(client, local, limits, clock, scheduler).addTo(routes);
+    PublicRoutes.addTo(routes, rules, limits.forwarding());
+    s3Routes.addTo(routes, new RoutedKeys(client), rules, limits, s3, clock, scheduler, random);
+  }
+}
