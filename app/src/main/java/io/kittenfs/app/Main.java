@@ -31,7 +31,10 @@ import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -51,6 +54,7 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "COMMAND")
 public final class Main {
   private static final String LOG_LEVEL = "org.slf4j.simpleLogger.defaultLogLevel";
+  private static final String COMPLETION = "generate-completion";
 
   private Main() {}
 
@@ -68,22 +72,10 @@ public final class Main {
         if (!isNode && System.getProperty(LOG_LEVEL) == null) {
           System.setProperty(LOG_LEVEL, "warn");
         }
-        NodeProcess.run(() -> commandLine(System.getenv(), command), arguments);
+        NodeProcess.run(
+            () -> commandLine(CommandContext.ofProcess(System.getenv()), command), arguments);
       }
     }
-  }
-
-  /**
-   * Clients take names of files, which may begin with {@code @}. For others it names a file of
-   * flags.
-   */
-  private static CommandLine commandLine(Map<String, String> environment, String command) {
-    CommandLine all = commandLine(environment);
-    CommandLine named = all.getSubcommands().get(command);
-    return all.setExpandAtFiles(
-        named == null
-            || !(named.getCommand() instanceof ClientCommand
-                || named.getCommand() instanceof TokenCommands));
   }
 
   static CommandLine commandLine(Map<String, String> environment) {
@@ -92,38 +84,68 @@ public final class Main {
 
   /** All commands but those of single nodes. */
   public static CommandLine commandLine(CommandContext context) {
-    Map<String, String> environment = context.environment();
-    EnvironmentDefaults defaults = new EnvironmentDefaults(environment, Map.of());
-    CommandLine all =
-        NodeOptions.commandLine(new Main(), defaults)
-            .addSubcommand(Serve.commandLine(environment))
-            .addSubcommand(NodeOptions.commandLine(new Up(environment), defaults))
-            .addSubcommand(NodeOptions.commandLine(new Start(environment), defaults))
-            .addSubcommand(NodeOptions.commandLine(new Down(environment), defaults))
-            .addSubcommand(new Demo(environment))
-            .addSubcommand(new Status(context))
-            .addSubcommand(new Cp(context))
-            .addSubcommand(new Mv(context))
-            .addSubcommand(new Ls(context))
-            .addSubcommand(new Du(context))
-            .addSubcommand(new Cat(context))
-            .addSubcommand(new Stat(context))
-            .addSubcommand(new Rm(context))
-            .addSubcommand(new Undo(context))
-            .addSubcommand(new Share(context))
-            .addSubcommand(new Public(context))
-            .addSubcommand(new Watch(context))
-            .addSubcommand(new Mirror(context))
-            .addSubcommand(new Backup(context))
-            .addSubcommand(new Restore(context))
-            .addSubcommand(TokenCommands.all(context))
-            .addSubcommand(ClusterCommands.all(context))
-            .addSubcommand(new Certificate(environment))
-            .addSubcommand(new AutoComplete.GenerateCompletion());
+    return commandLine(context, commands(context));
+  }
+
+  /** The same for one run. Reading the flags of all other commands would delay its start. */
+  public static CommandLine commandLine(CommandContext context, String command) {
+    Map<String, Supplier<Object>> commands = commands(context);
+    if (commands.containsKey(command) && !command.equals(COMPLETION)) {
+      commands.keySet().retainAll(Set.of(command));
+    }
+    CommandLine all = commandLine(context, commands);
+    CommandLine named = all.getSubcommands().get(command);
+    // Clients take names of files, which may begin with @. For others it names a file of flags.
+    return all.setExpandAtFiles(
+        named == null
+            || !(named.getCommand() instanceof ClientCommand
+                || named.getCommand() instanceof TokenCommands));
+  }
+
+  private static CommandLine commandLine(
+      CommandContext context, Map<String, Supplier<Object>> commands) {
+    CommandLine all = ofNodes(new Main(), context.environment());
+    commands.forEach((name, command) -> all.addSubcommand(name, command.get()));
     all.getSubcommands().values().stream()
         .filter(command -> command.getCommand() instanceof ClientCommand)
         .forEach(command -> command.registerConverter(Path.class, new LocalPath(context.files())));
     // Only subcommands that exist get a handler.
     return all.setParameterExceptionHandler(all.getParameterExceptionHandler());
+  }
+
+  /** By name, in the order of the help. */
+  private static Map<String, Supplier<Object>> commands(CommandContext context) {
+    Map<String, String> environment = context.environment();
+    Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+    all.put("serve", () -> Serve.commandLine(environment));
+    all.put("up", () -> ofNodes(new Up(environment), environment));
+    all.put("start", () -> ofNodes(new Start(environment), environment));
+    all.put("down", () -> ofNodes(new Down(environment), environment));
+    all.put("demo", () -> new Demo(environment));
+    all.put("status", () -> new Status(context));
+    all.put("cp", () -> new Cp(context));
+    all.put("mv", () -> new Mv(context));
+    all.put("ls", () -> new Ls(context));
+    all.put("du", () -> new Du(context));
+    all.put("cat", () -> new Cat(context));
+    all.put("stat", () -> new Stat(context));
+    all.put("rm", () -> new Rm(context));
+    all.put("undo", () -> new Undo(context));
+    all.put("share", () -> new Share(context));
+    all.put("public", () -> new Public(context));
+    all.put("watch", () -> new Watch(context));
+    all.put("mirror", () -> new Mirror(context));
+    all.put("backup", () -> new Backup(context));
+    all.put("restore", () -> new Restore(context));
+    all.put("token", () -> TokenCommands.all(context));
+    all.put("cluster", () -> ClusterCommands.all(context));
+    all.put("certificate", () -> new Certificate(environment));
+    all.put(COMPLETION, AutoComplete.GenerateCompletion::new);
+    return all;
+  }
+
+  /** A command whose flags have variables. */
+  private static CommandLine ofNodes(Object command, Map<String, String> environment) {
+    return NodeOptions.commandLine(command, new EnvironmentDefaults(environment, Map.of()));
   }
 }
