@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A real cluster, which the model reads and changes without the commands. */
@@ -20,6 +21,10 @@ final class Cluster implements Closeable {
 
   private final Path data;
   private final Path snapshot;
+
+  /** By their parameters, until the next change. */
+  private final Map<String, Map<String, String>> lists = new ConcurrentHashMap<>();
+
   private OneMachine machine;
   private int resets;
 
@@ -29,15 +34,26 @@ final class Cluster implements Closeable {
     machine = new OneMachine(data);
   }
 
+  int port() {
+    return machine.client().port();
+  }
+
   String url() {
-    return "http://localhost:" + machine.client().port();
+    return "http://localhost:" + port();
+  }
+
+  /** Call it when keys may have changed. */
+  void changed() {
+    lists.clear();
   }
 
   void put(String key, String value) {
+    changed();
     machine.put(key, value);
   }
 
   void delete(String key) {
+    changed();
     assertThat(machine.client().send("DELETE", "/kv?key=" + OneMachine.encoded(key)).status())
         .isIn(204, 404);
   }
@@ -54,6 +70,7 @@ final class Cluster implements Closeable {
       clear("");
       return;
     }
+    changed();
     machine.close();
     MoreFiles.deleteDirectoryContents(data, RecursiveDeleteOption.ALLOW_INSECURE);
     machine = new OneMachine(data);
@@ -61,18 +78,19 @@ final class Cluster implements Closeable {
 
   /** Deletes all keys with a prefix for good. */
   void clear(String prefix) {
+    changed();
     assertThat(machine.client().send("DELETE", "/kv?exact&forever&prefix=" + prefix).status())
         .isEqualTo(200);
   }
 
   /** The digest of each key. */
   Map<String, String> present() {
-    return list("");
+    return lists.computeIfAbsent("", this::list);
   }
 
   /** The digest of each value that undo can bring back. */
   Map<String, String> kept() {
-    return list("&deleted=all");
+    return lists.computeIfAbsent("&deleted=all", this::list);
   }
 
   private Map<String, String> list(String parameters) {
@@ -99,6 +117,7 @@ final class Cluster implements Closeable {
   }
 
   private void restartAfterCopying(Path from, Path to) throws IOException {
+    changed();
     machine.close();
     if (Files.exists(to)) {
       MoreFiles.deleteRecursively(to, RecursiveDeleteOption.ALLOW_INSECURE);

@@ -2,6 +2,8 @@ package io.kittenfs.app.model;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import okhttp3.ConnectionPool;
 import okhttp3.HttpUrl;
@@ -35,6 +37,7 @@ final class FaultyNetwork implements Interceptor {
   private final Fault fault;
   private final Effect effect;
   private final AtomicInteger requestsLeft;
+  private final Set<Integer> writtenPorts = ConcurrentHashMap.newKeySet();
   private volatile boolean hasStruck;
   private volatile boolean hasHiddenWrite;
 
@@ -59,12 +62,19 @@ final class FaultyNetwork implements Interceptor {
     return hasHiddenWrite;
   }
 
+  boolean hasWrittenTo(int port) {
+    return writtenPorts.contains(port);
+  }
+
   @Override
   public Response intercept(Chain chain) throws IOException {
     Chain pooled = chain.withConnectionPool(pool);
     Request request = chain.request();
     if (hasStruck && fault == Fault.KILL) {
       throw new ConnectException("killed");
+    }
+    if (!isRead(request)) {
+      writtenPorts.add(request.url().port());
     }
     if (requestsLeft.decrementAndGet() != 0) {
       return pooled.proceed(request);
@@ -84,10 +94,12 @@ final class FaultyNetwork implements Interceptor {
     }
   }
 
+  private static boolean isRead(Request request) {
+    return request.method().equals("GET") || request.method().equals("HEAD");
+  }
+
   private static boolean isWrite(Request request) {
-    return !request.method().equals("GET")
-        && !request.method().equals("HEAD")
-        && request.url().queryParameter("dry_run") == null;
+    return !isRead(request) && request.url().queryParameter("dry_run") == null;
   }
 
   /** A request for a whole folder reaches only some of its keys. */

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import okhttp3.ConnectionPool;
 
 /** Two clusters and a user's files, on which commands run. Nobody answers their questions. */
@@ -39,10 +40,14 @@ record World(
                     InputStream.nullInputStream(),
                     network,
                     InstantSource.system(),
-                    pause -> {}))
+                    pause -> {}),
+                arguments.get(0))
             .setOut(new PrintWriter(new StringWriter()))
             .setErr(new PrintWriter(messages, true))
             .execute(arguments.toArray(String[]::new));
+    Stream.of(first, second)
+        .filter(it -> network.hasWrittenTo(it.port()))
+        .forEach(Cluster::changed);
     log.add(
         "%s with fault %s: exit %d%n%s"
             .formatted(arguments, network.fault(), exitCode, messages.toString().indent(4))
