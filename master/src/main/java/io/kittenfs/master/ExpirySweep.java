@@ -19,11 +19,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,27 +35,27 @@ final class ExpirySweep implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ExpirySweep.class);
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
   private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
+  private static final Duration CLOCK_INTERVAL = Duration.ofSeconds(1);
+
+  /** After a takeover, the workers need a few heartbeats to report their clocks. */
+  private static final int WAITS_UNTIL_REPORTED = 10;
 
   private final MasterNode node;
   private final ClusterKeys keys;
   private final EventHistory history;
-  private final InstantSource clock;
   private final Scheduler scheduler;
   private final Job job;
 
   /** When each rule was last applied to all its keys, in nanoseconds. Only the job uses it. */
   private final Map<PrefixRules.Expiry, Long> sweptAt = new HashMap<>();
 
-  ExpirySweep(
-      MasterNode node,
-      ClusterKeys keys,
-      EventHistory history,
-      InstantSource clock,
-      Scheduler scheduler) {
+  /** How often in a row the clock could not be used. Only the job uses it. */
+  private long waits;
+
+  ExpirySweep(MasterNode node, ClusterKeys keys, EventHistory history, Scheduler scheduler) {
     this.node = node;
     this.keys = keys;
     this.history = history;
-    this.clock = clock;
     this.scheduler = scheduler;
     this.job = new TaskQueue(scheduler, "expiry-rules").job(POLL_INTERVAL, this::run);
     job.start(POLL_INTERVAL);
@@ -77,7 +77,12 @@ final class ExpirySweep implements Closeable {
     for (PrefixRules.Expiry rule : rules) {
       if (rule.enabled() && !sweptAt.containsKey(rule)) {
         try {
-          sweep(rule);
+          OptionalLong now = node.use(MasterStore::time).forDeleting();
+          if (now.isEmpty()) {
+            return awaitClock();
+          }
+          waits = 0;
+          sweep(rule, Instant.ofEpochMilli(now.getAsLong()));
           sweptAt.put(rule, scheduler.nanoTime());
         } catch (KittenException e) {
           LOGGER.warn(
@@ -90,8 +95,19 @@ final class ExpirySweep implements Closeable {
     return POLL_INTERVAL;
   }
 
-  private void sweep(PrefixRules.Expiry rule) throws IOException {
-    Instant cutoff = clock.instant().minus(Duration.ofDays(rule.days()));
+  private Duration awaitClock() {
+    if (++waits == WAITS_UNTIL_REPORTED) {
+      String text =
+          "Lifecycle rules wait until most workers confirm the clock of the acting master. Set the"
+              + " clocks, for example with NTP, and start the workers that are down";
+      LOGGER.warn("{}", text);
+      history.add("lifecycle-waits", EventHistory.Level.WARN, text);
+    }
+    return CLOCK_INTERVAL;
+  }
+
+  private void sweep(PrefixRules.Expiry rule, Instant now) throws IOException {
+    Instant cutoff = now.minus(Duration.ofDays(rule.days()));
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
     long deleted = 0;

@@ -28,6 +28,7 @@ import io.kittenfs.wire.Starts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -132,15 +133,16 @@ final class HeartbeatHandler {
             null,
             null,
             null,
-            clock(null),
+            clock(new Clocks(Map.of(), null)),
             null,
             null,
             List.of(),
             false));
   }
 
-  private HeartbeatReply.Clock clock(Long median) {
-    return new HeartbeatReply.Clock(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()), median);
+  private HeartbeatReply.Clock clock(Clocks clocks) {
+    return new HeartbeatReply.Clock(
+        TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()), clocks.median(), clocks.isAgreed());
   }
 
   private HeartbeatReply reply(int index, Heartbeat whole, String session, boolean sameSession) {
@@ -164,7 +166,7 @@ final class HeartbeatHandler {
         given.orders(),
         directory.down(),
         isActing ? groupOrders(now, index, whole, clocks) : List.of(),
-        clock(clocks.median()),
+        clock(clocks),
         directory.keepDeleted() ? keepDeleted.toMillis() : null,
         directory.commonFormat().orElse(null),
         fullGroups(now, whole),

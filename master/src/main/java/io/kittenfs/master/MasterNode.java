@@ -128,6 +128,11 @@ final class MasterNode implements Closeable {
     }
   }
 
+  /** The time to store with a decision. Refuses as {@link #use}. */
+  Instant now() {
+    return Instant.ofEpochMilli(use(MasterStore::time).forDating());
+  }
+
   /** Whether this master acts. */
   boolean isActing() {
     return store.isOpen() && lastElection.isActing();

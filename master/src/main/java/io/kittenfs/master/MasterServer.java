@@ -240,8 +240,8 @@ public final class MasterServer implements Closeable {
             new Jitter(machine.random()));
     ViewPropagation propagation = new ViewPropagation(client, scheduler);
     ExpirySweep expiry =
-        parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, clock, scheduler));
-    RuleRoutes rules = new RuleRoutes(node, client.http(), propagation, clock, expiry::wake);
+        parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, scheduler));
+    RuleRoutes rules = new RuleRoutes(node, client.http(), propagation, expiry::wake);
     Port.Service http =
         parts.register(
             port.serve(
@@ -268,8 +268,7 @@ public final class MasterServer implements Closeable {
                   new MembershipRoutes(node, client).addTo(forwarded);
                   new GroupRoutes(node, client).addTo(forwarded);
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
-                  new TokenRoutes(
-                          node, new NewTokens(machine.random()), clock, propagation, settings)
+                  new TokenRoutes(node, new NewTokens(machine.random()), propagation, settings)
                       .addTo(forwarded);
                   new EventRoutes(history, ofEvents).addTo(forwarded);
                   rules.addTo(forwarded);
@@ -279,7 +278,6 @@ public final class MasterServer implements Closeable {
                           new RoutedKeys(keys),
                           propagation,
                           expiry::wake,
-                          clock,
                           machine.random())
                       .addTo(forwarded);
                   new KeyProtocols(

@@ -28,6 +28,7 @@ import io.kittenfs.master.standby.MasterReport;
 import io.kittenfs.master.standby.RegistryGroup;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.master.standby.Seeds;
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Mutex;
@@ -46,6 +47,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -61,6 +63,8 @@ final class MasterStore implements Closeable {
 
   private final Database database;
   private final LocalLog log;
+  private final InstantSource clock;
+  private final Scheduler scheduler;
   private final Registry registry;
   private final MemberDirectory directory;
   private final StatsPersister persister;
@@ -87,6 +91,8 @@ final class MasterStore implements Closeable {
     MasterTimes times = settings.times();
     this.database = database;
     this.log = log;
+    this.clock = parts.clock();
+    this.scheduler = parts.scheduler();
     this.connections = parts.connections();
     this.interval = new AdaptiveInterval(times.pause());
     this.queue = new TaskQueue(parts.scheduler(), "master-steps");
@@ -263,6 +269,13 @@ final class MasterStore implements Closeable {
   /** The current facts. */
   ClusterFacts facts() {
     return directory.facts();
+  }
+
+  /** The present time, compared with the clocks of the workers. */
+  CheckedTime time() {
+    return facts()
+        .clocks()
+        .check(clock.millis(), TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime()));
   }
 
   MemberDirectory directory() {

@@ -10,7 +10,6 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.WorkerFormat;
-import java.time.InstantSource;
 import java.util.Optional;
 
 /**
@@ -22,22 +21,15 @@ final class RuleRoutes implements RuleChanges {
   private final MasterNode node;
   private final NodeHttp http;
   private final ViewPropagation nodes;
-  private final InstantSource clock;
   private final Runnable changed;
 
   /**
    * @param changed called after each change that this master has decided
    */
-  RuleRoutes(
-      MasterNode node,
-      NodeHttp http,
-      ViewPropagation nodes,
-      InstantSource clock,
-      Runnable changed) {
+  RuleRoutes(MasterNode node, NodeHttp http, ViewPropagation nodes, Runnable changed) {
     this.node = node;
     this.http = http;
     this.nodes = nodes;
-    this.clock = clock;
     this.changed = changed;
   }
 
@@ -69,7 +61,7 @@ final class RuleRoutes implements RuleChanges {
     if (change.open() != null && !change.open().equals(PublicPrefixes.NONE)) {
       node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
     }
-    nodes.change(node, new ChangeRules(change, clock.instant()));
+    nodes.change(node, new ChangeRules(change, node.now()));
     changed.run();
   }
 }

@@ -22,7 +22,6 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +42,6 @@ record SettingsRoutes(
     ClusterKeys keys,
     ViewPropagation nodes,
     Runnable rulesChanged,
-    InstantSource clock,
     RandomGenerator random) {
   /** Enough for the most tokens and tombstones that a cluster can have. */
   private static final int MAX_BODY_BYTES = 12 << 20;
@@ -79,7 +77,7 @@ record SettingsRoutes(
 
   private void save(Exchange exchange) throws IOException {
     ClusterView view = snapshot().view();
-    byte[] tokens = WireJson.write(new SavedTokens(view.cluster(), clock.instant(), view.tokens()));
+    byte[] tokens = WireJson.write(new SavedTokens(view.cluster(), node.now(), view.tokens()));
     Optional<ClusterSecret> secret = master.http().secret().filter(any -> !view.tokens().isEmpty());
     Json.write(
         exchange,
@@ -107,7 +105,7 @@ record SettingsRoutes(
             saved.lifecycleRules(),
             isForced || isEmpty(),
             isForced,
-            clock.instant());
+            node.now());
     RegistrySnapshot before = snapshot();
     RegistryCommand.Applied<Report> planned = command.applyTo(before);
     Report report = planned.answer();
@@ -128,7 +126,7 @@ record SettingsRoutes(
   }
 
   private SavedTokens usableTokens(Saved saved, List<Failure> failures) throws IOException {
-    SavedTokens none = new SavedTokens(null, clock.instant(), List.of());
+    SavedTokens none = new SavedTokens(null, node.now(), List.of());
     if (saved.sealedTokens() == null || master.http().secret().isEmpty()) {
       return none;
     }
@@ -147,9 +145,7 @@ record SettingsRoutes(
     List<AccessToken> usable = new ArrayList<>();
     for (AccessToken token : tokens.all()) {
       try {
-        if (!token.wasDeleted()
-            && !token.isExpired(clock.instant())
-            && !known.contains(token.id())) {
+        if (!token.wasDeleted() && !token.isExpired(node.now()) && !known.contains(token.id())) {
           TokenRoutes.requireUsable(token, master, node);
         }
         usable.add(token);

@@ -15,7 +15,6 @@ import io.kittenfs.model.AccessToken;
 import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +22,6 @@ import java.util.Map;
 final class TokenRoutes {
   private final MasterNode node;
   private final NewTokens newTokens;
-  private final InstantSource clock;
   private final ViewPropagation workers;
   private final MasterServer.Settings settings;
 
@@ -33,12 +31,10 @@ final class TokenRoutes {
   TokenRoutes(
       MasterNode node,
       NewTokens newTokens,
-      InstantSource clock,
       ViewPropagation workers,
       MasterServer.Settings settings) {
     this.node = node;
     this.newTokens = newTokens;
-    this.clock = clock;
     this.workers = workers;
     this.settings = settings;
   }
@@ -103,7 +99,7 @@ final class TokenRoutes {
           "This cluster has no secret, so tokens are not checked. Restart it with"
               + " `kittenfs serve --host ADDRESS`, or all nodes with --cluster-secret-file.");
     }
-    NewTokens.Made made = newTokens.read(exchange, clock.instant());
+    NewTokens.Made made = newTokens.read(exchange, node.now());
     requireUsable(made.known(), settings, node);
     workers.change(node, new CreateToken(made.known()));
     Json.write(
@@ -151,7 +147,7 @@ final class TokenRoutes {
   }
 
   private void delete(Exchange exchange) {
-    workers.change(node, new DeleteToken(exchange.pathParameter("id"), clock.instant()));
+    workers.change(node, new DeleteToken(exchange.pathParameter("id"), node.now()));
     exchange.status(204);
   }
 }

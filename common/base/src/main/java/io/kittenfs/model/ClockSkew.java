@@ -16,8 +16,8 @@ public record ClockSkew(long millis) {
    */
   private static final long TOGETHER = 1_500;
 
-  /** A clock that is further ahead would store times that correct clocks reach only much later. */
-  private static final long FAR_AHEAD = 60_000;
+  /** A clock that is further off would store wrong times, and delete too early. */
+  private static final long FAR = 60_000;
 
   /**
    * Whether the clock is too far off for its worker to lead replicated groups.
@@ -28,9 +28,14 @@ public record ClockSkew(long millis) {
     return Math.abs(millis) > (already ? TOGETHER : APART);
   }
 
+  /** Whether the others contradict it: see {@link CheckedTime}. */
+  public boolean isFar() {
+    return Math.abs(millis) > FAR;
+  }
+
   /** Whether replicated groups must not store its time. */
   public boolean isFarAhead() {
-    return millis > FAR_AHEAD;
+    return millis > FAR;
   }
 
   /** Human-readable, such as {@code 3.2 s ahead of}. */

@@ -69,8 +69,9 @@ public record HeartbeatReply(
    *     differences matter
    * @param medianOffsetMs the difference between the median of the workers' wall clocks and that
    *     clock, in milliseconds; null until the master knows the clocks of a majority
+   * @param agreed whether most of several clocks are near that median; earlier releases omit it
    */
-  public record Clock(long steadyMs, Long medianOffsetMs) {}
+  public record Clock(long steadyMs, Long medianOffsetMs, Boolean agreed) {}
 
   /** Checks what arrives from other nodes. */
   public HeartbeatReply {

@@ -154,7 +154,7 @@ final class StoreParts implements Closeable {
     this.janitor = new Janitor(slotReader, options, log, pins, moves, horizons, clock);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
-        new StoreReserve(database, log, janitor, reaper, reclaimer, peers, clock, space, upkeep);
+        new StoreReserve(database, log, janitor, reaper, reclaimer, peers, space, upkeep);
     this.staleness = new Staleness(log, peers, view, clock);
 
     this.submitter = new Submitter(log, clock, janitor::wake);

@@ -99,6 +99,10 @@ final class RandomRun {
     check(cluster, requests);
     consumers.check();
     cluster.masters().forEach(administrator::check);
+    if (cluster.workers().size() >= 3) {
+      faults.add("clocks that are wrong by days");
+      new WrongClocks(cluster).playAtRandom();
+    }
   }
 
   /** A single master may lose decisions with its disk. */

@@ -1,5 +1,6 @@
 package io.kittenfs.master.membership;
 
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.MemberState;
 import java.util.Collection;
@@ -21,23 +22,24 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
     offsets = Map.copyOf(offsets);
   }
 
-  /** The clocks of those among these workers that are not down. */
+  /**
+   * The clocks of those among these workers that are not down. The others count for the majority:
+   * when the master's clock jumps, all seem down, and the first to report may have jumped with it.
+   */
   static Clocks of(Collection<MemberFacts> workers) {
     Map<Integer, Long> offsets = new HashMap<>();
-    int count = 0;
     for (MemberFacts worker : workers) {
       if (worker.state() != MemberState.DOWN) {
-        count++;
         worker.clockOffset().ifPresent(offset -> offsets.put(worker.index(), offset));
       }
     }
-    return of(offsets, count);
+    return of(offsets, workers.size());
   }
 
   /**
    * Computes the median of these offsets.
    *
-   * @param workers the number of workers that are not down, whether or not their offsets are known
+   * @param workers the number of workers, whether or not their offsets are known
    */
   static Clocks of(Map<Integer, Long> offsets, int workers) {
     return new Clocks(offsets, offsets.size() * 2 > workers ? median(offsets) : null);
@@ -48,6 +50,29 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
     long lower = sorted[(sorted.length - 1) / 2];
     long upper = sorted[sorted.length / 2];
     return lower + (upper - lower) / 2;
+  }
+
+  /** Whether most of several clocks are near the median. Of two that differ, neither is. */
+  public boolean isAgreed() {
+    long near =
+        offsets.keySet().stream()
+            .flatMap(worker -> skew(worker).stream())
+            .filter(skew -> !skew.isFar())
+            .count();
+    return near > 1 && near * 2 > offsets.size();
+  }
+
+  /**
+   * Compares the wall clock of this master.
+   *
+   * @param steadyMillis its monotonic clock at the same moment
+   */
+  public CheckedTime check(long wallMillis, long steadyMillis) {
+    if (median == null) {
+      return CheckedTime.unchecked(wallMillis);
+    }
+    long theirs = steadyMillis + median;
+    return CheckedTime.of(wallMillis, theirs, isAgreed() ? theirs : null);
   }
 
   /** How far a worker's clock is from the median; empty while unknown. */

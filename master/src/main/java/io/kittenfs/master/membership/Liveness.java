@@ -107,7 +107,9 @@ public final class Liveness {
   }
 
   private MemberState state(Heard last, Instant now) {
-    Duration silence = Duration.between(last == null ? since : last.figures().lastSeen(), now);
+    // A clock that was set back must not keep a dead worker up.
+    Duration silence =
+        Duration.between(last == null ? since : last.figures().lastSeen(), now).abs();
     if (silence.compareTo(DOWN_AFTER) >= 0) {
       return MemberState.DOWN;
     }

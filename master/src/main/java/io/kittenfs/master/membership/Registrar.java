@@ -175,11 +175,15 @@ public final class Registrar {
   /** How long ago the last new worker joined; empty during the grace period. */
   public Optional<Duration> settledFor() {
     return isGraceOver()
-        ? Optional.of(Duration.between(lastJoin, clock.instant()))
+        ? Optional.of(Duration.between(lastJoin, clock.instant()).abs())
         : Optional.empty();
   }
 
   private boolean isGraceOver() {
+    if (graceEnd.isAfter(clock.instant().plus(graceTime))) {
+      // The clock was set back.
+      beginGrace();
+    }
     return !clock.instant().isBefore(graceEnd);
   }
 }

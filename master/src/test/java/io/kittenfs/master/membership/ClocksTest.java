@@ -2,6 +2,7 @@ package io.kittenfs.master.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.ClockSkew;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,6 +51,16 @@ class ClocksTest {
     Clocks clocks = clocks(3, 0, 1_800, 0);
     assertThat(clocks.mayLead(1, true)).isTrue();
     assertThat(clocks.mayLead(1, false)).isFalse();
+  }
+
+  @Test
+  void nothingIsDeletedByAClockThatOthersContradict() {
+    long day = 86_400_000;
+    assertThat(clocks(3, 0, day, 0).check(70, 50)).isEqualTo(CheckedTime.trusted(70));
+    assertThat(clocks(3, 0, day, 0).check(day, 50)).isEqualTo(CheckedTime.unchecked(50));
+    assertThat(clocks(2, 0, day).check(day, 50)).isEqualTo(CheckedTime.unchecked(day));
+    assertThat(clocks(1, 0).check(day, 50)).isEqualTo(CheckedTime.unchecked(day));
+    assertThat(clocks(3, day).check(day, 0)).isEqualTo(CheckedTime.unchecked(day));
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.kittenfs.worker.registration;
 
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.ClockSkew;
 import io.kittenfs.wire.HeartbeatReply;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -22,7 +24,11 @@ public final class WorkerClock implements InstantSource {
   /** In milliseconds. The time at which a reply was made is uncertain by half of its round trip. */
   private static final long MAX_ROUND_TRIP = 500;
 
+  /** In milliseconds. After a start, other workers have this long to contradict this clock. */
+  private static final long MAX_UNCHECKED = 60_000;
+
   private final InstantSource wall;
+  private final long startedAt;
   private final LongSupplier nanoTime;
 
   /** From this steady clock to the master's, in milliseconds; null before the first reply. */
@@ -30,6 +36,9 @@ public final class WorkerClock implements InstantSource {
 
   /** From this steady clock to the median of the wall clocks; null before a reply has it. */
   private volatile Long toMedian;
+
+  /** Likewise, to the last median on which most workers agreed. */
+  private volatile Long toAgreed;
 
   /** Only the thread that sends the heartbeats uses this. */
   private boolean apart;
@@ -43,6 +52,7 @@ public final class WorkerClock implements InstantSource {
   public WorkerClock(InstantSource wall, LongSupplier nanoTime) {
     this.wall = wall;
     this.nanoTime = nanoTime;
+    this.startedAt = steadyMillis();
   }
 
   @Override
@@ -70,6 +80,9 @@ public final class WorkerClock implements InstantSource {
     long master = told.steadyMs() - (sent + roundTrip / 2);
     toMaster = master;
     if (told.medianOffsetMs() != null) {
+      if (Objects.equals(told.agreed(), true)) {
+        toAgreed = master + told.medianOffsetMs();
+      }
       toMedian = master + told.medianOffsetMs();
       skew().ifPresent(this::report);
     }
@@ -101,6 +114,24 @@ public final class WorkerClock implements InstantSource {
   /** How far this clock is from the median of all workers' clocks; empty while unknown. */
   public Optional<ClockSkew> skew() {
     return wallAfter(toMedian).map(ClockSkew::new);
+  }
+
+  /**
+   * The present time, and what may be done by it.
+   *
+   * @param expectsOthers whether this worker is part of a cluster, so that a median will arrive
+   */
+  public CheckedTime checked(boolean expectsOthers) {
+    Long median = toMedian;
+    Long agreed = toAgreed;
+    long now = wall.millis();
+    long steady = steadyMillis();
+    if (median != null) {
+      return CheckedTime.of(now, steady + median, agreed == null ? null : steady + agreed);
+    }
+    return expectsOthers && steady - startedAt < MAX_UNCHECKED
+        ? CheckedTime.unchecked(now)
+        : CheckedTime.trusted(now);
   }
 
   /** How far the wall clock is ahead of a clock that is this far ahead of the steady clock. */

@@ -27,7 +27,7 @@ class WorkerClockTest {
   private void heartbeat(long roundTrip, long master, Long median) {
     long sent = clock.steadyMillis();
     pass(roundTrip);
-    clock.learn(new HeartbeatReply.Clock(master, median), sent);
+    clock.learn(new HeartbeatReply.Clock(master, median, null), sent);
   }
 
   private long skew() {

@@ -55,6 +55,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** How often the layers are searched for old records. */
   private static final long FORGET_MILLIS = 60_000;
 
+  private static final Duration REPORT_PAUSE = Duration.ofMinutes(1);
+
   private final Database database;
   private final StoreOptions options;
   private final CommandLog log;
@@ -75,6 +77,11 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   /** The unreadable generations that were already logged; used only by the task. */
   private final Set<Generation> unreadable = new HashSet<>();
+
+  // What was removed since the last line in the log, and its time; used only by the task.
+  private long expired;
+  private long forgotten;
+  private long reportedAt;
 
   private volatile int pendingSweeps;
   private volatile long pinnedBlobs;
@@ -105,6 +112,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.slots = slots;
     this.clock = clock;
     this.horizons = horizons;
+    this.reportedAt = clock.steady().getAsLong() - REPORT_PAUSE.toNanos();
     this.changing = new Mutex(clock.scheduler());
   }
 
@@ -216,37 +224,54 @@ public final class Janitor implements Leadership, AutoCloseable {
     if (now != quietAt) {
       removeWhatNobodySees(now);
     }
+    report();
     return false;
   }
 
   /** Removes deleted values after their time, or when there is no more room, and old results. */
   private void forgetDeleted(Duration keep) {
     SlotSweep sweep = sweep();
-    long now = clock.source().millis();
-    if (Math.abs(now - forgotAt) >= FORGET_MILLIS) {
-      sweep.forget(Layer.KEPT, now - keep.toMillis());
-      sweep.forget(Layer.HELD, now - keep.toMillis());
-      sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
-      sweep.forgetMarks(now);
-      forgotAt = now;
-    }
+    clock.millisForDeleting().ifPresent(now -> forgetOld(sweep, keep, now));
     long upTo = unwantedUpTo.get();
     if (upTo != NEVER) {
       try {
-        sweep.forget(Layer.KEPT, upTo);
+        forgotten += sweep.forget(Layer.KEPT, upTo);
       } finally {
         unwantedUpTo.compareAndSet(upTo, NEVER);
       }
     }
   }
 
+  private void forgetOld(SlotSweep sweep, Duration keep, long now) {
+    if (Math.abs(now - forgotAt) >= FORGET_MILLIS) {
+      forgotten += sweep.forget(Layer.KEPT, now - keep.toMillis());
+      forgotten += sweep.forget(Layer.HELD, now - keep.toMillis());
+      sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
+      sweep.forgetMarks(now);
+      forgotAt = now;
+    }
+  }
+
+  /** At most once a minute, because keys may expire all the time. */
+  private void report() {
+    long now = clock.steady().getAsLong();
+    if (expired + forgotten > 0 && now - reportedAt >= REPORT_PAUSE.toNanos()) {
+      LOGGER.info(
+          "Removed {} expired keys and {} values that were kept for undo", expired, forgotten);
+      expired = 0;
+      forgotten = 0;
+      reportedAt = now;
+    }
+  }
+
   private SlotSweep sweep() {
-    return new SlotSweep(database, log, clock, this::isClosed);
+    return new SlotSweep(database, log, this::isClosed);
   }
 
   private void removeWhatNobodySees(long now) {
     endDeadMoves();
-    sweep().run();
+    clock.millisForDeleting().ifPresent(millis -> expired += sweep().expire(millis));
+    sweep().removeChanges();
     sweepGenerations();
     deleteBlobs();
     quietAt = hasNothingToDo() ? now : NEVER;

@@ -1,6 +1,7 @@
 package io.kittenfs.store.maintenance;
 
 import com.google.common.collect.Iterables;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
@@ -20,7 +21,6 @@ import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.store.runtime.StoreClock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -52,28 +52,29 @@ final class SlotSweep {
   private final Database database;
   private final StoreView view;
   private final CommandLog log;
-  private final StoreClock clock;
   private final BooleanSupplier closed;
 
-  SlotSweep(Database database, CommandLog log, StoreClock clock, BooleanSupplier closed) {
+  SlotSweep(Database database, CommandLog log, BooleanSupplier closed) {
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
-    this.clock = clock;
     this.closed = closed;
   }
 
-  /** Removes expired keys and logged changes. */
-  void run() {
-    long now = clock.millisForExpiry();
+  /** Removes the keys that have expired by a time, and returns their number. */
+  long expire(long now) {
     long reached = view.time(now).millis();
-    sweep(
+    return sweep(
         RowKeys.expiries(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
         batch ->
             submit(
                 batch, some -> new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now)));
+  }
+
+  /** Removes the logged changes of moves that have ended. */
+  void removeChanges() {
     sweep(
         RowKeys.changes(),
         key -> RowKeys.changes(RowKeys.slotOf(key), RowKeys.moveOf(key)),
@@ -84,9 +85,13 @@ final class SlotSweep {
                     RowKeys.slotOf(batch.get(0)), RowKeys.moveOf(batch.get(0)), batch)));
   }
 
-  /** Removes the records of a layer that were written up to a time, in milliseconds since 1970. */
-  void forget(Layer layer, long upToMillis) {
-    sweep(
+  /**
+   * Removes the records of a layer that were written up to a time, in milliseconds since 1970, and
+   * returns their number.
+   */
+  @CanIgnoreReturnValue
+  long forget(Layer layer, long upToMillis) {
+    return sweep(
         RowKeys.timesOfOthers(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= upToMillis && isWritable(key, layer),
@@ -216,20 +221,25 @@ final class SlotSweep {
    *
    * @param partOf the prefix of the part in which a key lies
    * @param isDue if it is false for a key, it is also false for the rest of its part
+   * @return how many were due
    */
-  private void sweep(
+  @CanIgnoreReturnValue
+  private long sweep(
       byte[] family,
       UnaryOperator<byte[]> partOf,
       Predicate<byte[]> isDue,
       Consumer<List<byte[]>> remove) {
+    long due = 0;
     byte[] from = family;
     while (from != null && !closed.getAsBoolean()) {
       List<byte[]> batch = new ArrayList<>();
       from = fill(batch, family, from, partOf, isDue);
       if (!batch.isEmpty()) {
         remove.accept(batch);
+        due += batch.size();
       }
     }
+    return due;
   }
 
   /** Fills a batch; returns the key at which the next one starts, or null after the last one. */

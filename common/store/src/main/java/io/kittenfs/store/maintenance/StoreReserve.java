@@ -10,7 +10,6 @@ import io.kittenfs.store.blob.BlobReaper;
 import io.kittenfs.store.database.StoreTotals;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.RowKeys;
-import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.TaskQueue;
@@ -32,7 +31,6 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   private final BlobReaper reaper;
   private final Reclaimer reclaimer;
   private final BlobPeers peers;
-  private final StoreClock clock;
   private final SpaceGuard space;
   private final Job task;
   private volatile long backlog;
@@ -44,7 +42,6 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
       BlobReaper reaper,
       Reclaimer reclaimer,
       BlobPeers peers,
-      StoreClock clock,
       SpaceGuard space,
       Upkeep upkeep) {
     this.database = database;
@@ -53,7 +50,6 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
     this.reaper = reaper;
     this.reclaimer = reclaimer;
     this.peers = peers;
-    this.clock = clock;
     this.space = space;
     this.task =
         new TaskQueue(upkeep.scheduler(), "kept-values")
@@ -123,7 +119,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
 
   @Override
   public OptionalLong cutoffFor(long bytes) {
-    SlotSweep sweep = new SlotSweep(database, log, clock, task::isClosed);
+    SlotSweep sweep = new SlotSweep(database, log, task::isClosed);
     return orElse(OptionalLong.empty(), () -> sweep.cutoffFor(bytes));
   }
 

@@ -2,9 +2,11 @@ package io.kittenfs.store.runtime;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.tasks.Scheduler;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -12,7 +14,8 @@ import java.util.function.Supplier;
  * The clock of a store, whose time is part of its commands. Versions never fall, so a clock that is
  * far ahead would permanently move the time of every copy forward. Thread-safe.
  *
- * @param source the time
+ * @param source the wall clock, which also dates files
+ * @param checked its time for commands and sweeps
  * @param steady as {@link System#nanoTime}, a clock that is never set
  * @param objection why commands must not use this time, and what to do about it, as a message;
  *     empty while they may
@@ -20,9 +23,18 @@ import java.util.function.Supplier;
  */
 public record StoreClock(
     InstantSource source,
+    Supplier<CheckedTime> checked,
     LongSupplier steady,
     Supplier<Optional<String>> objection,
     Scheduler scheduler) {
+  /** A clock that is compared with no other. */
+  public StoreClock(
+      InstantSource source,
+      LongSupplier steady,
+      Supplier<Optional<String>> objection,
+      Scheduler scheduler) {
+    this(source, () -> CheckedTime.trusted(source.millis()), steady, objection, scheduler);
+  }
 
   /**
    * The time for a command, in milliseconds since 1970.
@@ -34,7 +46,7 @@ public record StoreClock(
     if (why.isPresent()) {
       throw new KittenException(ErrorCode.UNAVAILABLE, why.get());
     }
-    return source.millis();
+    return checked.get().forDating();
   }
 
   /**
@@ -42,6 +54,11 @@ public record StoreClock(
    * expires only by the versions in the store.
    */
   public long millisForExpiry() {
-    return objection.get().isPresent() ? 0 : source.millis();
+    return objection.get().isPresent() ? 0 : checked.get().forDating();
+  }
+
+  /** The time by which sweeps delete; empty while they must wait. */
+  public OptionalLong millisForDeleting() {
+    return objection.get().isPresent() ? OptionalLong.empty() : checked.get().forDeleting();
   }
 }

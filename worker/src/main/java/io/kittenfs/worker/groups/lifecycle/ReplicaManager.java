@@ -296,10 +296,7 @@ public final class ReplicaManager implements Closeable {
   private void prepare(Member.Vote begun) {
     files =
         new ReplicaStorage(
-            new ReplicaDirectories(stores.data(), stores::place, stores.clock()),
-            node,
-            nodes,
-            begun);
+            new ReplicaDirectories(stores.data(), stores::place, stores::time), node, nodes, begun);
     Runnable tellMaster = nodes.tellMaster();
     LongSupplier nanoTime = stores.scheduler()::nanoTime;
     orders =

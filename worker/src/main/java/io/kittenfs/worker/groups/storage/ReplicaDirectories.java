@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.primitives.Longs;
 import io.kittenfs.files.Directories;
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import java.io.IOException;
@@ -11,10 +12,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +28,14 @@ public final class ReplicaDirectories {
 
   private final IntFunction<Path> places;
   private final Path former;
-  private final InstantSource clock;
+  private final Supplier<CheckedTime> clock;
 
   /**
    * @param data the worker's directory
    * @param places returns the directory of a group's copy
    * @param clock measures how long former copies were kept
    */
-  public ReplicaDirectories(Path data, IntFunction<Path> places, InstantSource clock) {
+  public ReplicaDirectories(Path data, IntFunction<Path> places, Supplier<CheckedTime> clock) {
     this.places = places;
     this.former = data.resolve("former-copies");
     this.clock = clock;
@@ -98,7 +99,7 @@ public final class ReplicaDirectories {
   void keepAside(int group, Path directory) throws IOException {
     if (Files.exists(directory)) {
       Directories.create(former);
-      Path aside = former.resolve(group + "-" + clock.millis());
+      Path aside = former.resolve(group + "-" + clock.get().forDating());
       Files.move(directory, aside);
       Directories.sync(former);
       LOGGER.info(
@@ -118,7 +119,7 @@ public final class ReplicaDirectories {
       for (Path copy : copies) {
         String name = copy.getFileName().toString();
         Long since = Longs.tryParse(name.substring(name.indexOf('-') + 1));
-        if (since != null && clock.millis() - since >= kept.toMillis()) {
+        if (since != null && (kept.isZero() || isOver(since + kept.toMillis()))) {
           MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
           LOGGER.info("The former copy {} was deleted", copy);
           isAny = true;
@@ -126,5 +127,9 @@ public final class ReplicaDirectories {
       }
     }
     return isAny;
+  }
+
+  private boolean isOver(long millis) {
+    return clock.get().forDeleting().stream().anyMatch(now -> now >= millis);
   }
 }

@@ -6,6 +6,7 @@ import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.log.LocalLog;
 import io.kittenfs.log.LogFactory;
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.runtime.StoreClock;
@@ -74,6 +75,11 @@ public record StoreOpener(
         place(group), ofCluster().withCommonFormat(commonFormat), logs, clock::objection, peers);
   }
 
+  /** The time for stores. Only a worker that has had a master knows how long values are kept. */
+  public CheckedTime time() {
+    return clock.checked(keepDeleted.get().isPresent());
+  }
+
   private StoreOptions ofCluster() {
     return StoreOptions.clusterStore().keepingDeleted(keepDeleted);
   }
@@ -98,7 +104,7 @@ public record StoreOpener(
       Supplier<Optional<String>> objection,
       BlobPeers peers)
       throws IOException {
-    StoreClock time = new StoreClock(clock, scheduler::nanoTime, objection, scheduler);
+    StoreClock time = new StoreClock(clock, this::time, scheduler::nanoTime, objection, scheduler);
     return Store.open(
         directory, engine, options.verifying(verifyRate), logs, space, time, random, peers);
   }

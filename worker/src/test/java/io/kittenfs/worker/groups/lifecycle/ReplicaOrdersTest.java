@@ -3,6 +3,7 @@ package io.kittenfs.worker.groups.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
@@ -71,7 +72,7 @@ class ReplicaOrdersTest {
             new SystemScheduler());
     ReplicaDirectories directories =
         new ReplicaDirectories(
-            data, group -> data.resolve("copy-" + group), InstantSource.system());
+            data, group -> data.resolve("copy-" + group), () -> CheckedTime.trusted(0));
     orders =
         new ReplicaOrders(
             identity,
