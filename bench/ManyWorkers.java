@@ -66,7 +66,7 @@ public final class ManyWorkers {
               .map(slot -> new SlotRange(slot.getKey(), slot.getKey(), slot.getValue()))
               .toList();
       return new WorkerReport(
-          new SlotReport(SlotRange.joined(owned), null, null, null, null), null, null, List.of(), null, null, null, null, null);
+          new SlotReport(SlotRange.joined(owned), null, null, null, null), null, null, List.of(), null, null, null, null, null, null);
     }
 
     void follow(HeartbeatReply reply) {

@@ -85,9 +85,9 @@ spec:
             httpGet: {scheme: HTTPS, port: 3000, path: /health, httpHeaders: [{name: Host, value: localhost}]}
             timeoutSeconds: 5
             failureThreshold: 12
-          # That of the worker: a master's /ready is about the cluster, and would fail on all pods at once.
+          # That of the worker, which also waits for its copies, so that an update stops one pod at a time.
           readinessProbe:
-            httpGet: {scheme: HTTPS, port: 3001, path: /ready, httpHeaders: [{name: Host, value: localhost}]}
+            httpGet: {scheme: HTTPS, port: 3001, path: /ready/here, httpHeaders: [{name: Host, value: localhost}]}
             periodSeconds: 5
             timeoutSeconds: 5
           resources:

@@ -228,6 +228,17 @@ class PackageArrowsTest {
             "model",
             "error")
         .from(
+            "worker.links",
+            "worker.groups.lifecycle",
+            "worker.registration",
+            "client",
+            "http",
+            "http.server",
+            "tasks",
+            "wire",
+            "model",
+            "error")
+        .from(
             "worker.groups.scrub",
             "worker.groups.lifecycle",
             "worker.groups",
@@ -259,6 +270,7 @@ class PackageArrowsTest {
             "worker",
             "store.feed",
             "worker.moves",
+            "worker.links",
             "worker.groups.scrub",
             "worker.groups.lifecycle",
             "worker.groups",

@@ -775,6 +775,13 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Document"}
         default: {$ref: "#/components/responses/Problem"}
+  /ready/here:
+    get:
+      tags: [node]
+      summary: Return 200 while this node can serve keys; for load balancers
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
   /openapi.yaml:
     get:
       tags: [node]

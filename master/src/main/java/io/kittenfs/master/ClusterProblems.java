@@ -26,7 +26,7 @@ final class ClusterProblems {
   private static final long MEBIBYTE = 1 << 20;
   private static final String REDIRECT =
       "If the master has a new address, restart the workers with that in --join or --master."
-          + " Otherwise their logs name the cause.";
+          + " Otherwise a firewall may keep them from its port; their logs name the cause.";
 
   /** The only problem that a master knows while its store is closed. */
   static final List<Found> CLOSED_MASTER_PROBLEMS =
@@ -36,11 +36,13 @@ final class ClusterProblems {
 
   private final ClusterFacts facts;
   private final ConnectionFaults connections;
+  private final BrokenLinks links;
   private final List<Found> found = new ArrayList<>();
 
   private ClusterProblems(ClusterFacts facts, ConnectionFaults connections) {
     this.facts = facts;
     this.connections = connections;
+    this.links = new BrokenLinks(facts);
   }
 
   /**
@@ -75,6 +77,7 @@ final class ClusterProblems {
                         + " stop it, move its data away except the secret, and start it again."
                         + " Otherwise correct the --join or --master of that node."));
     Readiness.problem(facts)
+        .or(problems.links::unserved)
         .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
     facts.statuses().forEach(problems::check);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
@@ -166,7 +169,9 @@ final class ClusterProblems {
   }
 
   private boolean isStray(MemberFacts worker) {
-    return isDown(worker) && worker.hasNeverReported() && connections.isStray(worker.index());
+    return isDown(worker)
+        && ((worker.hasNeverReported() && connections.isStray(worker.index()))
+            || links.isAnswering(worker.index()));
   }
 
   private static boolean isDown(MemberFacts worker) {
@@ -231,6 +236,9 @@ final class ClusterProblems {
   private void checkRunning(WorkerStatus worker, MemberFacts known) {
     int index = worker.index();
     connections.of(index).ifPresent(cause -> addUnreachable(worker, cause));
+    if (connections.of(index).isEmpty() || links.isAnswering(index)) {
+      links.to(known).ifPresent(found::add);
+    }
     if (!known.isPending() && !known.takesSlots()) {
       add(
           "store-closed",
@@ -253,8 +261,9 @@ final class ClusterProblems {
           "copies-stalled",
           "Worker %d runs, but its copies of these groups make no progress: %s."
               .formatted(index, Joiner.on(", ").join(known.stalledCopies())),
-          "Check that the other workers reach its Raft port. If they do, wait: the copies are"
-              + " replaced after --replace-after.");
+          "Check that the other workers reach its Raft port"
+              + known.member().voting().map(vote -> ", " + vote.port()).orElse("")
+              + ". If they do, wait: the copies are replaced after --replace-after.");
     }
     facts
         .clocks()

@@ -12,6 +12,7 @@ import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
@@ -263,6 +264,13 @@ public final class MasterServer implements Closeable {
                   new CredentialRoutes(routes.control(), tls).addTo(routes);
                   new StandbyRoutes(node, figures).addTo(routes, forwarded);
                   new AdminRoutes(node, proxy, figures, clock, engine.name(), fsync).addTo(routes);
+                  routes
+                      .openTo(Access.EVERYBODY)
+                      .getReadyHere(
+                          () -> {
+                            node.requireRegistry();
+                            keys.serving().require();
+                          });
                   new WorkerListRoutes(node, heartbeats, figures, client)
                       .addTo(forwarded, routes.wrappedBy(proxy::atOnce));
                   new MembershipRoutes(node, client).addTo(forwarded);

@@ -38,6 +38,11 @@ final class Readiness {
         .or(
             () ->
                 about(
+                    new BrokenLinks(facts)::isLeaderCutOff,
+                    "cannot be reached: most members cannot connect to the leader of %s."))
+        .or(
+            () ->
+                about(
                     facts::lacksSpace,
                     "take no writes: the disk is full where %s is stored. Reads still work."))
         .or(

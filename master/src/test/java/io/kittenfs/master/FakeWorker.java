@@ -228,6 +228,7 @@ final class FakeWorker implements AutoCloseable {
             certificateEndsAt,
             null,
             format,
+            null,
             null);
 
     return client.heartbeat(

@@ -9,6 +9,7 @@ import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.cluster.RoutedKeys;
+import io.kittenfs.cluster.ServingCheck;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -28,6 +29,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
@@ -41,10 +43,13 @@ import io.kittenfs.worker.groups.scrub.Scrubs;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
 import io.kittenfs.worker.groups.storage.VotingNodes;
+import io.kittenfs.worker.links.CutOffLeader;
+import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
 import io.kittenfs.worker.moves.SlotMover;
 import io.kittenfs.worker.registration.MasterChoice;
+import io.kittenfs.worker.registration.WorkerClock;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.registration.WorkerReport;
 import io.kittenfs.worker.values.StoreAccess;
@@ -74,6 +79,8 @@ final class ClusterParts implements Closeable {
   private final Replicas replicas;
   private final ReplicaManager keeper;
   private final Scrubs scrubs;
+  private final PeerWatch peers;
+  private final CutOffLeader cutOff;
   private final KeysOfWorker keys;
   private final LocalWorkers<LocalKeys> local;
   private final ClusterClient client;
@@ -94,6 +101,9 @@ final class ClusterParts implements Closeable {
 
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
+
+  /** As of the last heartbeat. */
+  private volatile boolean isFull;
 
   /** When the master last heard from each worker that is down, by index. */
   private volatile Map<Integer, Instant> saidToBeDown = Map.of();
@@ -165,7 +175,9 @@ final class ClusterParts implements Closeable {
                 tellMaster),
             settings.bodies().withoutImports());
     this.scrubs = new Scrubs(replicas, keeper, identity, nodes.http(), scheduler);
-    this.keys = new KeysOfWorker(replicas, identity, new LongAdder());
+    this.peers = new PeerWatch(identity, nodes.http(), group -> mayLead(group, stores.clock()));
+    this.cutOff = new CutOffLeader(peers, this::leads, keeper::handOver, scheduler);
+    this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers);
     this.client =
         new ClusterClient(
             nodes,
@@ -194,6 +206,20 @@ final class ClusterParts implements Closeable {
     boolean isDraining =
         identity.index().flatMap(identity.view()::member).filter(Member::draining).isPresent();
     return isDraining ? 0 : keys.requests().sum();
+  }
+
+  private boolean leads(int group) {
+    return replicas.find(group).filter(Replica::leads).isPresent();
+  }
+
+  /** Whether its copy takes part in a group, and the master would leave the leadership here. */
+  private boolean mayLead(Group group, WorkerClock own) {
+    boolean leads = leads(group.id());
+    return replicas.find(group.id()).filter(Replica::isOpen).isPresent()
+        && (leads || replicas.leaderElsewhere(group.id()).isPresent())
+        && !isFull
+        && group.leaving().filter(peer -> identity.hasIndex(peer.worker())).isEmpty()
+        && own.skew().filter(skew -> skew.isApart(!leads)).isEmpty();
   }
 
   /** Refuses more files at a time, because their requests would wait for each other. */
@@ -252,6 +278,11 @@ final class ClusterParts implements Closeable {
         .map(replica -> replica.group().id())
         .filter(group -> replicas.leaderElsewhere(group).isEmpty())
         .toList();
+  }
+
+  /** The check whether it can serve keys. */
+  ServingCheck serving() {
+    return client.serving();
   }
 
   /** Chooses its master; empty without one. */
@@ -313,16 +344,19 @@ final class ClusterParts implements Closeable {
   WorkerReport report(OpenableStore own) {
     Optional<SlotReport> report = keeper.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
+    DiskSpace space = disk.poll();
+    isFull = space.full();
     return new WorkerReport(
         report.orElse(null),
         mover.progress().orElse(null),
         keeper.vote().orElse(null),
         keeper.reports(mover::destinations),
         NodeVersion.text(),
-        disk.poll().with(corrupt(own), hasFailed(own)).with(spaceUse(own)),
+        space.with(corrupt(own), hasFailed(own)).with(spaceUse(own)),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
-        zone.orElse(null));
+        zone.orElse(null),
+        peers.reach().orElse(null));
   }
 
   void replied(HeartbeatReply reply) {
@@ -330,12 +364,13 @@ final class ClusterParts implements Closeable {
     fullGroups.set(reply.fullGroups());
     keeper.changeSolo(reply);
     mover.accept(reply.orders());
-    keeper.replied(reply);
+    keeper.replied(reply, cutOff::checked);
   }
 
-  /** Starts to move slots; call once, after the worker listens. */
+  /** Starts to move slots and to watch links; call once, after the worker listens. */
   void start() {
     mover.start();
+    cutOff.start();
     if (startsWithoutMaster) {
       keeper.startWithoutMaster();
     }
@@ -354,6 +389,7 @@ final class ClusterParts implements Closeable {
     new GroupScrubRoutes(replicas, keeper, scrubs).addTo(routes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
     new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes);
+    peers.addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
   }
@@ -366,7 +402,8 @@ final class ClusterParts implements Closeable {
   @Override
   public void close() throws IOException {
     try (keeper;
-        scrubs) {
+        scrubs;
+        cutOff) {
       mover.close();
     }
   }

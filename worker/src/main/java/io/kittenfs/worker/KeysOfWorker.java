@@ -19,6 +19,7 @@ import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
@@ -36,11 +37,16 @@ import java.util.stream.Stream;
  *
  * @param requests counts the requests for keys
  */
-record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder requests)
+record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder requests, PeerWatch peers)
     implements LocalKeys {
   @Override
   public boolean answersFor(int slot) {
     return replicas.answerFor(slot);
+  }
+
+  @Override
+  public boolean cannotCall(int worker) {
+    return peers.isSilent(worker);
   }
 
   @Override

@@ -89,7 +89,8 @@ final class WorkerRoutes {
     routes
         .openTo(Access.EVERYBODY)
         .getHealth(exchange -> answer(exchange, identity.health()))
-        .getReady(this::ready);
+        .getReady(this::ready)
+        .getReadyHere(this::requireServing);
   }
 
   private void answer(Exchange exchange, Object document) throws IOException {
@@ -100,11 +101,22 @@ final class WorkerRoutes {
    * Whether this worker serves its node-local keys and, with a master, takes part in the cluster.
    */
   private void ready(Exchange exchange) throws IOException {
+    requireReady();
+    answer(exchange, Map.of("ready", true));
+  }
+
+  private void requireReady() {
     String problem = problem();
     if (problem != null) {
       throw new KittenException(ErrorCode.UNAVAILABLE, problem);
     }
-    answer(exchange, Map.of("ready", true));
+  }
+
+  private void requireServing() {
+    requireReady();
+    if (facts.master().isPresent()) {
+      cluster.serving().require();
+    }
   }
 
   private String problem() {

@@ -31,13 +31,15 @@ class RoutesOfAWorkerAreGuardedTest {
     "GET /minio/health/ready",
     "GET /openapi.yaml",
     "GET /ready",
+    "GET /ready/here",
     "HEAD /health",
     "HEAD /minio/health/cluster",
     "HEAD /minio/health/cluster/read",
     "HEAD /minio/health/live",
     "HEAD /minio/health/ready",
     "HEAD /openapi.yaml",
-    "HEAD /ready"
+    "HEAD /ready",
+    "HEAD /ready/here"
   };
 
   /** Checks the rights for each of its lines. */
@@ -127,6 +129,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /minio/health/ready",
             "GET /openapi.yaml",
             "GET /ready",
+            "GET /ready/here",
             "GET /stats",
             BATCH,
             SIGN);
@@ -147,6 +150,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /minio/health/ready",
             "GET /openapi.yaml",
             "GET /ready",
+            "GET /ready/here",
             "HEAD /health",
             "HEAD /minio/health/cluster",
             "HEAD /minio/health/cluster/read",
@@ -154,6 +158,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "HEAD /minio/health/ready",
             "HEAD /openapi.yaml",
             "HEAD /ready",
+            "HEAD /ready/here",
             "LOCK /kv/{key}",
             "PATCH /kv/{key}",
             BATCH,

@@ -80,6 +80,11 @@ public record GroupOrder(
     return new GroupOrder(group, false, null, null, null, true, false, agreed);
   }
 
+  /** This order without a hand-over. */
+  public GroupOrder withoutLead() {
+    return new GroupOrder(group, create, assignments, revoked, null, leave, dissolve, term);
+  }
+
   /** This order with the lowest term in which the group may continue; 0 for no limit. */
   public GroupOrder withTerm(long earliest) {
     return new GroupOrder(group, create, assignments, revoked, lead, leave, dissolve, earliest);

@@ -53,6 +53,8 @@ import java.util.function.Predicate;
  * @param format the newest format of data and commands that the worker reads; null, and not
  *     written, for format 1
  * @param zone the name of what fails together with the worker; null, and not written, for its host
+ * @param reach which other members of its groups the worker can call; null, and not written,
+ *     without such members, and from workers that do not report it
  */
 public record Heartbeat(
     UUID uuid,
@@ -76,7 +78,8 @@ public record Heartbeat(
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant certificateEndsAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer format,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String zone) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String zone,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Reach reach) {
 
   /**
    * The view that a worker last received from its master.
@@ -162,6 +165,7 @@ public record Heartbeat(
         certificateEndsAt,
         starts,
         format,
-        zone);
+        zone,
+        reach);
   }
 }

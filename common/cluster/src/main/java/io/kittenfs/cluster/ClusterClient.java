@@ -31,12 +31,16 @@ public final class ClusterClient {
 
   private static final Duration INSPECT_TIMEOUT = Duration.ofSeconds(2);
 
+  /** Any prefix would do; one without keys is read fastest. */
+  private static final ListScope PROBED = ListScope.of("kittenfs-probe/");
+
   private final KnownCluster known;
   private final OwnerClient calls;
   private final FirstAttempt first;
   private final NodeClient client;
   private final LeaderSearch search;
   private final RetryPolicy retries;
+  private final ServingCheck serving;
 
   /**
    * A client of one cluster.
@@ -72,6 +76,8 @@ public final class ClusterClient {
     this.known = new KnownCluster(maps, client, others, local, down, jitter);
     this.calls = new OwnerClient(client.http());
     this.first = new FirstAttempt(client.http(), calls, known);
+    this.serving =
+        new ServingCheck(known, () -> new GroupPages(client, known, PROBED, 1), scheduler());
   }
 
   /** Answers a request from the store of a worker in this process. */
@@ -197,6 +203,11 @@ public final class ClusterClient {
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
     return new ClusterListing(new GroupPages(client, known, scope, atMost), after, retries);
+  }
+
+  /** The check whether this node can serve keys. */
+  public ServingCheck serving() {
+    return serving;
   }
 
   /** The changes of all groups. */

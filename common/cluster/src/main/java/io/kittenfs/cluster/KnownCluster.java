@@ -65,9 +65,14 @@ final class KnownCluster {
     return down;
   }
 
-  /** Whether the last request to a worker failed, or it is known to be down. Does not block. */
+  /**
+   * Whether the last request from this process to a worker failed, or it is known to be down. Does
+   * not block.
+   */
   boolean isSilent(int worker, NodeAddress address) {
-    return down.isFailing(worker) || down.downSince(worker, address).isPresent();
+    return down.isFailing(worker)
+        || local.find(here -> here.cannotCall(worker)).isPresent()
+        || down.downSince(worker, address).isPresent();
   }
 
   /**

@@ -21,6 +21,11 @@ public interface LocalWorker {
   /** Whether it answers for a slot, as far as it knows without waiting. */
   boolean answersFor(int slot);
 
+  /** Whether it has found that another worker does not answer. Does not wait. */
+  default boolean cannotCall(int worker) {
+    return false;
+  }
+
   /** The keys of a slot in its store. They throw as a {@link ClusterClient.LocalHandler} does. */
   KeyOperations keys(int slot);
 

@@ -49,6 +49,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       any GET /metrics
       any GET /health
       any GET /ready
+      any GET /ready/here
       any GET /openapi.yaml
       any GET /
       any GET /gets?limit={number}
@@ -76,6 +77,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker GET /local/explain/{key}?group={number}
       worker GET /local/slots?group={number}
       worker POST /local/heartbeat
+      worker POST /local/peers with {"worker": 7, "reach": {"answering": [0], "silent": []}, "may_lead": [65536]}
       worker POST /local/slots/{number}/import?epoch={number}&move={number}&from={number} unless group=none
       worker POST /local/slots/{number}/records?epoch={number}&move={number} unless group=none with hello
       worker POST /local/slots/{number}/last-records?epoch={number}&move={number} unless group=none with hello

@@ -18,6 +18,9 @@ final class SimulatedNetwork {
   /** Until when each link carries nothing. */
   private final Map<Link, Long> cuts = new HashMap<>();
 
+  /** Until when a firewall drops the requests of a host to a port. */
+  private final Map<Door, Long> closed = new HashMap<>();
+
   /** Requests that their server has not answered yet. */
   private final Set<SimulatedRequest> open = new LinkedHashSet<>();
 
@@ -28,6 +31,8 @@ final class SimulatedNetwork {
 
   /** One direction between two hosts. */
   private record Link(Host from, Host to) {}
+
+  private record Door(Host caller, int port) {}
 
   SimulatedNetwork(Simulator simulator) {
     this.simulator = simulator;
@@ -72,8 +77,18 @@ final class SimulatedNetwork {
     cut(other, one, length);
   }
 
-  /** Repairs all links now. */
+  /** Drops the HTTP requests of a host to a port for this long. Calls the other way still work. */
+  void closePort(Host caller, int port, Duration length) {
+    closed.merge(new Door(caller, port), simulator.now() + length.toNanos(), Math::max);
+  }
+
+  boolean isClosed(Host caller, int port) {
+    return closed.getOrDefault(new Door(caller, port), 0L) > simulator.now();
+  }
+
+  /** Repairs all links and opens all ports now. */
   void heal() {
+    closed.clear();
     cuts.clear();
   }
 

@@ -97,6 +97,7 @@ final class SimulatedRequest extends HttpRequest {
             : ExchangeInMemory.readAll(getBody());
     boolean isSilent =
         !server.hasPower()
+            || network.isClosed(client, getPort())
             || !network.outage(client, server).isZero()
             || !network.outage(server, client).isZero();
     // Otherwise there is an idle connection, on which the request seems to leave.
@@ -148,7 +149,9 @@ final class SimulatedRequest extends HttpRequest {
   private void toServer(int bytes, Runnable arrival) {
     if (sender.isAlive()) {
       noteActivity();
-      network.send(client, server, receiver, bytes, arrival);
+      if (!network.isClosed(client, getPort())) {
+        network.send(client, server, receiver, bytes, arrival);
+      }
     }
   }
 

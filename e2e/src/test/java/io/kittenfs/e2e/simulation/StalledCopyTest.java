@@ -35,7 +35,7 @@ class StalledCopyTest {
           test.await("its removal", () -> test.members().contains(Set.of(1, 2)));
           test.awaitMembers(0, 1, 2);
           test.awaitRest();
-          assertThat(test.problems()).isEmpty();
+          test.await("the end of the partition", () -> test.problems().isEmpty());
           test.kill(1);
           test.assertStoredOn(0);
         });

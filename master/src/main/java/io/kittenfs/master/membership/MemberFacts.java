@@ -37,6 +37,9 @@ public record MemberFacts(
     Instant started) {
   private static final Duration RECENTLY_FULL = Duration.ofSeconds(30);
 
+  /** Within this time, workers notice that another one is back. */
+  private static final Duration RETURN_NOTICED = Duration.ofSeconds(3);
+
   /** Whether it has not reported to this master yet and still has time to do so. */
   public boolean isPending() {
     return last == null && state != MemberState.DOWN;
@@ -186,6 +189,21 @@ public record MemberFacts(
             .toList();
     long full = active.stream().filter(MemberFacts::isFull).count();
     return full > 0 && 2 * (active.size() - full) <= group.members().size();
+  }
+
+  /** Whether it is up, and has just had an answer from this worker. */
+  public boolean reaches(int worker) {
+    return state == MemberState.UP
+        && reported(Heartbeat::reach).filter(it -> it.answering().contains(worker)).isPresent();
+  }
+
+  /** Whether it cannot call another worker, although both have been up for some seconds. */
+  public boolean cannotCall(MemberFacts other) {
+    return state == MemberState.UP
+        && other.state == MemberState.UP
+        && reported(Heartbeat::reach).filter(it -> it.silent().contains(other.index())).isPresent()
+        && Stream.of(since(), other.since())
+            .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(RETURN_NOTICED)));
   }
 
   /** The newest format that it reads; 0 before its first heartbeat to this master. */

@@ -155,6 +155,7 @@ public final class Election implements AutoCloseable {
         now.decided(),
         now.view().version(),
         seeds.founder(),
+        List.copyOf(peers.failures().keySet()),
         master.details());
   }
 
@@ -290,6 +291,13 @@ public final class Election implements AutoCloseable {
           ? new Role(Role.Kind.DETACHED, null, reason)
           : waiting(reason);
     }
+    if (isCutOff(now)) {
+      group.lost();
+      return new Role(
+          Role.Kind.DETACHED,
+          null,
+          "The other masters cannot connect to " + self() + ". Open that port in the firewall.");
+    }
     if (role.kind() != Role.Kind.ACTING
         && (role.reachesActing() || role.kind() == Role.Kind.STARTING)) {
       // Workers may need an answer before the group can have a leader.
@@ -313,6 +321,13 @@ public final class Election implements AutoCloseable {
     } catch (KittenException e) {
       return isActing() ? Role.ACTING : waiting(e.getMessage());
     }
+  }
+
+  /** Whether most other masters run but cannot call this one, so that one of them should act. */
+  private boolean isCutOff(RegistrySnapshot now) {
+    long failing =
+        peers.live().stream().filter(peer -> peer.report().unreachable().contains(self())).count();
+    return failing > 0 && 2 * failing >= now.masters().orElseThrow().urls().size();
   }
 
   /** The role while another master has the lease, but is not known to act. */

@@ -4,6 +4,7 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.Traffic;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -15,6 +16,7 @@ import java.util.Objects;
  * @param decided as {@link RegistrySnapshot#decided}
  * @param version that of its view
  * @param founder as {@link Seeds#founder}
+ * @param unreachable the URLs of the masters that do not answer it; none from earlier releases
  */
 public record MasterReport(
     String url,
@@ -23,11 +25,13 @@ public record MasterReport(
     long decided,
     long version,
     String founder,
+    List<String> unreachable,
     Details details) {
   /** Checks what arrives from other nodes. */
   public MasterReport {
     url = NodeUrl.parse(url).toString();
     Objects.requireNonNull(role, "role");
+    unreachable = unreachable == null ? List.of() : List.copyOf(unreachable);
     Objects.requireNonNull(details, "details");
   }
 

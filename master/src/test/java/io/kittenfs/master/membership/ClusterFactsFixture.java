@@ -240,6 +240,7 @@ public final class ClusterFactsFixture {
         null,
         null,
         null,
+        null,
         null);
   }
 }

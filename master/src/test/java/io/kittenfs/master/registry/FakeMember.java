@@ -91,6 +91,7 @@ public final class FakeMember {
         null,
         null,
         null,
+        null,
         null);
   }
 

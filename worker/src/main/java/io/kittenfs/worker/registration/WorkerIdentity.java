@@ -277,7 +277,8 @@ public final class WorkerIdentity {
         report.certificateEndsAt(),
         now.starts(),
         Identity.FORMAT_VERSION,
-        report.zone());
+        report.zone(),
+        report.reach());
   }
 
   /** Whether the reply is from a master that does not have the earlier reports of this process. */

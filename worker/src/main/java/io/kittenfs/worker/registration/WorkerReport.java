@@ -4,6 +4,7 @@ import io.kittenfs.model.Member;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.wire.Reach;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.util.List;
  * @param traffic the requests for keys that it has answered; null when not reported
  * @param certificateEndsAt when its certificate ends, if that is soon; else null
  * @param zone its {@code --zone}; null without one
+ * @param reach which other members of its groups it can call; null without any
  */
 public record WorkerReport(
     SlotReport slots,
@@ -31,10 +33,11 @@ public record WorkerReport(
     DiskSpace disk,
     Traffic traffic,
     Instant certificateEndsAt,
-    String zone) {
+    String zone,
+    Reach reach) {
   /** The report of a worker that has no part of a cluster. */
   public static final WorkerReport NONE =
-      new WorkerReport(null, null, null, List.of(), null, null, null, null, null);
+      new WorkerReport(null, null, null, List.of(), null, null, null, null, null, null);
 
   /** Copies the list. */
   public WorkerReport {
@@ -45,6 +48,6 @@ public record WorkerReport(
   WorkerReport stopping() {
     List<GroupReport> copies = groups.stream().map(GroupReport::withoutSlots).toList();
     return new WorkerReport(
-        null, null, vote, copies, version, disk, traffic, certificateEndsAt, zone);
+        null, null, vote, copies, version, disk, traffic, certificateEndsAt, zone, null);
   }
 }

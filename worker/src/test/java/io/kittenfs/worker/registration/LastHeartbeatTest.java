@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** After a worker has said that it stops, no heartbeat says otherwise. */
 class LastHeartbeatTest {
   private static final WorkerReport SERVING =
-      new WorkerReport(null, MoveProgress.NONE, null, List.of(), null, null, null, null, null);
+      new WorkerReport(
+          null, MoveProgress.NONE, null, List.of(), null, null, null, null, null, null);
 
   /** So short that another heartbeat becomes due while the last one is on its way. */
   private static final Duration INTERVAL = Duration.ofMillis(1);

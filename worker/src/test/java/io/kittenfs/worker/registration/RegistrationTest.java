@@ -218,7 +218,9 @@ class RegistrationTest {
         new RegistrationHooks(
             () -> new NodeUrl("127.0.0.1", 3001),
             this::figures,
-            () -> new WorkerReport(slots, moves, null, List.of(), "1.2", disk, null, null, null),
+            () ->
+                new WorkerReport(
+                    slots, moves, null, List.of(), "1.2", disk, null, null, null, null),
             replies::add,
             stopCalls::add);
     try (Registration withSlots =

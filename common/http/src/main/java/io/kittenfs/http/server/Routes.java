@@ -8,6 +8,7 @@ import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.AsyncRoute;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
+import io.kittenfs.http.Json;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.NonBlockingRoute;
@@ -21,6 +22,7 @@ import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -102,6 +104,16 @@ public final class Routes {
   public Routes getReady(Route route) {
     Stream.of("ready", "cluster", "cluster/read").forEach(name -> get(MINIO_HEALTH + name, route));
     return get("/ready", route);
+  }
+
+  /** Adds the route for load balancers, which is a 200 unless this check throws. */
+  public Routes getReadyHere(Runnable check) {
+    return get(
+        "/ready/here",
+        exchange -> {
+          check.run();
+          Json.write(exchange, 200, Map.of("ready", true));
+        });
   }
 
   /** The access control, for a route that must know more of its caller. */

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * Decides when something is tried again for a group. The first pause takes ten seconds, and each
  * further one twice as long as the last. Used by one thread.
  */
-final class ReopenBackoff {
+public final class ReopenBackoff {
   private static final Duration FIRST = Duration.ofSeconds(10);
 
   private final Duration longest;
@@ -26,7 +26,7 @@ final class ReopenBackoff {
   /**
    * @param nanoTime as {@link System#nanoTime}
    */
-  ReopenBackoff(Duration longest, LongSupplier nanoTime) {
+  public ReopenBackoff(Duration longest, LongSupplier nanoTime) {
     this.longest = longest;
     this.nanoTime = nanoTime;
   }
@@ -52,7 +52,7 @@ final class ReopenBackoff {
   }
 
   /** As {@link #isOver}, but true at first, and after twice the last pause without a call. */
-  boolean mayTry(int group) {
+  public boolean mayTry(int group) {
     forget(group, 2);
     boolean isFirst = !pauses.containsKey(group);
     return isOver(group) || isFirst;

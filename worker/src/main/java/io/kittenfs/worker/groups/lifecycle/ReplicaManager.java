@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -190,8 +191,12 @@ public final class ReplicaManager implements Closeable {
                                 stores.scheduler())));
   }
 
-  /** Applies what a reply of the master says about replicated groups. */
-  public void replied(HeartbeatReply reply) {
+  /**
+   * Applies what a reply of the master says about replicated groups.
+   *
+   * @param checked returns the part of an order that should be carried out
+   */
+  public void replied(HeartbeatReply reply, UnaryOperator<GroupOrder> checked) {
     successors.setDown(reply.down().keySet());
     boolean takesPart = identity.view().copies() > 1 || identity.vote().isPresent();
     if (takesPart && vote == null) {
@@ -215,7 +220,7 @@ public final class ReplicaManager implements Closeable {
           .ifPresent(replica -> replica.answered(group, losing.contains(group.id())));
     }
     if (!reply.groups().isEmpty() || replicas.all().stream().anyMatch(Replica::isLeaving)) {
-      queue.execute(() -> follow(reply.groups()));
+      queue.execute(() -> follow(reply.groups().stream().map(checked).toList()));
     }
   }
 

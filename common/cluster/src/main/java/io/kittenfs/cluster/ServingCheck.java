@@ -1,0 +1,103 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Finds out whether this node can serve keys, by reading from the leaders as a list does. Every
+ * replicated group must answer. Of the workers with single copies one is enough: if one of them is
+ * down, no other node could do better. Safe for use by many threads.
+ */
+public final class ServingCheck {
+  /** Anybody may ask, so a result is used for this long. */
+  private static final Duration RESULT_KEPT = Duration.ofSeconds(1);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final int SOLO_GROUPS_ASKED = 3;
+
+  private final KnownCluster known;
+  private final Supplier<PageSource> pages;
+  private final Scheduler scheduler;
+
+  // Guarded by this.
+  private CompletableFuture<Optional<String>> latest;
+  private long began;
+
+  ServingCheck(KnownCluster known, Supplier<PageSource> pages, Scheduler scheduler) {
+    this.known = known;
+    this.pages = pages;
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * Returns if this node can serve keys.
+   *
+   * @throws KittenException UNAVAILABLE with the reason, after three seconds at most
+   */
+  public void require() {
+    CompletableFuture<Optional<String>> check = recentCheck();
+    Optional<String> problem =
+        scheduler.awaitUninterruptibly(check, TIMEOUT)
+            ? check.join()
+            : Optional.of("This node gets no answer from the leaders of some keys.");
+    if (problem.isPresent()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, problem.get() + " Use another node; kittenfs status shows why.");
+    }
+  }
+
+  private synchronized CompletableFuture<Optional<String>> recentCheck() {
+    long now = scheduler.nanoTime();
+    if (latest == null || (latest.isDone() && now - began >= RESULT_KEPT.toNanos())) {
+      began = now;
+      latest = CompletableFuture.supplyAsync(this::problem, scheduler.threads("serving-check"));
+    }
+    return latest;
+  }
+
+  private Optional<String> problem() {
+    MapCache maps = known.maps();
+    if (IntStream.range(0, SlotTable.SLOTS).anyMatch(it -> maps.group(it) == SlotTable.NOBODY)) {
+      return Optional.of("This node knows no owner of some keys.");
+    }
+    PageSource source = pages.get();
+    Map<Integer, CompletableFuture<?>> asked = new TreeMap<>();
+    maps.groups().stream()
+        .filter(group -> Group.soloWithId(group).isEmpty())
+        .forEach(group -> asked.put(group, source.page(group, Optional.empty())));
+    if (asked.isEmpty()) {
+      return likelyOwners().stream().anyMatch(it -> answers(source.page(it, Optional.empty())))
+          ? Optional.empty()
+          : Optional.of("This node reaches no worker that has keys.");
+    }
+    return asked.keySet().stream()
+        .filter(group -> !answers(asked.get(group)))
+        .findFirst()
+        .map(group -> "This node reaches no leader of group " + group + ".");
+  }
+
+  private List<Integer> likelyOwners() {
+    return known.maps().groups().stream()
+        .sorted(
+            Comparator.<Integer, Boolean>comparing(worker -> !known.local().contains(worker))
+                .thenComparing(known.down()::isFailing))
+        .limit(SOLO_GROUPS_ASKED)
+        .toList();
+  }
+
+  private boolean answers(CompletableFuture<?> page) {
+    return scheduler.awaitUninterruptibly(page, TIMEOUT) && !page.isCompletedExceptionally();
+  }
+}

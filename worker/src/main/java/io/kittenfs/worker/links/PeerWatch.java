@@ -1,0 +1,194 @@
+package io.kittenfs.worker.links;
+
+import io.kittenfs.client.NodeHttp;
+import io.kittenfs.client.NodeUnreachableException;
+import io.kittenfs.client.RequestTarget;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.Reach;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+
+/**
+ * Exchanges reports with the other members of this worker's groups, and knows which of them answer.
+ * Never waits. Safe for use by many threads.
+ */
+public final class PeerWatch {
+  private static final String ROUTE = "/local/peers";
+  private static final int MAX_REPORT_BYTES = 1 << 20;
+
+  /** The deadline of a call, and the time without an answer after which a member is silent. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
+
+  private final WorkerIdentity identity;
+  private final NodeHttp http;
+  private final Predicate<Group> mayLead;
+  private final Map<Integer, Peer> peers = new ConcurrentSkipListMap<>();
+
+  /**
+   * @param mayLead whether this worker is fit to lead one of its groups; must not wait
+   */
+  public PeerWatch(WorkerIdentity identity, NodeHttp http, Predicate<Group> mayLead) {
+    this.identity = identity;
+    this.http = http;
+    this.mayLead = mayLead;
+  }
+
+  /** What is known of one other member. Times are those of the steady clock, or null for never. */
+  private final class Peer {
+    private Long answeredAt;
+
+    /** When the first call began that failed after the last answer. */
+    private Long failingSince;
+
+    private PeerReport report;
+    private Long reportedAt;
+
+    /** A refusal is an answer, too: earlier releases do not have the route. */
+    synchronized void called(long began, Throwable failure) {
+      if (!(failure instanceof NodeUnreachableException)) {
+        answeredAt = now();
+        failingSince = null;
+      } else if (failingSince == null && (answeredAt == null || began - answeredAt >= 0)) {
+        failingSince = began;
+      }
+    }
+
+    synchronized void reported(PeerReport latest) {
+      report = latest;
+      reportedAt = now();
+    }
+
+    synchronized boolean isAnswering() {
+      return isWithin(answeredAt, PATIENCE);
+    }
+
+    synchronized boolean isSilent() {
+      return failingSince != null && !isWithin(failingSince, PATIENCE);
+    }
+
+    synchronized Optional<PeerReport> report() {
+      return isWithin(reportedAt, REPORT_KEPT) ? Optional.of(report) : Optional.empty();
+    }
+
+    private boolean isWithin(Long time, Duration limit) {
+      return time != null && now() - time < limit.toNanos();
+    }
+  }
+
+  /** Adds the route at which the others call. */
+  public void addTo(Routes routes) {
+    routes.post(ROUTE, this::answer);
+  }
+
+  private void answer(Exchange exchange) throws IOException {
+    note(
+        JsonBodies.read(
+            exchange,
+            PeerReport.class,
+            MAX_REPORT_BYTES,
+            "The body is not a report. Only workers use this route."));
+    Json.write(
+        exchange,
+        200,
+        report()
+            .orElseThrow(
+                () -> new KittenException(ErrorCode.UNAVAILABLE, "This worker has no index yet.")));
+  }
+
+  private void note(PeerReport report) {
+    Optional.ofNullable(peers.get(report.worker())).ifPresent(peer -> peer.reported(report));
+  }
+
+  /** Calls each other member, also if an earlier call hangs, so that its return shows at once. */
+  void callAll() {
+    ClusterView view = identity.view();
+    List<Integer> others =
+        groups().stream()
+            .flatMap(group -> group.members().stream())
+            .filter(member -> !identity.hasIndex(member))
+            .distinct()
+            .toList();
+    peers.keySet().retainAll(others);
+    report()
+        .ifPresent(
+            own -> others.forEach(other -> view.member(other).ifPresent(it -> call(it, own))));
+  }
+
+  private void call(Member member, PeerReport own) {
+    Peer peer = peers.computeIfAbsent(member.index(), first -> new Peer());
+    long began = now();
+    Future<?> unused =
+        http.ask(
+                http.request(member.address(), "POST", RequestTarget.of(ROUTE))
+                    .body(http.body(own)),
+                PATIENCE,
+                PeerReport.class)
+            .whenComplete((report, failure) -> peer.called(began, failure))
+            .thenAccept(this::note);
+  }
+
+  /** The replicated groups of which this worker is a member. */
+  List<Group> groups() {
+    return identity.view().groups().stream()
+        .filter(group -> !group.isDissolved())
+        .filter(group -> group.members().stream().anyMatch(identity::hasIndex))
+        .toList();
+  }
+
+  /** The links in a group that this worker leads. */
+  GroupLinks linksOf(Group group) {
+    PeerReport own = report().orElseThrow();
+    Map<Integer, PeerReport> reports = new TreeMap<>(Map.of(own.worker(), own));
+    peers.forEach((index, peer) -> peer.report().ifPresent(it -> reports.put(index, it)));
+    return new GroupLinks(group, own.worker(), reports);
+  }
+
+  private Optional<PeerReport> report() {
+    List<Integer> fit = groups().stream().filter(mayLead).map(Group::id).toList();
+    return identity.index().map(index -> new PeerReport(index, reachNow(), fit));
+  }
+
+  /** Which members this worker can call; empty while it is in no group with others. */
+  public Optional<Reach> reach() {
+    return peers.isEmpty() ? Optional.empty() : Optional.of(reachNow());
+  }
+
+  private Reach reachNow() {
+    return new Reach(those(Peer::isAnswering), those(Peer::isSilent));
+  }
+
+  private List<Integer> those(Predicate<Peer> condition) {
+    return peers.entrySet().stream()
+        .filter(entry -> condition.test(entry.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Whether a worker shares a group with this one, and has not answered for seconds. */
+  public boolean isSilent(int worker) {
+    Peer peer = peers.get(worker);
+    return peer != null && peer.isSilent();
+  }
+
+  private long now() {
+    return http.scheduler().nanoTime();
+  }
+}
