@@ -2,7 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.client.Connections;
 import io.kittenfs.client.Timeouts;
 import io.kittenfs.http.access.AccessControl;
@@ -32,9 +31,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.client.Request;
 
-/** A simulated machine with a disk and a port, which runs one process at a time. */
+/**
+ * The place of one node: a disk and a port, with one process at a time. The master and the worker
+ * of {@code kittenfs serve} share that process, their power and their clock.
+ */
 final class Host {
   /** The wall clock at the start. In the past, so that no real file seems old. */
   private static final Instant EPOCH = Instant.parse("2020-01-01T00:00:00Z");
@@ -43,7 +46,11 @@ final class Host {
   private final NodeUrl url;
   private final SimulatedNetwork network;
   private final Simulator simulator;
-  private final Program program;
+  private Program program;
+
+  /** The hosts of its process, with itself. */
+  private List<Host> sharing = List.of(this);
+
   private Duration clockError;
   private SimulatedDisk disk;
   private SimulatedProcess process;
@@ -71,6 +78,21 @@ final class Host {
     network.attach(raftPort(), this);
   }
 
+  /** Lets this host and another one run a single program. Neither has started. */
+  void shareProcess(Host other, Program common) {
+    List<Host> both = List.of(this, other);
+    for (Host host : both) {
+      host.sharing = both;
+      host.program = common;
+      host.clockError = clockError;
+    }
+  }
+
+  /** The hosts of its process, with itself. */
+  List<Host> sharing() {
+    return sharing;
+  }
+
   NodeUrl url() {
     return url;
   }
@@ -85,7 +107,7 @@ final class Host {
 
   /** Sets how far its wall clock is ahead. */
   void setClockError(Duration ahead) {
-    clockError = ahead;
+    sharing.forEach(host -> host.clockError = ahead);
   }
 
   SimulatedDisk disk() {
@@ -113,24 +135,40 @@ final class Host {
     }
   }
 
-  /** Starts a process, and returns its machine. */
-  @CanIgnoreReturnValue
-  Machine start() {
-    hasPower = true;
-    process = new SimulatedProcess(simulator, name);
-    Machine machine = new OfProcess(process);
-    node = new CompletableFuture<>();
+  /** Starts a process, unless a host that shares it has done so. */
+  void start() {
+    if (sharing.size() > 1 && process != null && process.isAlive()) {
+      return;
+    }
+    SimulatedProcess started =
+        new SimulatedProcess(simulator, sharing.get(sharing.size() - 1).name);
+    CompletableFuture<Closeable> running = new CompletableFuture<>();
+    for (Host host : sharing) {
+      host.hasPower = true;
+      host.process = started;
+      host.node = running;
+    }
+    Machine machine =
+        sharing.size() == 1
+            ? machine()
+            : new SharedMachine(
+                sharing.stream().collect(Collectors.toMap(host -> host.url.port(), Host::machine)),
+                machine());
     process
         .threads("start")
         .execute(
             () -> {
               try {
-                node.complete(program.start(this, machine));
+                running.complete(program.start(this, machine));
               } catch (IOException e) {
                 throw new UncheckedIOException(e);
               }
             });
-    return machine;
+  }
+
+  /** This host, as its present process sees it. */
+  Machine machine() {
+    return new OfProcess(process);
   }
 
   /**
@@ -139,23 +177,32 @@ final class Host {
    * @param survivor the process of the calling task, which waits for that
    */
   void stop(SimulatedProcess survivor) {
-    Closeable started = survivor.join(node);
+    SimulatedProcess stopped = process;
+    CompletableFuture<Closeable> started = node;
+    // A fault of another host may end a shared process meanwhile.
+    survivor.join(CompletableFuture.anyOf(started, stopped.end()));
     CompletableFuture<Void> closed = new CompletableFuture<>();
-    process
-        .threads("shutdown")
-        .execute(
-            () -> {
-              try {
-                started.close();
-                closed.complete(null);
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
-    assertThat(survivor.awaitUninterruptibly(closed, Duration.ofMinutes(3)))
+    if (stopped.beginStop()) {
+      stopped
+          .threads("shutdown")
+          .execute(
+              () -> {
+                try {
+                  started.join().close();
+                  closed.complete(null);
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+              });
+    }
+    assertThat(
+            survivor.awaitUninterruptibly(
+                CompletableFuture.anyOf(closed, stopped.end()), Duration.ofMinutes(3)))
         .withFailMessage("%s does not stop", name)
         .isTrue();
-    crash(false, survivor);
+    if (stopped.isAlive()) {
+      crash(false, survivor);
+    }
   }
 
   /**
@@ -165,9 +212,11 @@ final class Host {
    */
   void crash(boolean losesPower, SimulatedProcess survivor) {
     process.kill(survivor);
-    routes = null;
-    hasPower = !losesPower;
-    disk.afterCrash(losesPower, simulator.random());
+    for (Host host : sharing) {
+      host.routes = null;
+      host.hasPower = !losesPower;
+      host.disk.afterCrash(losesPower, simulator.random());
+    }
     if (hasPower) {
       List.copyOf(network.openRequests()).forEach(request -> request.resetBy(process));
     }

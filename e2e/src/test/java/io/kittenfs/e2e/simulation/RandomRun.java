@@ -14,6 +14,7 @@ import io.kittenfs.e2e.history.Request;
 import io.kittenfs.e2e.history.Violation;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,7 @@ final class RandomRun {
   private final History history;
   private final int copies;
   private final boolean hasStandbys;
+  private final boolean runsServers;
   private final List<String> faults = new ArrayList<>();
   private final List<String> archive = new ArrayList<>();
   private final List<CompletableFuture<Void>> probes = new ArrayList<>();
@@ -48,8 +50,10 @@ final class RandomRun {
   private int carriedOut;
 
   RandomRun(long seed) {
+    this.runsServers = seed % 3 != 0;
     this.simulation =
-        new Simulation(seed, seed % 2 == 0 ? RebalanceRules.DEFAULT_GROUPS : SlotTable.SLOTS);
+        new Simulation(
+            seed, seed % 2 == 0 ? RebalanceRules.DEFAULT_GROUPS : SlotTable.SLOTS, runsServers);
     this.simulator = simulation.simulator();
     this.history = new History(simulator::now);
     this.copies = simulator.random().nextInt(3) == 0 ? 1 : 3;
@@ -67,6 +71,8 @@ final class RandomRun {
     int workers = Math.max(hasStandbys ? 3 : copies, simulator.random().nextInt(2, 5));
     IntStream.range(0, workers).forEach(worker -> cluster.addWorker());
     cluster.awaitRest();
+    S3Users s3 = new S3Users(cluster);
+    probes.addAll(s3.start(() -> sent < REQUESTS));
     RandomRequests requests =
         new RandomRequests(cluster.client(), Tolerance.whileNodesDie(), history);
     Executor threads = cluster.test().threads("client");
@@ -94,9 +100,16 @@ final class RandomRun {
     cluster.test().join(archiving);
     probes.forEach(cluster.test()::join);
     carriedOut = requests.answered();
-    causes.awaitEnd();
+    // Faults waits in vain for a power cut whose shared process another fault has ended first.
+    boolean unused =
+        cluster
+            .test()
+            .awaitUninterruptibly(
+                CompletableFuture.runAsync(causes::awaitEnd, threads),
+                runsServers ? Duration.ofSeconds(45) : Scheduler.FOREVER);
     cluster.awaitRest();
     check(cluster, requests);
+    s3.check();
     consumers.check();
     cluster.masters().forEach(administrator::check);
     if (cluster.workers().size() >= 3) {
@@ -169,7 +182,7 @@ final class RandomRun {
     assertThat(list.status()).as("%s", list).isEqualTo(200);
     List<String> listed =
         list.json().findValuesAsText("key").stream()
-            .filter(key -> !key.startsWith("once/"))
+            .filter(key -> !key.startsWith("once/") && !S3Users.owns(key))
             .toList();
     if (!listed.equals(present)) {
       // A write that got no answer may have been stored between the reads and the list.

@@ -159,19 +159,32 @@ final class SimulatedClient implements KeySender {
         headers);
   }
 
+  /** Sends any request. Its status may be 500, by which S3 reports an unknown outcome. */
+  Reply exchange(Host host, String method, String target, String body, String... headers) {
+    org.eclipse.jetty.client.Request request = request(host.url(), method, target);
+    return exchange(
+        body.isEmpty()
+            ? request
+            : request.body(new BytesRequestContent(body.getBytes(StandardCharsets.UTF_8))),
+        headers);
+  }
+
   private Reply ask(org.eclipse.jetty.client.Request request, String... headers) {
+    Reply reply = exchange(request, headers);
+    assertThat(reply.status()).as(reply.text()).isNotEqualTo(500);
+    return reply;
+  }
+
+  private Reply exchange(org.eclipse.jetty.client.Request request, String... headers) {
     for (String header : headers) {
       String[] parts = header.split(": ", 2);
       request.headers(fields -> fields.put(parts[0], parts[1]));
     }
     try (NodeStream response = http.send(request, TIMEOUT)) {
-      Reply reply =
-          new Reply(
-              response.status(),
-              new String(response.body().readAllBytes(), StandardCharsets.UTF_8),
-              response::header);
-      assertThat(reply.status()).as(reply.text()).isNotEqualTo(500);
-      return reply;
+      return new Reply(
+          response.status(),
+          new String(response.body().readAllBytes(), StandardCharsets.UTF_8),
+          response::header);
     } catch (IOException e) {
       return new Reply(0, "{}", name -> null);
     }

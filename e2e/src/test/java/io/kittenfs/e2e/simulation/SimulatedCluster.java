@@ -3,6 +3,8 @@ package io.kittenfs.e2e.simulation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Joiner;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.app.serve.KittenServer;
+import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.HttpSettings;
@@ -14,12 +16,17 @@ import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.raft.FakeLibrary;
-import io.kittenfs.worker.WorkerOnMachine;
+import io.kittenfs.worker.WorkerMachine;
+import io.kittenfs.worker.WorkerServer;
+import io.kittenfs.worker.WorkerSettings;
+import io.kittenfs.worker.moves.MoveObserver;
+import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +54,7 @@ final class SimulatedCluster {
   private final Host users;
   private final SimulatedClient client;
   private final boolean hasStandbys;
+  private final boolean runsServers;
   private final List<Host> masters = new ArrayList<>();
 
   /** Workers that a master is expected to refuse, and those that it has refused. */
@@ -62,12 +70,20 @@ final class SimulatedCluster {
    * @param copies of each value
    * @param hasStandbys whether there are three masters instead, on the machines of the first
    *     workers
+   * @param runsServers whether each master starts with one of the first workers, in one {@link
+   *     KittenServer}
    */
   SimulatedCluster(
-      Simulator simulator, Path directory, int copies, int maxGroups, boolean hasStandbys)
+      Simulator simulator,
+      Path directory,
+      int copies,
+      int maxGroups,
+      boolean hasStandbys,
+      boolean runsServers)
       throws IOException {
     this.maxGroups = maxGroups;
     this.hasStandbys = hasStandbys;
+    this.runsServers = runsServers;
     this.simulator = simulator;
     this.directory = directory;
     // Only its owner can read a temporary file.
@@ -83,7 +99,8 @@ final class SimulatedCluster {
             network,
             emptyDisk(),
             (host, machine) -> () -> {});
-    this.client = new SimulatedClient(users.start());
+    users.start();
+    this.client = new SimulatedClient(users.machine());
     for (int i = 0; i < (hasStandbys ? 3 : 1); i++) {
       masters.add(
           new Host(
@@ -93,7 +110,9 @@ final class SimulatedCluster {
               emptyDisk(),
               this::startMaster));
     }
-    masters.forEach(Host::start);
+    if (!runsServers) {
+      masters.forEach(Host::start);
+    }
   }
 
   private NodeUrl url(int machine, int port) {
@@ -113,43 +132,39 @@ final class SimulatedCluster {
         .withSecret(Optional.of(GuardedRoutes.CLUSTER));
   }
 
-  private Closeable startMaster(Host host, Machine machine) throws IOException {
-    return MasterServer.start(
-        new MasterServer.Settings(
-            http(host),
-            host.disk().data(),
-            EngineChoice.AUTO,
-            Fsync.ALWAYS,
-            0,
-            MasterTimes.DEFAULT,
-            false,
-            true,
-            REPLACE_AFTER,
-            OptionalInt.of(copies),
-            maxGroups,
-            MasterServer.Settings.KEEP_DELETED,
-            hasStandbys ? new JoinSettings(Optional.empty(), urlsOfMasters()) : JoinSettings.NONE),
-        host.clock(),
-        machine,
-        new LocalWorkers<>());
+  private MasterServer.Settings masterSettings(Host host) {
+    return new MasterServer.Settings(
+        http(host),
+        host.disk().data(),
+        EngineChoice.AUTO,
+        Fsync.ALWAYS,
+        0,
+        MasterTimes.DEFAULT,
+        false,
+        true,
+        REPLACE_AFTER,
+        OptionalInt.of(copies),
+        maxGroups,
+        MasterServer.Settings.KEEP_DELETED,
+        new JoinSettings(Optional.of(host.url()), hasStandbys ? urlsOfMasters() : List.of()));
   }
 
-  private Closeable startWorker(Host host, Machine machine, Map<String, String> variables)
-      throws IOException {
-    return WorkerOnMachine.start(
-        io.kittenfs.worker.Main.settings(
-            variables,
-            "--cluster-secret-file=" + secret,
-            "--port=" + host.url().port(),
-            "--raft-port=" + host.raftPort(),
-            "--host=" + host.url().host(),
-            "--master=" + Joiner.on(',').join(urlsOfMasters()),
-            "--min-free=" + SimulatedDisk.MIN_FREE,
-            "--data=" + host.disk().data()),
-        host.clock(),
-        reason -> refused(host, reason),
+  private WorkerSettings workerSettings(Host host, Map<String, String> variables) {
+    return io.kittenfs.worker.Main.settings(
+        variables,
+        "--cluster-secret-file=" + secret,
+        "--port=" + host.url().port(),
+        "--raft-port=" + host.raftPort(),
+        "--host=" + host.url().host(),
+        "--master=" + Joiner.on(',').join(urlsOfMasters()),
+        "--min-free=" + SimulatedDisk.MIN_FREE,
+        "--data=" + host.disk().data());
+  }
+
+  private WorkerMachine workerMachine(Host host, Machine machine) {
+    SimulatedDisk disk = host.disk();
+    return new WorkerMachine(
         machine,
-        host.disk()::usableBytes,
         (settings, addresses, scheduler) ->
             consensus.listen(
                 settings,
@@ -159,7 +174,39 @@ final class SimulatedCluster {
                   if (((SimulatedProcess) scheduler).isAlive()) {
                     network.sendOnce(host, port, arrival);
                   }
-                }));
+                }),
+        data -> disk.usableBytes(),
+        MoveObserver.NONE,
+        new LocalWorkers<>());
+  }
+
+  private Closeable startMaster(Host host, Machine machine) throws IOException {
+    return MasterServer.start(masterSettings(host), host.clock(), machine, new LocalWorkers<>());
+  }
+
+  private Closeable startWorker(Host host, Machine machine, Map<String, String> variables)
+      throws IOException {
+    return WorkerServer.start(
+        workerSettings(host, variables),
+        host.clock(),
+        reason -> refused(host, reason),
+        workerMachine(host, machine));
+  }
+
+  private Closeable startServer(
+      Host master, Host worker, Machine machine, Map<String, String> variables) throws IOException {
+    boolean founds = hasStandbys && !WorkerIdentity.hasJoined(worker.disk().data());
+    KittenServer server =
+        new KittenServer(
+            new ServerSettings(
+                founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
+                Optional.of(masterSettings(master)),
+                List.of(workerSettings(worker, variables))),
+            workerMachine(worker, machine),
+            worker.clock(),
+            reason -> refused(worker, reason));
+    server.startNodes();
+    return server;
   }
 
   private void refused(Host worker, String reason) {
@@ -192,6 +239,11 @@ final class SimulatedCluster {
             emptyDisk(),
             (host, machine) -> startWorker(host, machine, variables));
     workers.add(worker);
+    if (runsServers && number < masters.size()) {
+      Host master = masters.get(number);
+      master.shareProcess(
+          worker, (host, machine) -> startServer(master, worker, machine, variables));
+    }
     worker.start();
     return worker;
   }
@@ -201,7 +253,7 @@ final class SimulatedCluster {
     note(host + (losesPower ? " loses its power" : " is killed"));
     host.crash(losesPower, users.process());
     if (losesPower) {
-      consensus.losePower(host.raftPort());
+      host.sharing().forEach(node -> consensus.losePower(node.raftPort()));
     }
   }
 
@@ -235,6 +287,11 @@ final class SimulatedCluster {
   /** The process of the test. */
   SimulatedProcess test() {
     return users.process();
+  }
+
+  /** The clock of the users, which no fault changes. */
+  InstantSource clock() {
+    return users.clock();
   }
 
   SimulatedClient client() {

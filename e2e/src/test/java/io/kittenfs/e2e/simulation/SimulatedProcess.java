@@ -21,7 +21,9 @@ final class SimulatedProcess implements Scheduler {
   /** What continues each task that waits. */
   private final Set<Runnable> waiting = new LinkedHashSet<>();
 
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
   private boolean isAlive = true;
+  private boolean isStopping;
   private long frozenUntil;
 
   /** The names of the threads whose next start fails. */
@@ -67,6 +69,20 @@ final class SimulatedProcess implements Scheduler {
   void kill(SimulatedProcess survivor) {
     isAlive = false;
     List.copyOf(waiting).forEach(resume -> simulator.after(Duration.ZERO, survivor, resume));
+    waiting.clear();
+    end.complete(null);
+  }
+
+  /** Completes when it is killed. */
+  CompletableFuture<Void> end() {
+    return end;
+  }
+
+  /** Notes a SIGTERM, and returns whether it is the first. */
+  boolean beginStop() {
+    boolean isFirst = !isStopping;
+    isStopping = true;
+    return isFirst;
   }
 
   void requireAlive() {

@@ -1,8 +1,10 @@
 package io.kittenfs.e2e.simulation;
 
+import com.google.common.base.Strings;
 import io.kittenfs.client.StreamedBody;
 import io.kittenfs.client.Timeouts;
 import io.kittenfs.http.server.ExchangeInMemory;
+import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
 import java.io.EOFException;
@@ -132,8 +134,11 @@ final class SimulatedRequest extends HttpRequest {
 
   private ExchangeInMemory.Head head(Request.Content body) {
     HttpFields.Mutable fields = HttpFields.build(getHeaders());
+    // As a real server does, it knows requests of S3 by their signature.
+    boolean isOfS3 = Strings.nullToEmpty(fields.get(HttpHeader.AUTHORIZATION)).startsWith("AWS");
+    String path = (isOfS3 ? Routes.AWS : "") + getPath();
     if (body == null) {
-      return new ExchangeInMemory.Head(getMethod(), getPath(), getQuery(), fields, 0);
+      return new ExchangeInMemory.Head(getMethod(), path, getQuery(), fields, 0);
     }
     if (!fields.contains(HttpHeader.CONTENT_TYPE)) {
       fields.put(HttpHeader.CONTENT_TYPE, body.getContentType());
@@ -143,7 +148,7 @@ final class SimulatedRequest extends HttpRequest {
     } else {
       fields.put(HttpHeader.CONTENT_LENGTH, body.getLength());
     }
-    return new ExchangeInMemory.Head(getMethod(), getPath(), getQuery(), fields, body.getLength());
+    return new ExchangeInMemory.Head(getMethod(), path, getQuery(), fields, body.getLength());
   }
 
   private void toServer(int bytes, Runnable arrival) {

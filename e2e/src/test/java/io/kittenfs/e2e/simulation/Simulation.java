@@ -14,14 +14,19 @@ import java.util.function.Consumer;
 final class Simulation {
   private final long seed;
   private final int maxGroups;
+  private final boolean runsServers;
   private final Simulator simulator;
 
   /** Each worker gets a group. */
   Simulation(long seed) {
-    this(seed, SlotTable.SLOTS);
+    this(seed, SlotTable.SLOTS, false);
   }
 
-  Simulation(long seed, int maxGroups) {
+  /**
+   * @param runsServers whether masters share their processes with workers
+   */
+  Simulation(long seed, int maxGroups, boolean runsServers) {
+    this.runsServers = runsServers;
     this.maxGroups = maxGroups;
     this.seed = seed;
     this.simulator = new Simulator(seed);
@@ -43,7 +48,7 @@ final class Simulation {
     Path directory = Files.createTempDirectory(parent, "seed");
     try {
       SimulatedCluster cluster =
-          new SimulatedCluster(simulator, directory, copies, maxGroups, hasStandbys);
+          new SimulatedCluster(simulator, directory, copies, maxGroups, hasStandbys, runsServers);
       simulator.run(cluster.test(), () -> script.accept(cluster));
       assertThat(simulator.journal().unexpectedErrors()).as("errors in the logs").isEmpty();
     } catch (AssertionError | RuntimeException e) {
