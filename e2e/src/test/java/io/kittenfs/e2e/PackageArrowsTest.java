@@ -120,7 +120,7 @@ class PackageArrowsTest {
             "error")
         .from("client", "tls", "tasks", "wire", "model", "error")
         .from("keys", "http.request", "http", "wire", "model", "error")
-        .from("cluster", "keys", "client", "http.request", "tasks", "wire", "model", "error")
+        .from("cluster", "keys", "client", "http.request", "tls", "tasks", "wire", "model", "error")
         .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error")
         .from("machine", "client", "http.server", "leveldb", "tls", "tasks", "model")
         .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
@@ -363,7 +363,7 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("app.home", "worker.registration", "cli", "files", "model")
+        .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
             "app.client",
             "keys",

@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.tls.CertificateDates;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.wire.ProblemDocument;
@@ -299,7 +300,10 @@ final class Endpoint {
     } catch (SSLHandshakeException e) {
       throw CommandFailure.unreachable(
           silence
-              + "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the cluster.");
+              + CertificateDates.problem(e)
+                  .map(dates -> "its certificate " + dates + ". " + CertificateDates.remedy())
+                  .orElse(
+                      "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the cluster."));
     } catch (UnknownHostException | NoRouteToHostException e) {
       throw CommandFailure.unreachable(silence + e.getMessage() + ". Check KITTEN_URL.");
     } catch (IOException e) {

@@ -168,8 +168,14 @@ final class Authority {
    */
   void issue(Path directory, Collection<String> names)
       throws IOException, GeneralSecurityException {
+    issue(directory, names, Instant.now());
+  }
+
+  /** The same at this time. */
+  void issue(Path directory, Collection<String> names, Instant now)
+      throws IOException, GeneralSecurityException {
     KeyPair node = newKeys(random);
-    Instant begin = Instant.now().minus(EARLIER);
+    Instant begin = now.minus(EARLIER);
     X509Certificate signed =
         sign(
             new JcaX509v3CertificateBuilder(

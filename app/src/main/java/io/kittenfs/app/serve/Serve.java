@@ -1,5 +1,6 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.app.home.CertificateRenewal;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.cli.EnvironmentDefaults;
@@ -9,6 +10,7 @@ import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.groups.storage.Rehearsal;
 import java.io.IOException;
@@ -134,6 +136,10 @@ public final class Serve implements Callable<Integer> {
       throw wrong(NodeSettings.namingFlags(e.getMessage(), command));
     } finally {
       warnings.forEach(command.commandLine().getErr()::println);
+    }
+    if (plan.protection().issuesCertificate()) {
+      CertificateRenewal.start(
+          plan.nodes().flags().home(), InstantSource.system(), new SystemScheduler());
     }
     return join == null || plan.placement().hasList() ? serve(plan) : join(plan);
   }

@@ -11,6 +11,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.tls.CertificateDates;
 import io.kittenfs.wire.ProblemDocument;
 import java.io.IOException;
 import java.time.Duration;
@@ -95,7 +96,9 @@ public final class OwnerClient {
       return new AttemptResult.Failed(
           NodeHttp.sent(sent, e),
           NodeUnreachableException.isUntrusted(e)
-              ? "has no trusted certificate for its address"
+              ? CertificateDates.problem(e)
+                  .map(dates -> "has a certificate that " + dates)
+                  .orElse("has no trusted certificate for its address")
               : "cannot be reached");
     }
   }

@@ -2,10 +2,12 @@ package io.kittenfs.client;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.tls.CertificateDates;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -31,6 +33,10 @@ public final class NodeUnreachableException extends KittenException {
   }
 
   private static String advice(IOException cause) {
+    Optional<String> dates = CertificateDates.problem(cause);
+    if (dates.isPresent()) {
+      return " has a certificate that " + dates.get() + ". " + CertificateDates.remedy();
+    }
     return isUntrusted(cause)
         ? " has no trusted certificate for that name. With kittenfs serve, both machines need the"
             + " same KITTEN_CLUSTER_SECRET, and the address must be that of its --host. Otherwise check"

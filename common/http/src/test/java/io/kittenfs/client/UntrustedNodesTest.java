@@ -16,6 +16,7 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes send requests only to nodes with a valid certificate for the host in their URL. */
 class UntrustedNodesTest {
   private static final Duration DEADLINE = Duration.ofMinutes(1);
+  private static final String UNTRUSTED = "has no trusted certificate";
 
   @TempDir private Path directory;
   private final TestAuthority authority = new TestAuthority();
@@ -83,26 +85,39 @@ class UntrustedNodesTest {
 
   @Test
   void oneOfAnotherAuthorityIsNot() {
-    assertRefused(new TestAuthority().issue(directory, "127.0.0.1"));
+    assertRefused(new TestAuthority().issue(directory, "127.0.0.1"), UNTRUSTED);
   }
 
   @Test
   void oneWhoseCertificateExpiredIsNot() {
-    assertRefused(authority.issueExpired(directory, "127.0.0.1"));
+    assertRefused(
+        authority.issueExpired(directory, "127.0.0.1"),
+        "has expired: it ended at",
+        "the clock here shows");
+  }
+
+  @Test
+  void oneWhoseCertificateBeginsLaterIsNot() {
+    Instant begin = Instant.parse("2099-06-01T00:00:00Z");
+    assertRefused(
+        authority.issue(directory, begin, begin.plusSeconds(60), "127.0.0.1"),
+        "is not yet valid",
+        " 2099, and the clock here shows",
+        "NTP");
   }
 
   @Test
   void oneOfAnotherNameIsNot() {
-    assertRefused(authority.issue(directory, "localhost", "127.0.0.2"));
+    assertRefused(authority.issue(directory, "localhost", "127.0.0.2"), UNTRUSTED);
   }
 
-  private void assertRefused(TlsFiles.Identity identity) {
+  private void assertRefused(TlsFiles.Identity identity, String... texts) {
     try (HttpService service = serve(identity)) {
       NodeAddress node = NodeAddress.ofMaster(NodeUrl.parse(service.url()));
       assertThatThrownBy(() -> ask(node))
           .isInstanceOfSatisfying(
               NodeUnreachableException.class, refused -> assertThat(refused.neverSent()).isTrue())
-          .hasMessageContaining("has no trusted certificate");
+          .hasMessageContainingAll(texts);
     }
   }
 }

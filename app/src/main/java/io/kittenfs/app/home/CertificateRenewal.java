@@ -1,0 +1,84 @@
+package io.kittenfs.app.home;
+
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces the certificate that a home has issued for itself when it is not valid now, because the
+ * clock was wrong at the start, or ends soon. The nodes notice the new files by themselves.
+ */
+public final class CertificateRenewal {
+  private static final Logger LOGGER = LoggerFactory.getLogger(CertificateRenewal.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** Earlier than the master warns of the end. */
+  private static final Duration BEFORE_END = Duration.ofDays(30);
+
+  private final Home home;
+  private final InstantSource clock;
+
+  /** That of the start, because the secret may be replaced for the next one. */
+  private final Authority authority;
+
+  private X509Certificate present;
+  private boolean hasFailed;
+
+  CertificateRenewal(Home home, InstantSource clock) throws IOException, GeneralSecurityException {
+    this.home = home;
+    this.clock = clock;
+    this.authority = Protection.authority(home);
+    this.present = read();
+  }
+
+  /** Keeps the certificate that was just issued valid, as long as the process runs. */
+  public static void start(Home home, InstantSource clock, Scheduler scheduler)
+      throws IOException, GeneralSecurityException {
+    CertificateRenewal renewal = new CertificateRenewal(home, clock);
+    new TaskQueue(scheduler, "certificate-renewal").every(INTERVAL, renewal::poll);
+  }
+
+  private X509Certificate read() throws IOException, GeneralSecurityException {
+    try (InputStream text = Files.newInputStream(home.tls().resolve("cert.pem"))) {
+      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(text);
+    }
+  }
+
+  /** Renews it if that is due. Called by one thread at a time. */
+  void poll() {
+    Instant now = clock.instant();
+    Instant begin = present.getNotBefore().toInstant();
+    Instant end = present.getNotAfter().toInstant();
+    if (!now.isBefore(begin) && now.plus(BEFORE_END).isBefore(end)) {
+      return;
+    }
+    try {
+      List<String> names =
+          present.getSubjectAlternativeNames().stream().map(name -> (String) name.get(1)).toList();
+      authority.issue(home.tls(), names, now);
+      present = read();
+      hasFailed = false;
+      LOGGER.warn(
+          "The certificate was renewed: it was valid from {} to {}, and the clock shows {}",
+          begin,
+          end,
+          now);
+    } catch (IOException | GeneralSecurityException e) {
+      if (!hasFailed) {
+        LOGGER.error("The certificate in {} cannot be renewed yet: {}", home.tls(), e.toString());
+      }
+      hasFailed = true;
+    }
+  }
+}
