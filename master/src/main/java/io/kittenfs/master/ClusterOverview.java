@@ -27,7 +27,7 @@ record ClusterOverview(
     return new ClusterOverview(
         facts,
         Maps.uniqueIndex(facts.statuses(), WorkerStatus::index),
-        MissingReplicas.of(facts).orElse(null),
+        MissingReplicas.known(facts).orElse(null),
         bytesMoved);
   }
 

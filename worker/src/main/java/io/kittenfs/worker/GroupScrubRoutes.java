@@ -5,6 +5,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
+import io.kittenfs.wire.ReplicaContents;
 import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
@@ -36,11 +37,15 @@ final class GroupScrubRoutes {
   }
 
   private void contents(Exchange exchange) throws IOException {
+    int group = NamedIds.groupInPath(exchange);
     Json.write(
         exchange,
         200,
-        ReplicaReports.contents(
-            replicas.ofReplicated(NamedIds.groupInPath(exchange), ErrorCode.NOT_FOUND)));
+        keeper
+            .retired(group)
+            .map(former -> new ReplicaContents(former.uuid(), null, true))
+            .orElseGet(
+                () -> ReplicaReports.contents(replicas.ofReplicated(group, ErrorCode.NOT_FOUND))));
   }
 
   /**

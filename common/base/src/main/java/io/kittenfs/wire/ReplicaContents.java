@@ -14,9 +14,11 @@ import java.util.UUID;
  * @param name the uuid of the group to which the copy belongs; differs from the group's if the
  *     group was recovered without this copy
  * @param stored the content; null, and not written, while the copy is closed
+ * @param retired true if the copy belongs to an earlier peer ID of its worker; else null, and not
+ *     written
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ReplicaContents(UUID name, Stored stored) {
+public record ReplicaContents(UUID name, Stored stored, Boolean retired) {
   /** Checks what arrives from other nodes. */
   public ReplicaContents {
     Objects.requireNonNull(name, "name");

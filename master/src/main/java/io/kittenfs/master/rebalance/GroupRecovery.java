@@ -13,6 +13,7 @@ import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.ReplicaContents;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,8 +25,8 @@ import java.util.Optional;
  *     recovery
  * @param lost the members that are lost, and are removed from the group by the recovery
  * @param slots how many slots the group owns
- * @param copy what is left; null when unknown, because the copy is from before the last recovery
- *     and is closed
+ * @param copy what is left; null when unknown, because the copy is closed: it is from before the
+ *     last recovery, or from a backup
  * @param recovered whether the recovery was done, not only examined
  */
 public record GroupRecovery(
@@ -77,9 +78,7 @@ public record GroupRecovery(
                     new KittenException(
                         ErrorCode.NOT_FOUND,
                         "No replicated group has id " + id + ". GET /groups lists all."));
-    boolean isFormer =
-        contents.filter(copy -> !copy.name().equals(group.uuid())).isPresent()
-            && facts.member(worker).flatMap(MemberFacts::vote).isPresent();
+    boolean isFormer = contents.filter(copy -> isFormer(facts, group, worker, copy)).isPresent();
     if (group.peerOf(worker).isEmpty() && !isFormer) {
       throw invalid(
           "Worker "
@@ -108,6 +107,16 @@ public record GroupRecovery(
         facts.table().count(id),
         isFormer ? null : copy(facts, group, worker, contents.map(ReplicaContents::stored)),
         false);
+  }
+
+  /**
+   * Whether a copy is from before the last recovery, or from an earlier peer ID of its worker,
+   * whose directory was set back.
+   */
+  private static boolean isFormer(
+      ClusterFacts facts, Group group, int worker, ReplicaContents copy) {
+    return facts.member(worker).flatMap(MemberFacts::vote).isPresent()
+        && (Objects.equals(copy.retired(), true) || !copy.name().equals(group.uuid()));
   }
 
   /** Only the copies of current members have the data that were stored since the last recovery. */

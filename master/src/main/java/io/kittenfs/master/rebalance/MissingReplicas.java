@@ -2,6 +2,7 @@ package io.kittenfs.master.rebalance;
 
 import com.google.common.base.Joiner;
 import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import java.util.List;
@@ -19,9 +20,33 @@ public final class MissingReplicas {
 
   /**
    * A description of the missing copies; empty when every value has the configured number of
-   * copies.
+   * copies. A copy counts only once its worker was heard.
    */
   public static Optional<String> of(ClusterFacts facts) {
+    return known(facts).or(() -> ofUnheardMembers(facts));
+  }
+
+  private static Optional<String> ofUnheardMembers(ClusterFacts facts) {
+    return facts.members().values().stream()
+        .filter(
+            worker ->
+                facts.groupsWith(worker.index()).stream()
+                    .anyMatch(group -> isUnheard(worker, group)))
+        .findFirst()
+        .map(
+            worker ->
+                "Worker " + worker.index() + " has not reported its copies to this master yet.");
+  }
+
+  /** A worker whose directory was set back has a new peer ID, and must join its groups again. */
+  private static boolean isUnheard(MemberFacts worker, Group group) {
+    return !group.isDissolved()
+        && (worker.isPending()
+            || worker.vote().filter(vote -> !group.peers().contains(vote)).isPresent());
+  }
+
+  /** The same without copies that may be there, as after each start of a master. */
+  public static Optional<String> known(ClusterFacts facts) {
     int copies = facts.snapshot().view().copies();
     if (facts.isReplicated()) {
       return ofGroups(facts);

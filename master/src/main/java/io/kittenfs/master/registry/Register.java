@@ -202,7 +202,8 @@ public record Register(
             + " at "
             + known.url()
             + ". This one is an old process, or uses a copy or a backup of the directory, and must"
-            + " stop. If the other is lost for good, DELETE /clear on the master and start"
-            + " this one again. With three copies, an empty directory gets the data from the others.");
+            + " stop. With three copies, start it on an empty directory, which gets the data from the"
+            + " others. If the other is lost for good and this is the only copy, DELETE /clear on"
+            + " the master and start this one again.");
   }
 }

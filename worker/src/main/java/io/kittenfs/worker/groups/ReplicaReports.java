@@ -45,7 +45,7 @@ public final class ReplicaReports {
   /** A summary of its contents. */
   public static ReplicaContents contents(Replica replica) {
     return new ReplicaContents(
-        replica.group().uuid(), replica.ask(ReplicaReports::stored).orElse(null));
+        replica.group().uuid(), replica.ask(ReplicaReports::stored).orElse(null), null);
   }
 
   private static ReplicaContents.Stored stored(Store opened) {

@@ -119,6 +119,11 @@ public final class ReplicaManager implements Closeable {
     return replicas.find(group).filter(Replica::isOpen).flatMap(replica -> files.log(group));
   }
 
+  /** As {@link ReplicaStorage#retired}; empty while this worker takes no part. */
+  public Optional<Group> retired(int group) throws IOException {
+    return vote == null ? Optional.empty() : files.retired(group);
+  }
+
   /** The committed members of a group whose copy here is open; empty while they are unknown. */
   public Optional<Configuration> agreed(int group) {
     return openLog(group).flatMap(log -> log.state().agreed());

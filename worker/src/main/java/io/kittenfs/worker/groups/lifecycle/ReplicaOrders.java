@@ -130,13 +130,28 @@ public final class ReplicaOrders {
     if (replica.state() != ReplicaState.LEFT) {
       return;
     }
+    recover(replica.group(), group);
+  }
+
+  private void recover(Group former, Group group) {
     try {
-      files.recover(replica.group(), group);
+      files.recover(former, group);
       replicas.put(group.id(), opener.apply(group));
       LOGGER.warn("Group {} was recovered and continues with this worker's copy", group.id());
       tellMaster.run();
     } catch (IOException e) {
       LOGGER.error("Group {} could not be recovered", group.id(), e);
+    }
+  }
+
+  private void recoverWithRetired(Group group) {
+    try {
+      files
+          .retired(group.id())
+          .filter(former -> group.recoveries() > former.recoveries())
+          .ifPresent(former -> recover(former, group));
+    } catch (IOException e) {
+      LOGGER.error("The copy of group {} could not be read", group.id(), e);
     }
   }
 
@@ -193,6 +208,9 @@ public final class ReplicaOrders {
       LOGGER.info("This worker joins group {}", group.id());
     } else if (!order.create() || group.recoveries() > 0) {
       // A recovered group continues with an existing copy, and never with an empty one.
+      if (order.create() && files.isMember(group)) {
+        recoverWithRetired(group);
+      }
       return;
     } else if (!files.isWanted(group)) {
       LOGGER.warn("Group {} names another peer ID of this worker than its present one", group.id());

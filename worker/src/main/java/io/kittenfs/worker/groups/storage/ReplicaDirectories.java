@@ -12,7 +12,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -90,6 +93,42 @@ public final class ReplicaDirectories {
     file.save(place(file.group().id()));
   }
 
+  /**
+   * The latest copy of a group that belongs to another peer ID than the present one. It became a
+   * former copy if that ID has begun to join the group. Empty once it has joined.
+   */
+  Optional<VoteKeeper.OnDisk> retired(int group, PeerId self) throws IOException {
+    Optional<GroupFile> present = find(group);
+    if (present.filter(file -> !file.peer().equals(self)).isPresent()) {
+      return Optional.of(new VoteKeeper.OnDisk(place(group), present.get()));
+    }
+    if (present.filter(file -> file.group().peers().contains(self)).isPresent()
+        || !Files.isDirectory(former)) {
+      return Optional.empty();
+    }
+    List<VoteKeeper.OnDisk> found = new ArrayList<>();
+    try (DirectoryStream<Path> copies = Files.newDirectoryStream(former, group + "-*")) {
+      for (Path copy : copies) {
+        GroupFile.load(copy)
+            .filter(file -> !file.peer().equals(self) && file.group().peers().contains(file.peer()))
+            .ifPresent(file -> found.add(new VoteKeeper.OnDisk(copy, file)));
+      }
+    }
+    return found.stream().max(Comparator.comparing(copy -> copy.file().incarnation()));
+  }
+
+  /** Makes the {@link #retired} copy, if there is one, the copy of its group again. */
+  void bringBackRetired(int group, PeerId self) throws IOException {
+    Optional<Path> aside =
+        retired(group, self).map(VoteKeeper.OnDisk::directory).filter(it -> it.startsWith(former));
+    if (aside.isPresent()) {
+      giveUp(group);
+      Files.move(aside.get(), place(group));
+      Directories.sync(place(group).getParent());
+      Directories.sync(former);
+    }
+  }
+
   /** Makes the copy of a group a former copy, if there is one. */
   void giveUp(int group) throws IOException {
     keepAside(group, place(group));
@@ -99,7 +138,11 @@ public final class ReplicaDirectories {
   void keepAside(int group, Path directory) throws IOException {
     if (Files.exists(directory)) {
       Directories.create(former);
-      Path aside = former.resolve(group + "-" + clock.get().forDating());
+      long millis = clock.get().forDating();
+      while (Files.exists(former.resolve(group + "-" + millis))) {
+        millis++;
+      }
+      Path aside = former.resolve(group + "-" + millis);
       Files.move(directory, aside);
       Directories.sync(former);
       LOGGER.info(

@@ -100,6 +100,14 @@ public final class ReplicaStorage {
         && own.filter(word -> word.mayCountSince(group, agreed, self)).isEmpty();
   }
 
+  /**
+   * The group of a copy that belongs to an earlier peer ID of this worker, for example because the
+   * directory is from a backup. Such a copy stays closed, unless its group is recovered with it.
+   */
+  public Optional<Group> retired(int group) throws IOException {
+    return directories.retired(group, self).map(copy -> copy.file().group());
+  }
+
   /** Whether this worker's peer ID joins a group. */
   public boolean isToJoin(Group group) {
     return group.joining().equals(Optional.of(self));
@@ -184,12 +192,14 @@ public final class ReplicaStorage {
 
   /**
    * Makes a copy that is not open the first copy of a recovered group. Its log is moved to the
-   * former copies. After a crash in between, the log is missing and this must be repeated.
+   * former copies. A {@link #retired} copy comes first. After a crash in between, the log is
+   * missing and this must be repeated.
    *
    * @param former the group before the recovery
    * @param successor the group after the recovery
    */
   public void recover(Group former, Group successor) throws IOException {
+    directories.bringBackRetired(former.id(), self);
     directories.keepAside(former.id(), node.directoryOf(former.uuid()));
     // Later terms than any before, so that an earlier leader is never taken for the present one.
     node.beginVoting(successor.uuid(), successor.recoveries() * LogStatus.TERMS_PER_RECOVERY);
