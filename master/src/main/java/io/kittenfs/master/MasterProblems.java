@@ -45,8 +45,8 @@ final class MasterProblems {
                     new Found(
                         "standby-down",
                         "A standby master does not answer at " + url + ". " + reason,
-                        "If it runs, open its port in the firewall. If it has moved or is gone, it is"
-                            + " forgotten within half an hour, unless a worker is left on its host."));
+                        "If it runs, open its port in the firewall. If it is gone, it is forgotten"
+                            + " with the last worker on its host, or else within half an hour."));
               }
             });
     peers.live().stream()

@@ -4,6 +4,7 @@ import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.RequestTarget;
 import io.kittenfs.client.Timeouts;
+import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.BufferedExchange;
@@ -11,6 +12,7 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Route;
+import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.NodeAddress;
@@ -225,6 +227,24 @@ final class MasterProxy implements Closeable {
         http.request(NodeAddress.ofMaster(NodeUrl.parse(target)), "GET", RequestTarget.of(path)),
         SHORT_TIMEOUT,
         Object.class);
+  }
+
+  /** Changes rules at another master, and gives up when this one's role changes. */
+  RuleChanges rulesAt(String target) {
+    return new RemoteRules(
+        http,
+        () -> Optional.of(NodeUrl.parse(target)),
+        (request, deadline) -> {
+          running.add(request);
+          try {
+            if (!target.equals(node.use(MasterStore::election).role().target())) {
+              throw unavailable("Another master is taking over. Nothing was changed; try again.");
+            }
+            byte[] unused = http.call(request, deadline);
+          } finally {
+            running.remove(request);
+          }
+        });
   }
 
   /** Aborts the requests that are on their way. */

@@ -242,7 +242,7 @@ public final class MasterServer implements Closeable {
     ViewPropagation propagation = new ViewPropagation(client, scheduler);
     ExpirySweep expiry =
         parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, scheduler));
-    RuleRoutes rules = new RuleRoutes(node, client.http(), propagation, expiry::wake);
+    RuleRoutes rules = new RuleRoutes(node, proxy, propagation, expiry::wake);
     Port.Service http =
         parts.register(
             port.serve(

@@ -1,16 +1,13 @@
 package io.kittenfs.master;
 
-import io.kittenfs.client.NodeHttp;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.master.registry.ChangeRules;
-import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.WorkerFormat;
-import java.util.Optional;
 
 /**
  * Changes the rules for prefixes, for other nodes and for this master's own clients. Thread-safe.
@@ -19,16 +16,16 @@ final class RuleRoutes implements RuleChanges {
   private static final int MAX_BODY_BYTES = 200_000;
 
   private final MasterNode node;
-  private final NodeHttp http;
+  private final MasterProxy proxy;
   private final ViewPropagation nodes;
   private final Runnable changed;
 
   /**
    * @param changed called after each change that this master has decided
    */
-  RuleRoutes(MasterNode node, NodeHttp http, ViewPropagation nodes, Runnable changed) {
+  RuleRoutes(MasterNode node, MasterProxy proxy, ViewPropagation nodes, Runnable changed) {
     this.node = node;
-    this.http = http;
+    this.proxy = proxy;
     this.nodes = nodes;
     this.changed = changed;
   }
@@ -53,7 +50,7 @@ final class RuleRoutes implements RuleChanges {
     if (other == null) {
       decide(change);
     } else {
-      new RemoteRules(http, () -> Optional.of(NodeUrl.parse(other))).apply(change);
+      proxy.rulesAt(other).apply(change);
     }
   }
 

@@ -12,7 +12,9 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PrefixRules;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.eclipse.jetty.client.Request;
 
 /** Sends changes of the rules to a master. Safe for use by many threads. */
 public final class RemoteRules implements RuleChanges {
@@ -24,11 +26,21 @@ public final class RemoteRules implements RuleChanges {
 
   private final NodeHttp http;
   private final Supplier<Optional<NodeUrl>> master;
+  private final BiConsumer<Request, Duration> sender;
 
   /**
    * @param master the one to ask now; empty if there is none
    */
   public RemoteRules(NodeHttp http, Supplier<Optional<NodeUrl>> master) {
+    this(http, master, http::call);
+  }
+
+  /**
+   * @param sender sends a request with a deadline, and throws as {@link NodeHttp#call}
+   */
+  public RemoteRules(
+      NodeHttp http, Supplier<Optional<NodeUrl>> master, BiConsumer<Request, Duration> sender) {
+    this.sender = sender;
     this.http = http;
     this.master = master;
   }
@@ -37,7 +49,7 @@ public final class RemoteRules implements RuleChanges {
   public void apply(PrefixRules.Change change) {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
     try {
-      http.call(
+      sender.accept(
           http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(PATH))
               .body(http.body(change)),
           DEADLINE);

@@ -12,6 +12,7 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.TaskQueue;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -51,6 +52,9 @@ public final class MasterPeers implements AutoCloseable {
   /** By the URL at which they are asked. Guarded by this. */
   private final NavigableMap<String, Contact> contacts = new TreeMap<>();
 
+  /** The hosts on which a worker is or was, as far as this process has seen. Guarded by this. */
+  private final Set<String> hostsOfWorkers = new HashSet<>();
+
   /** A master that answers at this URL, which may be another name for that in its report. */
   public record Peer(String url, MasterReport report) {}
 
@@ -76,6 +80,15 @@ public final class MasterPeers implements AutoCloseable {
     this.own = own;
     this.changed = changed;
     this.job = new TaskQueue(http.scheduler(), "master-peers").job(INTERVAL, this::ask);
+    noteHostsOfWorkers();
+  }
+
+  private synchronized void noteHostsOfWorkers() {
+    registry
+        .snapshot()
+        .view()
+        .members()
+        .forEach(worker -> hostsOfWorkers.add(MasterPlan.host(worker.url())));
   }
 
   void start() {
@@ -103,6 +116,7 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   private synchronized Duration ask() {
+    noteHostsOfWorkers();
     updateContacts();
     Optional<String> acting =
         acting()
@@ -216,9 +230,14 @@ public final class MasterPeers implements AutoCloseable {
     return contacts.containsKey(url) && isCalling(contacts.get(url));
   }
 
-  /** Whether a master has not answered any of the many requests since its last answer. */
-  synchronized boolean isLongSilent(String url) {
-    return contacts.containsKey(url) && contacts.get(url).failures > FAILURES_UNTIL_FORGOTTEN;
+  /**
+   * Whether a master on a host without workers is gone: it is silent, and either the workers there
+   * were removed or have moved, or it has been silent for long.
+   */
+  synchronized boolean isGone(String url) {
+    return failures().containsKey(url)
+        && (hostsOfWorkers.contains(MasterPlan.host(url))
+            || contacts.get(url).failures > FAILURES_UNTIL_FORGOTTEN);
   }
 
   /** Whether each known master has answered or failed once. */

@@ -33,7 +33,7 @@ final class MasterPlan {
     Set<String> hosts =
         now.workers().stream().map(worker -> host(worker.url())).collect(Collectors.toSet());
     Stream<String> kept =
-        before.urls().stream().filter(url -> hosts.contains(host(url)) || !peers.isLongSilent(url));
+        before.urls().stream().filter(url -> hosts.contains(host(url)) || !peers.isGone(url));
     boolean elected = before.group() != null || (before.elected() && !seeds.urls().isEmpty());
     return Optional.of(
         new Masters(
