@@ -10,6 +10,7 @@ import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
+import io.kittenfs.tls.CertificateDates;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.WorkerStatus;
@@ -132,6 +133,14 @@ final class ClusterProblems {
     if (facts.members().values().stream().anyMatch(ClusterProblems::isDown)) {
       return "Start the workers that are down.";
     }
+    if (facts.snapshot().view().copies() > 1
+        && facts.members().values().stream()
+            .anyMatch(
+                worker -> worker.vote().isEmpty() && worker.member().url().startsWith("http:"))) {
+      return "Wait a few seconds. If it lasts: without TLS, workers on several machines keep copies"
+          + " only with KITTEN_INSECURE=true, and a firewall for their Raft ports. Their logs name"
+          + " other causes.";
+    }
     List<DiskSpace> disks =
         facts.members().values().stream()
             .flatMap(worker -> Optional.ofNullable(worker.disk()).stream())
@@ -197,8 +206,10 @@ final class ClusterProblems {
       add(
           "worker-down",
           "A new worker has taken the place of worker %d at %s.".formatted(index, worker.url()),
-          "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
-              .formatted(index));
+          facts.groupsWith(index).stream().allMatch(facts::hasMajority)
+              ? "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
+                  .formatted(index)
+              : "It gets the copies only after their groups have a majority again, or were recovered.");
     } else if (isStray(known)) {
       add(
           "worker-down",
@@ -285,6 +296,15 @@ final class ClusterProblems {
   }
 
   private void addUnreachable(WorkerStatus worker, NodeUnreachableException cause) {
+    Optional<String> dates = CertificateDates.problem(cause);
+    if (dates.isPresent()) {
+      add(
+          "worker-unreachable",
+          "The master cannot connect to worker %d at %s, whose certificate %s."
+              .formatted(worker.index(), worker.url(), dates.get()),
+          CertificateDates.remedy());
+      return;
+    }
     boolean isUntrusted =
         cause.getCause() instanceof IOException failure
             && NodeUnreachableException.isUntrusted(failure);

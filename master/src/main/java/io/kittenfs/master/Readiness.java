@@ -27,7 +27,8 @@ final class Readiness {
     int unowned = table.count(SlotTable.NOBODY);
     if (unowned > 0) {
       return Optional.of(
-          unowned
+          (facts.snapshot().mayBootstrapMap() ? "The cluster is starting: " : "")
+              + unowned
               + " of "
               + SlotTable.SLOTS
               + " slots have no owner yet. The master assigns them once enough workers are ready.");

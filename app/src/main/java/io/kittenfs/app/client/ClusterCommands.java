@@ -119,7 +119,8 @@ public final class ClusterCommands {
                   + index
                   + " at "
                   + worker.path("url").asText()
-                  + ", and lose all keys that have no other copy?")) {
+                  + "? "
+                  + work.describeLoss(worker))) {
         throw new CommandFailure("Nothing was changed.");
       }
       work.remove(index, discards);
@@ -188,24 +189,38 @@ public final class ClusterCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
 
-      out()
-          .println(
-              keys.ask(
-                      "POST",
-                      keys.url(
-                          "/groups/"
-                              + group
-                              + "/recover?worker="
-                              + index
-                              + "&accept_loss="
-                              + acceptsLoss))
-                  .toPrettyString());
+      JsonNode recovery =
+          keys.ask(
+              "POST",
+              keys.url(
+                  "/groups/" + group + "/recover?worker=" + index + "&accept_loss=" + acceptsLoss));
+      out().println(recovery.toPrettyString());
+      out().flush();
+      messages().println(describe(recovery.path("copy")));
       messages()
           .println(
               acceptsLoss
                   ? "The group continues with this copy."
                   : "Nothing was changed. To continue with this copy, add --accept-loss.");
       return ExitCode.OK;
+    }
+
+    private String describe(JsonNode copy) {
+      if (!copy.isObject()) {
+        return "The copy on worker "
+            + index
+            + " is from a backup, or from before an earlier recovery. It lacks all later changes.";
+      }
+      return "The copy on worker %d has %d keys with %s, and lacks %d large values. It last changed at %s, and is %s changes behind."
+          .formatted(
+              index,
+              copy.path("keys").asLong(),
+              Status.size(copy.path("bytes").asLong()),
+              copy.path("missing_blobs").asLong(),
+              copy.path("last_change").asText(),
+              copy.hasNonNull("behind")
+                  ? "at least " + copy.path("behind")
+                  : "an unknown number of");
     }
   }
 

@@ -69,6 +69,23 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
     return cluster.ask("/workers/" + index);
   }
 
+  /** How many keys only this worker has, as of its last report. */
+  String describeLoss(JsonNode worker) throws IOException {
+    boolean hasOnlyCopy =
+        read("/groups")
+            .valueStream()
+            .filter(group -> group.path("members").size() == 1)
+            .anyMatch(group -> group.at("/members/0/worker").equals(worker.path("index")));
+    long keys =
+        worker.path("keys").asLong() + (hasOnlyCopy ? worker.path("cluster_keys").asLong() : 0);
+    if (!worker.hasNonNull("last_seen")) {
+      return "Its keys that have no other copy are lost; their number is unknown.";
+    }
+    return keys == 0 && !hasOnlyCopy
+        ? "By its last report, all its keys have other copies."
+        : "Its keys that have no other copy are lost: " + keys + " by its last report.";
+  }
+
   private void await(Goal goal) throws IOException {
     String shown = "";
     for (JsonNode rebalance = read("/rebalance");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -119,6 +120,10 @@ public final class Status extends ClientCommand {
     now.path("problems").forEach(this::printProblem);
     out().println();
     printWorkers(out(), now.path("workers"));
+    if (now.path("replicas").asInt(1) > 1) {
+      out()
+          .println("Slots and keys count at the worker that leads them; data includes all copies.");
+    }
     printSpace(now.path("workers"));
     String progress = ClusterWork.describe(now.path("rebalance"));
     if (!progress.isEmpty()) {
@@ -152,6 +157,9 @@ public final class Status extends ClientCommand {
             "The cluster keeps "
                 + (copies == 1 ? "one copy" : copies + " copies")
                 + " of each value.");
+    if (copies == 1 && hosts(now.path("workers")) >= 3) {
+      out().println("So that any machine may fail, run `kittenfs cluster copies 3`.");
+    }
     if (now.has("usable_bytes")) {
       out()
           .println("There is room for about " + size(now.path("usable_bytes").asLong()) + " more.");
@@ -168,6 +176,14 @@ public final class Status extends ClientCommand {
                 "A standby takes over only with three copies, and once all workers are upgraded.");
       }
     }
+  }
+
+  private static long hosts(JsonNode workers) {
+    return workers
+        .valueStream()
+        .map(worker -> NodeUrl.parse(worker.path("url").asText()).host())
+        .distinct()
+        .count();
   }
 
   /** Workers of earlier releases, and those that have not reported yet, are left out. */

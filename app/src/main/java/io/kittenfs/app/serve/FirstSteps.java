@@ -84,16 +84,7 @@ final class FirstSteps {
     }
     out.println("The cluster keeps one copy of each value: while a machine is stopped, its share");
     out.println("of the keys is unavailable. Drain it before you remove it for good.");
-    long machines =
-        view.members().stream()
-            .filter(worker -> !worker.removed())
-            .map(worker -> worker.address().url().host())
-            .distinct()
-            .count();
-    if (machines >= 3) {
-      out.printf(
-          "With %d machines it can keep three copies, so that any machine may fail.%n", machines);
-    }
+    out.println("With three machines, any one may fail after: kittenfs cluster copies 3");
     out.printf("See kittenfs cluster --help, or %s/ui#/workers%n%n", console);
   }
 
