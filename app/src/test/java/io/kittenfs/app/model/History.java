@@ -10,6 +10,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.app.model.FaultyNetwork.Fault;
 import io.kittenfs.fixture.Choices;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,6 +65,7 @@ final class History {
   private final World world;
   private final Choices choices;
   private final boolean hasHardNames;
+  private final String copy;
   private final List<String> names = new ArrayList<>(PLAIN_NAMES);
 
   /** The files of the last backup that succeeded, and its keys. */
@@ -82,6 +84,7 @@ final class History {
     this.world = world;
     this.choices = choices;
     hasHardNames = choices.nextInt(3) == 0;
+    copy = choices.of(COPY, COPY, REMOTE_COPY);
     if (hasHardNames) {
       names.addAll(choices.list(2, 5, () -> oneOf(HARD_NAMES)));
     }
@@ -91,6 +94,8 @@ final class History {
     createFiles();
     changeKeys(10);
     boolean setsBack = choices.nextInt(25) == 0;
+    // Most faults of a mirror need earlier runs into the same place.
+    boolean mirrorsMostly = setsBack || choices.nextInt(3) == 0;
     for (int step = 0; step < JOBS; step++) {
       if (setsBack && step == 0) {
         world.first().takeSnapshot();
@@ -106,7 +111,7 @@ final class History {
         assertThat(world.run(world.first(), oneOf(SLIPS))).isNotZero();
         FourRules.nothingHasChanged(now, world.snapshot());
       } else {
-        check(setsBack && step != 1 ? mirror(now) : anyJob(now), now);
+        check(mirrorsMostly && step != 1 ? mirror(now) : anyJob(now), now);
       }
     }
   }
@@ -181,8 +186,7 @@ final class History {
   }
 
   private Job mirror(Snapshot now) {
-    return Job.mirror(
-        now, choices.of(COPY, COPY, REMOTE_COPY), choices.nextInt(3) > 0, choices.nextBoolean());
+    return Job.mirror(now, copy, choices.nextInt(3) > 0, choices.nextBoolean());
   }
 
   private Job backup() {
@@ -199,7 +203,7 @@ final class History {
     }
     Attempts attempts = new Attempts(job, before);
     Fault fault = faultFor(job);
-    int request = choices.of(1, 2, 3, 4, choices.between(5, 25));
+    int request = choices.between(1, job.target().equals(REMOTE_COPY) ? 20 : choices.of(4, 4, 12));
     // Before its first download, cp creates a target that is missing.
     boolean isTooEarly = fault == Fault.TARGET_VANISHES && job.command().equals("cp");
     int exitCode = attempts.run(fault, isTooEarly ? request + 1 : request);
@@ -235,7 +239,7 @@ final class History {
       faults.addAll(List.of(Fault.TARGET_VANISHES, Fault.TARGET_FILLS_UP, Fault.KEY_IS_RENAMED));
     }
     if (job.command().equals("mirror")) {
-      faults.addAll(List.of(Fault.NONE, Fault.TARGET_IS_REPLACED));
+      faults.addAll(List.of(Fault.NONE, Fault.TARGET_IS_REPLACED, Fault.TARGET_IS_REPLACED));
     }
     if (job.command().equals("backup")) {
       faults.addAll(List.of(Fault.KEY_IS_RENAMED, Fault.KEY_IS_RENAMED));
@@ -312,6 +316,7 @@ final class History {
       } else {
         earlierDisk = Map.of();
         replaceDisk();
+        Files.createDirectories(world.files().path(COPY));
       }
       others.addAll(
           Maps.filterKeys(before.present(), it -> it.startsWith(isRemote ? REMOTE_COPY : DISK))
