@@ -31,15 +31,9 @@
       <version>3.5.4</version>
       <scope>test</scope>
     </dependency>
-    <!-- These two run as processes of their own, from the class path. -->
     <dependency>
       <groupId>io.kittenfs</groupId>
-      <artifactId>kittenfs-master</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.kittenfs</groupId>
-      <artifactId>kittenfs-worker</artifactId>
+      <artifactId>kittenfs-app</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
