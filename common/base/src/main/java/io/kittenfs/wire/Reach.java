@@ -3,8 +3,8 @@ package io.kittenfs.wire;
 import java.util.List;
 
 /**
- * Which other members of its groups a worker can call. One that is in neither list has only just
- * stopped answering, or was not asked yet. Immutable.
+ * Which leaders, and which other members of its groups, a worker can call. One that is in neither
+ * list has only just stopped answering, or was not asked yet. Immutable.
  *
  * @param answering the indices of those that have just answered
  * @param silent the indices of those that have not answered for seconds

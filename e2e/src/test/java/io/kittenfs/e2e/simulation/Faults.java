@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Causes random faults in a cluster, several at a time, and ends each after some seconds. */
@@ -86,7 +87,7 @@ final class Faults {
   void next() {
     Host node = any(cluster.nodes());
     Host worker = any(cluster.workers());
-    switch (random.nextInt(hasStandbys ? 25 : 18)) {
+    switch (random.nextInt(hasStandbys ? 28 : 21)) {
       case 0, 1 -> crash(node, false);
       case 2 -> cutPowerDuringWrite(node);
       case 3 -> cluster.nodes().forEach(host -> crash(host, true));
@@ -100,8 +101,10 @@ final class Faults {
       case 13, 14 -> stop(node);
       case 15 -> fillDisk(worker);
       case 16 -> damageValue(worker);
-      case 18 -> loseMachine();
-      case 19, 20 -> interruptDecision();
+      case 18, 19 -> halfCut(worker).begin(anyCut(), length());
+      case 20 -> slowDisk(node);
+      case 25 -> loseMachine();
+      case 26, 27 -> interruptDecision();
       case 21 -> cutLink(likelyActing(), any(cluster.masters()));
       case 22 -> {
         happened.accept("machines cut off");
@@ -166,6 +169,38 @@ final class Faults {
     }
   }
 
+  /** With three copies, a calm cluster must go on without a machine that is half cut off. */
+  void checkHalfCutMachine() {
+    if (cluster.client().ask(cluster.master(), "GET", "/").json().path("replicas").asInt() == 3) {
+      halfCut(any(cluster.workers())).check(anyCut());
+      cluster.network().heal();
+      cluster.awaitRest();
+    }
+  }
+
+  private HalfCutMachine halfCut(Host worker) {
+    happened.accept("machines half cut off");
+    Host neighbor = any(cluster.workers().stream().filter(it -> !it.equals(worker)).toList());
+    return new HalfCutMachine(cluster, worker, neighbor);
+  }
+
+  private HalfCutMachine.Cut anyCut() {
+    HalfCutMachine.Cut[] cuts = HalfCutMachine.Cut.values();
+    return cuts[random.nextInt(cuts.length)];
+  }
+
+  private void slowDisk(Host host) {
+    Duration length = length();
+    Duration delay = simulator.between(50, 1000);
+    cluster.note(
+        "each write of %s takes %d ms, for %d ms"
+            .formatted(host, delay.toMillis(), length.toMillis()));
+    happened.accept("slow disks");
+    SimulatedDisk disk = host.disk();
+    disk.delayWrites(delay);
+    cluster.test().after(length, () -> disk.delayWrites(Duration.ZERO));
+  }
+
   /** Waits until all faults have ended. */
   void awaitEnd() {
     while (!isOver()) {
@@ -214,11 +249,15 @@ final class Faults {
   private void cutPowerDuringWrite(Host host) {
     if (down.add(host)) {
       SimulatedProcess process = host.process();
+      AtomicBoolean isDone = new AtomicBoolean();
       Runnable cut =
           () -> {
-            if (process.isAlive()) {
-              happened.accept("power cuts");
-              cluster.crash(host, true);
+            if (!isDone.getAndSet(true)) {
+              // A fault of the host that shares the process may have ended it.
+              if (process.isAlive()) {
+                happened.accept("power cuts");
+                cluster.crash(host, true);
+              }
               restartLater(host);
             }
           };

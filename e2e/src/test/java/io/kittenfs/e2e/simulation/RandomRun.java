@@ -14,7 +14,6 @@ import io.kittenfs.e2e.history.Request;
 import io.kittenfs.e2e.history.Violation;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,18 +99,13 @@ final class RandomRun {
     cluster.test().join(archiving);
     probes.forEach(cluster.test()::join);
     carriedOut = requests.answered();
-    // Faults waits in vain for a power cut whose shared process another fault has ended first.
-    boolean unused =
-        cluster
-            .test()
-            .awaitUninterruptibly(
-                CompletableFuture.runAsync(causes::awaitEnd, threads),
-                runsServers ? Duration.ofSeconds(45) : Scheduler.FOREVER);
+    causes.awaitEnd();
     cluster.awaitRest();
     check(cluster, requests);
     s3.check();
     consumers.check();
     cluster.masters().forEach(administrator::check);
+    causes.checkHalfCutMachine();
     if (cluster.workers().size() >= 3) {
       faults.add("clocks that are wrong by days");
       new WrongClocks(cluster).playAtRandom();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Random;
 import java.util.Set;
@@ -32,6 +33,7 @@ final class SimulatedDisk {
   private int databases;
   private int processes;
   private long size = Long.MAX_VALUE;
+  private Duration writeDelay = Duration.ZERO;
 
   /**
    * @param parent of the data directory
@@ -48,6 +50,11 @@ final class SimulatedDisk {
   /** Gives the disk a size in bytes. Only the files of large values take space. */
   void resize(long bytes) {
     size = bytes;
+  }
+
+  /** Stalls the whole process for this long after each write, because writers may not wait here. */
+  void delayWrites(Duration delay) {
+    writeDelay = delay;
   }
 
   /** Leaves no free byte. */
@@ -119,6 +126,9 @@ final class SimulatedDisk {
     @Override
     public boolean write(Changes writes, boolean sync) throws IOException {
       process.requireAlive();
+      if (!writeDelay.isZero()) {
+        process.freeze(writeDelay);
+      }
       return super.write(writes, sync);
     }
 

@@ -23,10 +23,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Exchanges reports with the other members of this worker's groups, and knows which of them answer.
- * Never waits. Safe for use by many threads.
+ * Exchanges reports with the other members of this worker's groups and with the leaders of other
+ * groups, and knows which of them answer. Never waits. Safe for use by many threads.
  */
 public final class PeerWatch {
   private static final String ROUTE = "/local/peers";
@@ -34,6 +35,9 @@ public final class PeerWatch {
 
   /** The deadline of a call, and the time without an answer after which a member is silent. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  /** In a larger cluster, calls to all leaders would grow with the square of its size. */
+  private static final int MAX_LEADERS = 10;
 
   private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
 
@@ -121,8 +125,12 @@ public final class PeerWatch {
   void callAll() {
     ClusterView view = identity.view();
     List<Integer> others =
-        groups().stream()
-            .flatMap(group -> group.members().stream())
+        Stream.concat(
+                groups().stream().flatMap(group -> group.members().stream()),
+                view.groups().stream()
+                    .filter(group -> !group.isDissolved())
+                    .flatMap(group -> group.leader().stream())
+                    .limit(MAX_LEADERS))
             .filter(member -> !identity.hasIndex(member))
             .distinct()
             .toList();
@@ -166,7 +174,7 @@ public final class PeerWatch {
     return identity.index().map(index -> new PeerReport(index, reachNow(), fit));
   }
 
-  /** Which members this worker can call; empty while it is in no group with others. */
+  /** Which members this worker can call; empty while it calls none. */
   public Optional<Reach> reach() {
     return peers.isEmpty() ? Optional.empty() : Optional.of(reachNow());
   }
@@ -182,7 +190,7 @@ public final class PeerWatch {
         .toList();
   }
 
-  /** Whether a worker shares a group with this one, and has not answered for seconds. */
+  /** Whether a worker is among those that it calls, and has not answered for seconds. */
   public boolean isSilent(int worker) {
     Peer peer = peers.get(worker);
     return peer != null && peer.isSilent();
