@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Tests kittenfs serve on three hosts with TLS, under load through /kv and S3: each machine is lost and replaced in
 # turn, then all lose power. The hosts are network namespaces, so this needs Linux, ip and unshare.
-# usage: test-machines.sh [EARLIER_JAR]
+# usage: test-machines.sh [EARLIER_JAR | --cuts]
 # With the kittenfs.jar of an earlier release, it upgrades a cluster of that instead, and loses its first machine.
+# With --cuts, it closes each port of each machine and cuts each link instead, which needs iptables.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/lib.sh
@@ -25,6 +26,7 @@ all=10.99.0.1,10.99.0.2,10.99.0.3
 export KITTEN_CLUSTER_SECRET=the-secret-of-three-test-machines
 token=$KITTEN_CLUSTER_SECRET
 pids=()
+late=()
 arguments=([1]="--join=$all" [2]="--join=$all" [3]="--join=$all")
 trap '[ $? -eq 0 ] || say "The logs are in $scratch"' EXIT
 
@@ -163,6 +165,66 @@ cut_power() { # MACHINE that stays off at first
   await_complete
 }
 
+firewall() { ip netns exec "host$1" iptables "${@:2}"; } # MACHINE OPTION...
+
+leads() { # MACHINE
+  [[ $(ask 1 /groups) == *"\"leader\":$(send -u "me:$token" "https://10.99.0.$1:3001/getindex"),"* ]]
+}
+
+# A request that was sent before the hand-over may hang, so each gets little time.
+serves_keys() { # MACHINE
+  ask "$1" /kv/probe/cut -m 1.5 -X PUT -d x && ask "$1" /kv/probe/cut -m 1.5 && ask "$1" /ready/here -m 1.5
+}
+
+names() { [[ $(ask "$1" /problems -m 3) == *$2* ]]; } # MACHINE PATTERN
+
+# Checks a fault that has just begun, and ends it.
+check_cut() { # WHAT PATTERN_OF_THE_PROBLEM MACHINE_THAT_SERVES...
+  local since served n waiting=()
+  since=$(millis)
+  for n in "${@:3}"; do
+    await "machine $n" serves_keys "$n" &
+    waiting+=($!)
+  done
+  for n in "${waiting[@]}"; do wait "$n"; done
+  served=$(($(millis) - since))
+  await "a problem with $2" names "$3" "$2"
+  say "$1: machines ${*:3} serve after $served ms, named after $(($(millis) - since)) ms, load $(cut -d ' ' -f 1 /proc/loadavg)"
+  [ "$served" -le 10000 ] || late+=("$1")
+  for n in 1 2 3; do
+    ask "$n" /health >/dev/null || fail "machine $n fails its liveness probe"
+    firewall "$n" -F INPUT
+  done
+  await_complete
+}
+
+close_ports() { # MACHINE PORTS PATTERN_OF_THE_PROBLEM
+  firewall "$1" -A INPUT -i eth0 ! -s 10.99.0.100 -p tcp --dport "$2" -j DROP
+  check_cut "port $2 of machine $1 is closed" "$3" $(($1 % 3 + 1)) $((($1 + 1) % 3 + 1))
+}
+
+cut_link() { # MACHINE MACHINE
+  firewall "$1" -A INPUT -s "10.99.0.$2" -j DROP
+  firewall "$2" -A INPUT -s "10.99.0.$1" -j DROP
+  check_cut "the link between $1 and $2 is cut" "10.99.0.$1:3001, but worker ? on 10.99.0.$2 cannot" $((6 - $1 - $2)) "$1" "$2"
+}
+
+cuts() {
+  local n
+  for n in 1 2 3; do start "$n"; done
+  trust
+  await_complete
+  start_load
+  for n in 1 2 3; do close_ports "$n" 3000 "10.99.0.$n:3000"; done
+  for n in 1 2 3; do close_ports "$n" 3001 "10.99.0.$n:3001"; done
+  for n in 1 2 3; do cut_link "$n" $((n % 3 + 1)); done
+  for n in 1 2 3; do close_ports "$n" 3000:3002 "10.99.0.$n:3001"; done
+  for n in 1 2 3; do
+    # Nobody calls the Raft port of a leader, so there is no problem to name.
+    if leads "$n"; then close_ports "$n" 3002 ""; else close_ports "$n" 3002 "Raft port, 3002"; fi
+  done
+}
+
 trust() { await "a certificate" test -f "$scratch/1/tls/ca.pem" && cp "$scratch/1/tls/ca.pem" "$scratch"; }
 
 new_cluster() {
@@ -203,7 +265,12 @@ upgrade() { # EARLIER_JAR
 }
 
 create_hosts
-if [ $# -eq 0 ]; then new_cluster; else upgrade "$1"; fi
+case ${1-} in
+  '') new_cluster ;;
+  --cuts) cuts ;;
+  *) upgrade "$1" ;;
+esac
 check_load
+[ ${#late[@]} -eq 0 ] || fail "not served within 10 seconds: ${late[*]}"
 for machine in 1 2 3; do end "$machine" KILL; done
 rm -r "$scratch"
