@@ -28,7 +28,7 @@ final class FourRules {
               if (others.contains(place) || isOfCommand(place)) {
                 return;
               }
-              if (isOfNode(place) || !(job.reaches(place) || isAlias(job, place))) {
+              if (isOfNode(before, place) || !(job.reaches(place) || isAlias(job, place))) {
                 assertThat(after.present().get(place)).as("untouched %s", place).isEqualTo(digest);
               } else if (!job.owns()) {
                 assertThat(after.canReach(place, digest)).as("%s is not lost", place).isTrue();
@@ -43,8 +43,10 @@ final class FourRules {
             .anyMatch(name -> place.equalsIgnoreCase(job.target() + name));
   }
 
-  private static boolean isOfNode(String place) {
-    return place.startsWith(Job.COPY + NODE);
+  /** Without a node there, a key may have given a file such a name. */
+  private static boolean isOfNode(Snapshot all, String place) {
+    return place.startsWith(Job.COPY + NODE)
+        && all.present().containsKey(Job.COPY + NODE + "worker/LOCK");
   }
 
   /** The state of a mirror, its lock, and unfinished files. */
@@ -68,7 +70,7 @@ final class FourRules {
   /** The places that the job should empty are empty. */
   static void hasNoExtras(Job job, Snapshot after, Set<String> others) {
     for (String place : after.present().keySet()) {
-      if (job.removed().test(place) && !isOfNode(place) && !isOfCommand(place)) {
+      if (job.removed().test(place) && !isOfNode(after, place) && !isOfCommand(place)) {
         String name = place.startsWith(job.target()) ? place.substring(job.target().length()) : "";
         assertThat(job.wanted().containsKey(name) || others.contains(Job.SOURCE + name))
             .as("%s may be left", place)
