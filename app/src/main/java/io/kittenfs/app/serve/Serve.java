@@ -228,6 +228,7 @@ public final class Serve implements Callable<Integer> {
       throw KittenException.invalid("Nothing was changed: " + old.get());
     }
     environment.putAll(MinioVariables.translate(environment, warnings::add));
+    environment.put(S3Options.MINIO, "true");
     isPlain = true;
     host = Objects.requireNonNullElse(host, "0.0.0.0");
   }

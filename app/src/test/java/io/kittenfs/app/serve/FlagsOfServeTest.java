@@ -72,6 +72,13 @@ class FlagsOfServeTest {
     assertThat(worker.startWithoutMaster()).isTrue();
   }
 
+  @Test
+  void theNodesKnowOfMinio() throws Exception {
+    Map<String, String> root = Map.of("MINIO_ROOT_USER", "root", "MINIO_ROOT_PASSWORD", "password");
+
+    assertThat(worker(nodes(root, "--minio")).http().s3().likeMinio()).isTrue();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "--min-free=much, --min-free",
