@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
@@ -41,7 +42,8 @@ final class ServerErrors extends ErrorHandler {
       Throwable cause,
       Callback callback) {
     String requestId = LastingFields.addRequestId(request, response).orElseGet(RequestId::make);
-    if (status == HttpStatus.INTERNAL_SERVER_ERROR_500) {
+    // A client that hangs up is no error of this node.
+    if (status == HttpStatus.INTERNAL_SERVER_ERROR_500 && !(cause instanceof EofException)) {
       LOG.error("a request failed in the HTTP server (request {})", requestId, cause);
     }
     byte[] body = body(status, message, response.getHeaders(), requestId);
