@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
+import io.kittenfs.e2e.dev.WorkerSetup;
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.TestAuthority;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
-import io.kittenfs.worker.WorkerInProcess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,7 +138,7 @@ class HealthSentenceIT {
   void aWorkerCannotBeReached() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       String closed = "http://127.0.0.1:" + LeasedPorts.next();
-      WorkerInProcess setup = anotherWorker(cluster);
+      WorkerSetup setup = anotherWorker(cluster);
       Closeable wrong = start(setup.advertised(closed));
       try (wrong) {
         assertThat(sentence(cluster, "worker-unreachable"))
@@ -182,8 +182,8 @@ class HealthSentenceIT {
     }
   }
 
-  private WorkerInProcess anotherWorker(DevCluster cluster) {
-    return WorkerInProcess.usual(
+  private WorkerSetup anotherWorker(DevCluster cluster) {
+    return WorkerSetup.usual(
         directory.resolve("another"),
         LeasedPorts.next(),
         NodeUrl.parse(cluster.master().url()),
@@ -191,7 +191,7 @@ class HealthSentenceIT {
         InstantSource.system());
   }
 
-  private static Closeable start(WorkerInProcess worker) throws IOException {
+  private static Closeable start(WorkerSetup worker) throws IOException {
     return worker.start(reason -> {});
   }
 

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** The choice of the directory in which a worker keeps all its data. Immutable. */
-sealed interface DataDirectory permits DataDirectory.OneDirectory, DirectoryPool {
+public sealed interface DataDirectory permits DataDirectory.OneDirectory, DirectoryPool {
   /**
    * Locks the directory, creating it when missing.
    *

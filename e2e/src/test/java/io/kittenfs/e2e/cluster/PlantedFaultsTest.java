@@ -3,9 +3,9 @@ package io.kittenfs.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.dev.DevCluster;
+import io.kittenfs.e2e.dev.WorkerSetup;
 import io.kittenfs.e2e.history.History;
 import io.kittenfs.e2e.history.Verdict;
-import io.kittenfs.worker.WorkerInProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ class PlantedFaultsTest {
     try (DevCluster cluster = DevCluster.start(directory, 0);
         KeyClient patient = new KeyClient(KeyRoutes.OWN);
         KeyClient impatient = new KeyClient(KeyRoutes.OWN, Duration.ofMillis(3))) {
-      List<String> worker = List.of(cluster.addWorker(WorkerInProcess::synced).url());
+      List<String> worker = List.of(cluster.addWorker(WorkerSetup::synced).url());
       ImpatientSender sender = new ImpatientSender(impatient, patient);
       RandomRequests requests = new RandomRequests(sender, Tolerance.whileNodesDie(), history);
       try (Clients clients = new Clients()) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
+import io.kittenfs.e2e.dev.WorkerSetup;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.http.Reply;
-import io.kittenfs.worker.WorkerInProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,7 @@ class ValueThatDoesNotFitTest {
   @TempDir private Path directory;
 
   /** Only the files of large values take space on this disk. */
-  private static WorkerInProcess onSmallDisk(WorkerInProcess worker) {
+  private static WorkerSetup onSmallDisk(WorkerSetup worker) {
     return worker.onDisk(MEGABYTE, () -> DISK - FilesBelow.blobBytes(worker.data()));
   }
 

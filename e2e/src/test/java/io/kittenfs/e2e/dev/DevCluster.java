@@ -3,7 +3,6 @@ package io.kittenfs.e2e.dev;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.Closer;
-import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.e2e.cluster.SlotCounts;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.SideBySide;
@@ -12,7 +11,6 @@ import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
-import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
@@ -20,7 +18,7 @@ import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.worker.WorkerInProcess;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -39,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -46,9 +45,9 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
- * A master and workers in one Java process: the servers that the jars start, on loopback, each with
- * its LevelDB in a directory. A breakpoint stops all of them, and they start much faster than
- * processes. Tests of the death, memory, command line or log of a node still need processes.
+ * A master and workers in one Java process: real servers on loopback, each with its LevelDB in a
+ * directory. A breakpoint stops all of them, and they start much faster than processes. Tests of
+ * the death, memory, command line or log of a node still need processes.
  *
  * <p>Faults of the network, and whatever waits for timeouts, belong in the simulation.
  *
@@ -80,7 +79,12 @@ public final class DevCluster implements AutoCloseable {
   private final InstantSource clock;
   private final IntSupplier ports;
   private final Optional<ClusterSecret> secret;
+  private final MasterServer.Settings masterSettings;
   private final DevNode master;
+
+  /** The first worker, if it shares a server with the master; set before the start. */
+  private Optional<WorkerSetup> besideMaster = Optional.empty();
+
   private final List<DevNode> workers = new CopyOnWriteArrayList<>();
 
   /** How far the clock of the master is ahead of that of the workers. */
@@ -103,7 +107,8 @@ public final class DevCluster implements AutoCloseable {
     this.directory = directory;
     this.clock = clock;
     this.ports = ports;
-    this.master = masterAt(ports.getAsInt(), replicas, replaceAfter, keepDeleted);
+    this.masterSettings = masterAt(ports.getAsInt(), replicas, replaceAfter, keepDeleted);
+    this.master = new DevNode(masterSettings.http().port(), this::startMaster);
   }
 
   /**
@@ -117,8 +122,7 @@ public final class DevCluster implements AutoCloseable {
   }
 
   /** As {@link #start(Path, int)}, with a change to each worker. */
-  public static DevCluster start(
-      Path directory, int workers, UnaryOperator<WorkerInProcess> change) {
+  public static DevCluster start(Path directory, int workers, UnaryOperator<WorkerSetup> change) {
     return start(
         new DevCluster(directory, InstantSource.system(), LeasedPorts::next, 1, REPLACE_AFTER),
         workers,
@@ -152,7 +156,7 @@ public final class DevCluster implements AutoCloseable {
    * @param change configures each worker, in the order of their indices
    */
   public static DevCluster startWithThreeCopies(
-      Path directory, int workers, UnaryOperator<WorkerInProcess> change) {
+      Path directory, int workers, UnaryOperator<WorkerSetup> change) {
     return startWithThreeCopies(directory, workers, change, REPLACE_AFTER);
   }
 
@@ -162,6 +166,24 @@ public final class DevCluster implements AutoCloseable {
    */
   public static DevCluster startReplacing(Path directory, int workers) {
     return startWithThreeCopies(directory, workers, usual -> usual, REPLACED_AFTER);
+  }
+
+  /**
+   * Starts two machines as {@code kittenfs serve} does: the master and worker 0 share one server,
+   * and stop together.
+   */
+  static DevCluster startServers(Path directory, Optional<ClusterSecret> secret) {
+    DevCluster cluster =
+        new DevCluster(
+            directory,
+            InstantSource.system(),
+            LeasedPorts::next,
+            1,
+            REPLACE_AFTER,
+            secret,
+            KEEP_DELETED);
+    cluster.besideMaster = Optional.of(cluster.nextWorker());
+    return start(cluster, 2, usual -> usual);
   }
 
   /** Starts a master and workers that require a token or {@link GuardedRoutes#SECRET}. */
@@ -185,7 +207,7 @@ public final class DevCluster implements AutoCloseable {
   }
 
   private static DevCluster startWithThreeCopies(
-      Path directory, int workers, UnaryOperator<WorkerInProcess> change, Duration replaceAfter) {
+      Path directory, int workers, UnaryOperator<WorkerSetup> change, Duration replaceAfter) {
     DevCluster cluster =
         new DevCluster(directory, InstantSource.system(), LeasedPorts::next, 3, replaceAfter);
     return start(cluster, workers, setup -> change.apply(setup.synced()));
@@ -203,7 +225,7 @@ public final class DevCluster implements AutoCloseable {
     try {
       cluster.master.start();
       for (int i = 0; i < workers; i++) {
-        cluster.startWorker(WorkerInProcess::synced);
+        cluster.startWorker(WorkerSetup::synced);
       }
       return cluster;
     } catch (RuntimeException | Error e) {
@@ -214,7 +236,7 @@ public final class DevCluster implements AutoCloseable {
   }
 
   private static DevCluster start(
-      DevCluster cluster, int workers, UnaryOperator<WorkerInProcess> change) {
+      DevCluster cluster, int workers, UnaryOperator<WorkerSetup> change) {
     try {
       // The clock is right when all workers are there. By then, the master has waited long enough.
       cluster.ahead.set(NOBODY_COMES.multipliedBy(-2));
@@ -294,30 +316,29 @@ public final class DevCluster implements AutoCloseable {
         .toString();
   }
 
-  private DevNode masterAt(int port, int replicas, Duration replaceAfter, Duration keepDeleted) {
-    MasterServer.Settings settings =
-        new MasterServer.Settings(
-            LoopbackSettings.at(port).withSecret(secret),
-            directory.resolve("master"),
-            TestEngine.choice(),
-            Fsync.OFF,
-            0,
-            MasterTimes.DEFAULT.withGrace(Duration.ZERO).withPause(PAUSE),
-            false,
-            true,
-            replaceAfter,
-            replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
-            SlotTable.SLOTS,
-            keepDeleted,
-            JoinSettings.NONE);
-    return new DevNode(
-        port,
-        mustStop ->
-            MasterServer.start(
-                settings,
-                () -> clock.instant().plus(ahead.get()),
-                new SystemMachine(),
-                new LocalWorkers<>()));
+  private MasterServer.Settings masterAt(
+      int port, int replicas, Duration replaceAfter, Duration keepDeleted) {
+    return new MasterServer.Settings(
+        LoopbackSettings.at(port).withSecret(secret),
+        directory.resolve("master"),
+        TestEngine.choice(),
+        Fsync.OFF,
+        0,
+        MasterTimes.DEFAULT.withGrace(Duration.ZERO).withPause(PAUSE),
+        false,
+        true,
+        replaceAfter,
+        replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
+        SlotTable.SLOTS,
+        keepDeleted,
+        JoinSettings.NONE);
+  }
+
+  private Closeable startMaster(Consumer<String> mustStop) throws IOException {
+    InstantSource own = () -> clock.instant().plus(ahead.get());
+    return besideMaster.isPresent()
+        ? besideMaster.get().clockedBy(own).startWith(masterSettings, mustStop)
+        : MasterServer.start(masterSettings, own);
   }
 
   /** Starts another worker with an empty directory, and waits until it has the next index. */
@@ -326,8 +347,7 @@ public final class DevCluster implements AutoCloseable {
   }
 
   /** Applies a change to one worker only. */
-  public static UnaryOperator<WorkerInProcess> only(
-      int worker, UnaryOperator<WorkerInProcess> change) {
+  public static UnaryOperator<WorkerSetup> only(int worker, UnaryOperator<WorkerSetup> change) {
     return setup -> setup.data().endsWith("worker-" + worker) ? change.apply(setup) : setup;
   }
 
@@ -336,7 +356,7 @@ public final class DevCluster implements AutoCloseable {
    *
    * @param change configures the worker
    */
-  public DevNode addWorker(UnaryOperator<WorkerInProcess> change) {
+  public DevNode addWorker(UnaryOperator<WorkerSetup> change) {
     DevNode worker = startWorker(change);
     int index = workers.indexOf(worker);
     await("worker " + index + " has its index")
@@ -345,21 +365,26 @@ public final class DevCluster implements AutoCloseable {
     return worker;
   }
 
-  private DevNode startWorker(UnaryOperator<WorkerInProcess> change) {
-    WorkerInProcess setup =
-        change.apply(
-            WorkerInProcess.usual(
-                    directory.resolve("worker-" + workers.size()),
-                    ports.getAsInt(),
-                    NodeUrl.parse(master.url()),
-                    LeasedPorts.next(),
-                    clock)
-                .guardedBy(secret));
-    DevNode worker = new DevNode(setup.port(), setup::start);
-
-    worker.start();
-    workers.add(worker);
+  private DevNode startWorker(UnaryOperator<WorkerSetup> change) {
+    DevNode worker;
+    if (workers.isEmpty() && besideMaster.isPresent()) {
+      worker = new DevNode(besideMaster.get().port(), mustStop -> master.start()::stop);
+    } else {
+      WorkerSetup setup = change.apply(nextWorker());
+      worker = new DevNode(setup.port(), setup::start);
+    }
+    workers.add(worker.start());
     return worker;
+  }
+
+  private WorkerSetup nextWorker() {
+    return WorkerSetup.usual(
+            directory.resolve("worker-" + workers.size()),
+            ports.getAsInt(),
+            NodeUrl.parse(master.url()),
+            LeasedPorts.next(),
+            clock)
+        .guardedBy(secret);
   }
 
   /** The master. */

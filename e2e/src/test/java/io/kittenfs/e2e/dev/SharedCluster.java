@@ -2,10 +2,12 @@ package io.kittenfs.e2e.dev;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -31,12 +33,15 @@ public final class SharedCluster implements BeforeAllCallback {
 
   /** Two workers, and one copy of each value. */
   public static SharedCluster withOneCopy() {
-    return new SharedCluster("one copy", directory -> DevCluster.start(directory, 2));
+    return new SharedCluster(
+        "one copy", directory -> DevCluster.startServers(directory, Optional.empty()));
   }
 
   /** Two workers, one copy of each value, and a secret. */
   public static SharedCluster guarded() {
-    return new SharedCluster("guarded", directory -> DevCluster.startGuarded(directory, 2));
+    return new SharedCluster(
+        "guarded",
+        directory -> DevCluster.startServers(directory, Optional.of(GuardedRoutes.CLUSTER)));
   }
 
   /** The running cluster and its directory, which JUnit closes after the last test. */

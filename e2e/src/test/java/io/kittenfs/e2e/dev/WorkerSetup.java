@@ -1,17 +1,22 @@
-package io.kittenfs.worker;
+package io.kittenfs.e2e.dev;
 
+import io.kittenfs.app.serve.KittenServer;
+import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.SystemMachine;
+import io.kittenfs.master.MasterServer;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
+import io.kittenfs.worker.DataDirectory;
+import io.kittenfs.worker.WorkerMachine;
+import io.kittenfs.worker.WorkerSettings;
 import io.kittenfs.worker.groups.storage.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
 import io.kittenfs.worker.values.BodyRules;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,10 +27,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The configuration of a worker that runs in this process, for tests in other packages. It sends
- * heartbeats more often than one of the command line, and has the same timeouts. Immutable.
+ * The configuration of a worker that runs in this process. It sends heartbeats more often than one
+ * of the command line, and has the same timeouts. Immutable.
  */
-public final class WorkerInProcess {
+public final class WorkerSetup {
   /**
    * Not shorter: each response repeats the unfinished orders, which would queue up on a busy
    * machine.
@@ -39,13 +44,15 @@ public final class WorkerInProcess {
   private static final long MOVE_RATE = 1 << 30;
 
   private final Path data;
+
   private final NodeUrl master;
   private final int raftPort;
 
   // Not changed after the constructor or with() has returned.
+
   private int port;
   private Optional<NodeUrl> advertise = Optional.empty();
-  private MoveObserver observer = MoveObserver.NONE;
+
   private Fsync fsync = Fsync.OFF;
   private long minFree;
   private LongSupplier usableBytes = () -> Long.MAX_VALUE;
@@ -53,7 +60,7 @@ public final class WorkerInProcess {
   private TlsFiles tls = TlsFiles.NONE;
   private InstantSource clock;
 
-  private WorkerInProcess(Path data, int port, NodeUrl master, int raftPort, InstantSource clock) {
+  private WorkerSetup(Path data, int port, NodeUrl master, int raftPort, InstantSource clock) {
     this.data = data;
     this.port = port;
     this.master = master;
@@ -70,15 +77,15 @@ public final class WorkerInProcess {
    * @param raftPort port for the other members of its groups
    * @param clock its wall clock
    */
-  public static WorkerInProcess usual(
+  public static WorkerSetup usual(
       Path data, int port, NodeUrl master, int raftPort, InstantSource clock) {
-    return new WorkerInProcess(data, port, master, raftPort, clock);
+    return new WorkerSetup(data, port, master, raftPort, clock);
   }
 
-  private WorkerInProcess with(Consumer<WorkerInProcess> change) {
-    WorkerInProcess other = new WorkerInProcess(data, port, master, raftPort, clock);
+  private WorkerSetup with(Consumer<WorkerSetup> change) {
+    WorkerSetup other = new WorkerSetup(data, port, master, raftPort, clock);
     other.advertise = advertise;
-    other.observer = observer;
+
     other.fsync = fsync;
     other.secret = secret;
     other.tls = tls;
@@ -89,27 +96,22 @@ public final class WorkerInProcess {
   }
 
   /** Returns a copy with another advertised URL. */
-  public WorkerInProcess advertised(String url) {
+  public WorkerSetup advertised(String url) {
     return with(other -> other.advertise = Optional.of(NodeUrl.parse(url)));
   }
 
   /** Returns a copy that requires authentication, if there is a secret. */
-  public WorkerInProcess guardedBy(Optional<ClusterSecret> by) {
+  public WorkerSetup guardedBy(Optional<ClusterSecret> by) {
     return with(other -> other.secret = by);
   }
 
   /** Returns a copy that uses TLS. */
-  public WorkerInProcess withTls(TlsFiles files) {
+  public WorkerSetup withTls(TlsFiles files) {
     return with(other -> other.tls = files);
   }
 
-  /** Returns a copy whose moves are observed. */
-  public WorkerInProcess observedBy(MoveObserver by) {
-    return with(other -> other.observer = by);
-  }
-
   /** Returns a copy that acknowledges writes only after syncing them. */
-  public WorkerInProcess synced() {
+  public WorkerSetup synced() {
     return with(other -> other.fsync = Fsync.ALWAYS);
   }
 
@@ -119,7 +121,7 @@ public final class WorkerInProcess {
    * @param free minimum of free bytes, below which writes are refused
    * @param usable the free bytes of the disk
    */
-  public WorkerInProcess onDisk(long free, LongSupplier usable) {
+  public WorkerSetup onDisk(long free, LongSupplier usable) {
     return with(
         other -> {
           other.minFree = free;
@@ -128,12 +130,12 @@ public final class WorkerInProcess {
   }
 
   /** Returns a copy with another wall clock. */
-  public WorkerInProcess clockedBy(InstantSource by) {
+  public WorkerSetup clockedBy(InstantSource by) {
     return with(other -> other.clock = by);
   }
 
   /** Returns a copy with another port. */
-  public WorkerInProcess at(int there) {
+  public WorkerSetup at(int there) {
     return with(other -> other.port = there);
   }
 
@@ -148,40 +150,63 @@ public final class WorkerInProcess {
   }
 
   /**
-   * Starts the worker.
+   * Starts a server with only this worker.
    *
    * @param mustStop called on a separate thread if the master orders the worker to stop
-   * @return stops the worker
    */
-  public Closeable start(Consumer<String> mustStop) throws IOException {
-    WorkerSettings settings =
-        new WorkerSettings(
-            LoopbackSettings.at(port).withSecret(secret).withTls(tls),
-            new DataDirectory.OneDirectory(data),
-            List.of(master),
-            advertise,
-            TestEngine.choice(),
-            fsync,
-            minFree,
-            BodyRules.withImports(Long.MAX_VALUE, Optional.empty()),
-            MOVE_RATE,
-            Duration.ZERO,
-            raftPort,
-            LOG_KEPT,
-            VERIFY_RATE,
-            false,
-            false,
-            HEARTBEAT,
-            Optional.empty());
-    return WorkerServer.start(
-        settings,
-        clock,
-        mustStop,
+  public KittenServer start(Consumer<String> mustStop) throws IOException {
+    return start(
+        new ServerSettings(
+            ServerSettings.Order.WORKERS_FIRST, Optional.empty(), List.of(settings())),
+        mustStop);
+  }
+
+  /** The same with the master in that server. */
+  KittenServer startWith(MasterServer.Settings own, Consumer<String> mustStop) throws IOException {
+    return start(
+        new ServerSettings(
+            ServerSettings.Order.MASTER_FIRST, Optional.of(own), List.of(settings())),
+        mustStop);
+  }
+
+  private KittenServer start(ServerSettings settings, Consumer<String> mustStop)
+      throws IOException {
+    WorkerMachine machine =
         new WorkerMachine(
             new SystemMachine(),
             ConsensusLibrary.RATIS,
             directory -> usableBytes.getAsLong(),
-            observer,
-            new LocalWorkers<>()));
+            MoveObserver.NONE,
+            new LocalWorkers<>());
+    KittenServer server = new KittenServer(settings, machine, clock, mustStop::accept);
+    try {
+      server.startNodes();
+      return server;
+    } catch (IOException | RuntimeException e) {
+      try (server) {
+        throw e;
+      }
+    }
+  }
+
+  private WorkerSettings settings() {
+    return new WorkerSettings(
+        LoopbackSettings.at(port).withSecret(secret).withTls(tls),
+        new DataDirectory.OneDirectory(data),
+        List.of(master),
+        advertise,
+        TestEngine.choice(),
+        fsync,
+        minFree,
+        BodyRules.withImports(Long.MAX_VALUE, Optional.empty()),
+        MOVE_RATE,
+        Duration.ZERO,
+        raftPort,
+        LOG_KEPT,
+        VERIFY_RATE,
+        false,
+        false,
+        HEARTBEAT,
+        Optional.empty());
   }
 }
