@@ -79,6 +79,7 @@ final class ClusterProblems {
                         + " Otherwise correct the --join or --master of that node."));
     Readiness.problem(facts)
         .or(problems.links::unserved)
+        .or(() -> Readiness.stalledWrites(facts))
         .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
     facts.statuses().forEach(problems::check);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
@@ -328,6 +329,13 @@ final class ClusterProblems {
   }
 
   private void check(int index, DiskSpace disk) {
+    if (disk.stalled()) {
+      add(
+          "disk-slow",
+          "A write has waited more than five seconds for the disk of worker " + index + ".",
+          "Check the load and the health of that disk. If it stays slow, run `kittenfs cluster drain %d`."
+              .formatted(index));
+    }
     if (disk.failed()) {
       add(
           "disk-failed",

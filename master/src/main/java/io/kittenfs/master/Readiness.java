@@ -2,8 +2,10 @@ package io.kittenfs.master;
 
 import com.google.common.base.Joiner;
 import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.DiskSpace;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,6 +23,19 @@ final class Readiness {
   /** The reason why not, human-readable; empty when all can. */
   static Optional<String> problem(ClusterFacts facts) {
     return new Readiness(facts).problem();
+  }
+
+  /** Why writes may time out although the cluster is ready; empty if no cause is known. */
+  static Optional<String> stalledWrites(ClusterFacts facts) {
+    return new Readiness(facts)
+        .about(
+            group ->
+                facts
+                    .leader(group.id())
+                    .map(MemberFacts::disk)
+                    .filter(DiskSpace::stalled)
+                    .isPresent(),
+            "have writes that may time out: the disk is very slow where %s is led.");
   }
 
   private Optional<String> problem() {

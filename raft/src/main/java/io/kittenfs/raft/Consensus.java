@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * A member's part in the agreement of a group on the entries of its log and on its leader.
@@ -40,6 +41,13 @@ public interface Consensus extends Closeable {
 
   /** The current state of this member; does not access the disk. */
   State state();
+
+  /**
+   * The index of the first entry that is not on this member's disk yet; does not access the disk.
+   */
+  default OptionalLong firstUnsynced() {
+    return OptionalLong.empty();
+  }
 
   /** The size of this member's log on the disk, in bytes; accesses the disk. */
   long logBytes();

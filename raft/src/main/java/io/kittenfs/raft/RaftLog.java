@@ -14,6 +14,7 @@ import io.kittenfs.log.StateMachine;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -234,6 +235,11 @@ public final class RaftLog implements CommandLog {
         entries.heard().index(),
         state.committed(),
         lease.left(clock.getAsLong()) / 1_000_000);
+  }
+
+  @Override
+  public OptionalLong pendingWrite() {
+    return consensus.firstUnsynced();
   }
 
   @Override

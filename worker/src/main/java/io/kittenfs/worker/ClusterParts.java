@@ -44,6 +44,7 @@ import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
 import io.kittenfs.worker.groups.storage.VotingNodes;
 import io.kittenfs.worker.links.CutOffLeader;
+import io.kittenfs.worker.links.DiskLatency;
 import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
@@ -79,6 +80,7 @@ final class ClusterParts implements Closeable {
   private final Replicas replicas;
   private final ReplicaManager keeper;
   private final Scrubs scrubs;
+  private final DiskLatency latency;
   private final PeerWatch peers;
   private final CutOffLeader cutOff;
   private final KeysOfWorker keys;
@@ -175,8 +177,10 @@ final class ClusterParts implements Closeable {
                 tellMaster),
             settings.bodies().withoutImports());
     this.scrubs = new Scrubs(replicas, keeper, identity, nodes.http(), scheduler);
-    this.peers = new PeerWatch(identity, nodes.http(), group -> mayLead(group, stores.clock()));
-    this.cutOff = new CutOffLeader(peers, this::leads, keeper::handOver, scheduler);
+    this.latency = new DiskLatency(replicas::pendingWrites);
+    this.peers =
+        new PeerWatch(identity, nodes.http(), latency, group -> mayLead(group, stores.clock()));
+    this.cutOff = new CutOffLeader(peers, latency, this::leads, keeper::handOver, scheduler);
     this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers);
     this.client =
         new ClusterClient(
@@ -352,7 +356,10 @@ final class ClusterParts implements Closeable {
         keeper.vote().orElse(null),
         keeper.reports(mover::destinations),
         NodeVersion.text(),
-        space.with(corrupt(own), hasFailed(own)).with(spaceUse(own)),
+        space
+            .with(corrupt(own), hasFailed(own))
+            .with(spaceUse(own))
+            .withStalled(latency.hasStalled()),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
         zone.orElse(null),

@@ -44,6 +44,7 @@ final class DiskWatch {
     boolean isTight = room < (nearlyFull ? minFree / 2 : 0);
     nearlyFull =
         isTight || (now / factor < minFree && (now + reserve.getAsLong()) / factor < minFree);
-    return new DiskSpace(now, total.getAsLong(), nearlyFull, 0, room < 0, false, null, minFree);
+    return new DiskSpace(
+        now, total.getAsLong(), nearlyFull, 0, room < 0, false, null, minFree, false);
   }
 }

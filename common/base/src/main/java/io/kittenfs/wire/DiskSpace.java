@@ -18,6 +18,7 @@ import io.kittenfs.model.SpaceUse;
  *     failed; not written when false
  * @param use what takes the space; null, and not written, if the worker does not report it
  * @param minFree the free bytes that values never get; not written when it is 0
+ * @param stalled whether a write has recently waited for five seconds; not written when false
  */
 public record DiskSpace(
     long free,
@@ -29,20 +30,27 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean failed,
     @JsonInclude(JsonInclude.Include.NON_NULL) SpaceUse use,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long minFree,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        long minFree) {
+        boolean stalled) {
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false, null, 0);
+    this(free, total, nearlyFull, 0, full, false, null, 0, false);
   }
 
   /** This state with these faults. */
   public DiskSpace with(long damagedValues, boolean hasFailed) {
-    return new DiskSpace(free, total, nearlyFull, damagedValues, full, hasFailed, use, minFree);
+    return new DiskSpace(
+        free, total, nearlyFull, damagedValues, full, hasFailed, use, minFree, stalled);
   }
 
   /** This state with these figures. */
   public DiskSpace with(SpaceUse figures) {
-    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, figures, minFree);
+    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, figures, minFree, stalled);
+  }
+
+  /** This state with or without a recent stall. */
+  public DiskSpace withStalled(boolean hasStalled) {
+    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, use, minFree, hasStalled);
   }
 }

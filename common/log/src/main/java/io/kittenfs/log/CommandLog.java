@@ -4,6 +4,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.tasks.Scheduler;
 import java.io.Closeable;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -101,6 +102,9 @@ public interface CommandLog extends Closeable {
 
   /** The state of this node in this log. */
   LogStatus status();
+
+  /** Identifies the oldest write that waits for this node's disk; empty if none does. */
+  OptionalLong pendingWrite();
 
   /** The role of this node in this log, as far as the node knows; cheap enough for each request. */
   default LogStatus.Role role() {

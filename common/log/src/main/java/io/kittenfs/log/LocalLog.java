@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,9 @@ public final class LocalLog implements CommandLog {
 
   /** Whether the log accepts nothing more until it is opened again; set only by the writer. */
   private volatile boolean broken;
+
+  /** When the batch began that is being written; set only by the writer. */
+  private volatile OptionalLong writingSince = OptionalLong.empty();
 
   /** Used only by the writer. */
   private boolean unsynced;
@@ -129,6 +133,11 @@ public final class LocalLog implements CommandLog {
   }
 
   @Override
+  public OptionalLong pendingWrite() {
+    return writingSince;
+  }
+
+  @Override
   public long commandIndex() {
     return applier.index();
   }
@@ -171,9 +180,11 @@ public final class LocalLog implements CommandLog {
 
   /** One batch for each task, so that a sync that is due gets its turn. */
   private void writeBatch() {
+    writingSince = OptionalLong.of(scheduler.nanoTime());
     try {
       commit(takeBatch());
     } finally {
+      writingSince = OptionalLong.empty();
       synchronized (waiting) {
         isWriting = false;
         writeSoon();

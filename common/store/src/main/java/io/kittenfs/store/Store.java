@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
@@ -450,6 +451,11 @@ public final class Store implements Closeable {
   /** The state of this copy in its log. */
   public LogStatus logStatus() {
     return parts.log.status();
+  }
+
+  /** Identifies the oldest write that waits for the disk; empty if none does. */
+  public OptionalLong pendingWrite() {
+    return parts.log.pendingWrite();
   }
 
   /** The role of this copy in its log, as far as it knows; cheap enough for each request. */

@@ -6,6 +6,7 @@ import io.kittenfs.log.Leadership;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.SystemScheduler;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** A log that forwards every call to another one; tests override parts of it. */
@@ -45,6 +46,11 @@ class ForwardingLog implements CommandLog {
   @Override
   public LogStatus status() {
     return log.status();
+  }
+
+  @Override
+  public OptionalLong pendingWrite() {
+    return log.pendingWrite();
   }
 
   @Override

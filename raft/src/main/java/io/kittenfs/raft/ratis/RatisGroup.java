@@ -254,6 +254,20 @@ final class RatisGroup implements Consensus {
   }
 
   @Override
+  public OptionalLong firstUnsynced() {
+    try {
+      return server.division().stream()
+          .map(RaftServer.Division::getRaftLog)
+          .filter(log -> log.getFlushIndex() + 1 < log.getNextIndex())
+          .mapToLong(log -> Positions.ours(log.getFlushIndex() + 1))
+          .findAny();
+    } catch (IllegalStateException e) {
+      // The log is not open.
+      return OptionalLong.empty();
+    }
+  }
+
+  @Override
   public long logBytes() {
     try {
       return files.bytes();

@@ -12,6 +12,7 @@ import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -145,5 +146,15 @@ public final class Replicas {
         .filter(worker -> !identity.hasIndex(worker))
         .flatMap(identity.view()::member)
         .map(Member::address);
+  }
+
+  /** By group, the number that identifies its oldest write that waits for the disk. */
+  public Map<Integer, Long> pendingWrites() {
+    Map<Integer, Long> writes = new HashMap<>();
+    for (Replica replica : all()) {
+      replica.run(
+          store -> store.pendingWrite().ifPresent(it -> writes.put(replica.group().id(), it)));
+    }
+    return writes;
   }
 }

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands a group that this worker leads to a member with better links. The worker decides that
- * itself, because the same fault may keep the master from giving orders. Safe for use by many
- * threads.
+ * Hands a group that this worker leads to a member with better links or a faster disk. The worker
+ * decides that itself, because the same fault may keep the master from giving orders. Safe for use
+ * by many threads.
  */
 public final class CutOffLeader implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(CutOffLeader.class);
@@ -29,6 +29,7 @@ public final class CutOffLeader implements Closeable {
   private static final int ROUNDS_UNTIL_CERTAIN = 3;
 
   private final PeerWatch peers;
+  private final DiskLatency disk;
   private final IntPredicate leads;
   private final BiConsumer<Integer, Integer> transfer;
   private final TaskQueue queue;
@@ -49,10 +50,12 @@ public final class CutOffLeader implements Closeable {
    */
   public CutOffLeader(
       PeerWatch peers,
+      DiskLatency disk,
       IntPredicate leads,
       BiConsumer<Integer, Integer> transfer,
       Scheduler scheduler) {
     this.peers = peers;
+    this.disk = disk;
     this.leads = leads;
     this.transfer = transfer;
     this.queue = new TaskQueue(scheduler, "group-links");
@@ -65,13 +68,18 @@ public final class CutOffLeader implements Closeable {
   }
 
   private void round() {
+    disk.poll();
     peers.callAll();
     peers.groups().forEach(this::check);
   }
 
   private void check(Group group) {
-    List<Integer> successors =
-        leads.test(group.id()) ? peers.linksOf(group).successors() : List.of();
+    GroupLinks links = peers.linksOf(group);
+    if (links.areSound()) {
+      // The next fault must not wait for the pause that the last one has left.
+      handOvers.reset(group.id());
+    }
+    List<Integer> successors = leads.test(group.id()) ? links.successors() : List.of();
     if (successors.isEmpty()) {
       doubts.remove(group.id());
       return;
@@ -80,15 +88,17 @@ public final class CutOffLeader implements Closeable {
     if (++doubt.rounds >= ROUNDS_UNTIL_CERTAIN && handOvers.mayTry(group.id())) {
       int successor = successors.get(doubt.attempts++ % successors.size());
       LOGGER.warn(
-          "Asking worker {} to lead group {}, because calls between this worker and other members"
-              + " fail. kittenfs status names them",
+          "Asking worker {} to lead group {}, because {}",
           successor,
-          group.id());
+          group.id(),
+          disk.isSlow()
+              ? "writes wait for this worker's disk for seconds"
+              : "calls between this worker and other members fail. kittenfs status names them");
       transfer.accept(group.id(), successor);
     }
   }
 
-  /** An order of the master, without a hand-over to a member whose links are worse. */
+  /** An order of the master, without a hand-over to a member whose links or disk are worse. */
   public GroupOrder checked(GroupOrder order) {
     return order.lead() != null && peers.linksOf(order.group()).speakAgainst(order.lead())
         ? order.withoutLead()

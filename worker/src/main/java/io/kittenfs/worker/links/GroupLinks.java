@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The links between the members of a group, as its leader knows them. A link is broken if either
- * end cannot call the other. Leadership moves only towards fewer broken links, so it does not
- * alternate; a member that is down counts against all others alike.
+ * end cannot call the other. Leadership moves only towards fewer broken links, or else away from a
+ * slow disk, so it does not alternate; a member that is down counts against all others alike.
  *
  * @param reports the recent ones, by worker; members of earlier releases send none
  */
@@ -24,15 +24,26 @@ record GroupLinks(Group group, int leader, Map<Integer, PeerReport> reports) {
       // Only Raft connects it to the others, so it cannot learn which of them is best.
       return others(leader).toList();
     }
+    long needed = hasSlowDisk(leader) ? unbroken : unbroken + 1;
     return others(leader)
-        .filter(member -> mayLead(member) && working(member) > unbroken)
+        .filter(member -> mayLead(member) && !hasSlowDisk(member) && working(member) >= needed)
         .sorted(Comparator.comparing(this::working).reversed())
         .toList();
   }
 
+  /** Whether the leader has no broken link, and no slow disk. */
+  boolean areSound() {
+    return broken(leader) == 0 && !hasSlowDisk(leader);
+  }
+
   /** Whether a hand-over to this member would be undone by {@link #successors}. */
   boolean speakAgainst(int member) {
-    return mayLead(leader) && broken(member) > broken(leader);
+    return mayLead(leader)
+        && (broken(member) > broken(leader) || (hasSlowDisk(member) && !hasSlowDisk(leader)));
+  }
+
+  private boolean hasSlowDisk(int member) {
+    return reports.containsKey(member) && reports.get(member).slowDisk();
   }
 
   private boolean mayLead(int member) {

@@ -1,5 +1,7 @@
 package io.kittenfs.worker.links;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.Reach;
 import java.util.List;
@@ -10,8 +12,13 @@ import java.util.Objects;
  *
  * @param worker the index of the sender
  * @param mayLead the ids of the groups that it is fit to lead
+ * @param slowDisk whether its writes wait for seconds
  */
-record PeerReport(int worker, Reach reach, List<Integer> mayLead) {
+record PeerReport(
+    int worker,
+    Reach reach,
+    List<Integer> mayLead,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean slowDisk) {
   PeerReport {
     Member.requireIndex(worker);
     Objects.requireNonNull(reach, "reach");

@@ -34,7 +34,7 @@ public final class PeerWatch {
   private static final int MAX_REPORT_BYTES = 1 << 20;
 
   /** The deadline of a call, and the time without an answer after which a member is silent. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** In a larger cluster, calls to all leaders would grow with the square of its size. */
   private static final int MAX_LEADERS = 10;
@@ -43,15 +43,18 @@ public final class PeerWatch {
 
   private final WorkerIdentity identity;
   private final NodeHttp http;
+  private final DiskLatency disk;
   private final Predicate<Group> mayLead;
   private final Map<Integer, Peer> peers = new ConcurrentSkipListMap<>();
 
   /**
    * @param mayLead whether this worker is fit to lead one of its groups; must not wait
    */
-  public PeerWatch(WorkerIdentity identity, NodeHttp http, Predicate<Group> mayLead) {
+  public PeerWatch(
+      WorkerIdentity identity, NodeHttp http, DiskLatency disk, Predicate<Group> mayLead) {
     this.identity = identity;
     this.http = http;
+    this.disk = disk;
     this.mayLead = mayLead;
   }
 
@@ -81,11 +84,11 @@ public final class PeerWatch {
     }
 
     synchronized boolean isAnswering() {
-      return isWithin(answeredAt, PATIENCE);
+      return isWithin(answeredAt, TIMEOUT);
     }
 
     synchronized boolean isSilent() {
-      return failingSince != null && !isWithin(failingSince, PATIENCE);
+      return failingSince != null && !isWithin(failingSince, TIMEOUT);
     }
 
     synchronized Optional<PeerReport> report() {
@@ -127,10 +130,7 @@ public final class PeerWatch {
     List<Integer> others =
         Stream.concat(
                 groups().stream().flatMap(group -> group.members().stream()),
-                view.groups().stream()
-                    .filter(group -> !group.isDissolved())
-                    .flatMap(group -> group.leader().stream())
-                    .limit(MAX_LEADERS))
+                leaders(view).limit(MAX_LEADERS))
             .filter(member -> !identity.hasIndex(member))
             .distinct()
             .toList();
@@ -140,6 +140,15 @@ public final class PeerWatch {
             own -> others.forEach(other -> view.member(other).ifPresent(it -> call(it, own))));
   }
 
+  /** With one copy, each worker leads its own group. */
+  private static Stream<Integer> leaders(ClusterView view) {
+    return Stream.concat(
+        view.groups().stream()
+            .filter(group -> !group.isDissolved())
+            .flatMap(group -> group.leader().stream()),
+        view.copies() == 1 ? view.members().stream().map(Member::index) : Stream.empty());
+  }
+
   private void call(Member member, PeerReport own) {
     Peer peer = peers.computeIfAbsent(member.index(), first -> new Peer());
     long began = now();
@@ -147,7 +156,7 @@ public final class PeerWatch {
         http.ask(
                 http.request(member.address(), "POST", RequestTarget.of(ROUTE))
                     .body(http.body(own)),
-                PATIENCE,
+                TIMEOUT,
                 PeerReport.class)
             .whenComplete((report, failure) -> peer.called(began, failure))
             .thenAccept(this::note);
@@ -161,7 +170,7 @@ public final class PeerWatch {
         .toList();
   }
 
-  /** The links in a group that this worker leads. */
+  /** The links in one of its groups, with this worker as the leader. */
   GroupLinks linksOf(Group group) {
     PeerReport own = report().orElseThrow();
     Map<Integer, PeerReport> reports = new TreeMap<>(Map.of(own.worker(), own));
@@ -171,7 +180,7 @@ public final class PeerWatch {
 
   private Optional<PeerReport> report() {
     List<Integer> fit = groups().stream().filter(mayLead).map(Group::id).toList();
-    return identity.index().map(index -> new PeerReport(index, reachNow(), fit));
+    return identity.index().map(index -> new PeerReport(index, reachNow(), fit, disk.isSlow()));
   }
 
   /** Which members this worker can call; empty while it calls none. */

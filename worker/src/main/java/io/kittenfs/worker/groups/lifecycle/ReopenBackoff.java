@@ -58,6 +58,11 @@ public final class ReopenBackoff {
     return isOver(group) || isFirst;
   }
 
+  /** Lets the next attempt begin at once. */
+  public void reset(int group) {
+    pauses.remove(group);
+  }
+
   /**
    * Called again and again while all is well. Pauses become short again only when the last one is
    * over, so that what fails soon after each attempt is not tried all the time.
