@@ -40,10 +40,11 @@
     <forkCount>2</forkCount>
     <!-- Packages with the longest tests come first. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <argLine>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn96m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dkittenfs.effort=${kittenfs.effort}</argLine>
+    <argLine>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn96m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dkittenfs.effort=${kittenfs.effort} -Dkittenfs.seed=${kittenfs.seed}</argLine>
     <!-- The quick tier of tests; the profile full runs the next one. -->
     <excludedGroups>full,nightly</excludedGroups>
     <kittenfs.effort>1</kittenfs.effort>
+    <kittenfs.seed/>
     <!-- True for who only wants the jars: the scripts. -->
     <skipTestClasses>false</skipTestClasses>
     <!-- True where they are there from a build of the same sources. -->
@@ -555,7 +556,9 @@
       <properties>
         <groups>full | seeds</groups>
         <excludedGroups>nightly</excludedGroups>
-        <kittenfs.effort>5</kittenfs.effort>
+        <kittenfs.effort>4</kittenfs.effort>
+        <!-- Beyond the seeds of the quick tier. -->
+        <kittenfs.seed>1001</kittenfs.seed>
         <!-- These tests wait half of the time. -->
         <forkCount>3</forkCount>
         <surefire.reportNameSuffix>full</surefire.reportNameSuffix>

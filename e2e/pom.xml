@@ -149,6 +149,7 @@
             <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
             <kittenfs.worker.jar>${worker.jar}</kittenfs.worker.jar>
             <kittenfs.master.jar>${master.jar}</kittenfs.master.jar>
+            <kittenfs.app.jar>${maven.multiModuleProjectDirectory}/app/target/kittenfs.jar</kittenfs.app.jar>
             <kittenfs.root>${maven.multiModuleProjectDirectory}</kittenfs.root>
           </systemPropertyVariables>
         </configuration>
@@ -172,7 +173,14 @@
             <configuration>
               <excludedGroups>!ratis,${excludedGroups}</excludedGroups>
               <forkCount>1</forkCount>
-              <reportNameSuffix>ratis</reportNameSuffix>
+              <dependenciesToScan>
+                <dependency>io.kittenfs:kittenfs-raft:test-jar</dependency>
+              </dependenciesToScan>
+              <includes>
+                <include>**/*IT.java</include>
+                <include>io/kittenfs/raft/**/*Test.java</include>
+              </includes>
+              <reportNameSuffix>ratis${kittenfs.seed}</reportNameSuffix>
             </configuration>
           </execution>
         </executions>

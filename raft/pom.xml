@@ -63,4 +63,26 @@
     </dependency>
   </dependencies>
 
+
+  <profiles>
+    <profile>
+      <!-- Tests with real elections run last and alone, in e2e, unless one is named. -->
+      <id>elections-run-last</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludedGroups>ratis,${excludedGroups}</excludedGroups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

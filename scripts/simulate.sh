@@ -65,4 +65,5 @@ fi
 cd "$ROOT/e2e"
 # A large young generation outlasts most of what a seed allocates; less inlining saves compile time.
 "$java" -XX:+UseParallelGC -Xmn700m -Xmx1500m -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
+  -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages \
   -cp "$classpath" io.kittenfs.e2e.simulation.ManyRuns "$scratch" "$seed" "$seeds"

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A worker that applies the changes since its view has the master's view. */
-@Tag("seeds")
 class ViewChangesTest {
   private static final UUID CLUSTER = new UUID(0, 1);
   private static final int WORKERS = 8;
@@ -56,6 +55,7 @@ class ViewChangesTest {
   }
 
   @Test
+  @Tag("seeds")
   void leadEachWorkerToThePresentView() {
     Seeds.eachSequence(
         500,

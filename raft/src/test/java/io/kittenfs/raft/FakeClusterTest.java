@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Effort;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,16 +20,14 @@ class FakeClusterTest {
 
   @Test
   void theMembersStayEqualAndTheirAnswersAreTrue() throws Exception {
-    OptionalLong one = Effort.seedAskedFor();
-    long first = one.orElse(1);
-    long last = one.orElse(Effort.times(250));
+    long[] seeds = Effort.seeds(250).toArray();
     long stored = 0;
     long reads = 0;
     long unknown = 0;
     long refusals = 0;
     long changes = 0;
     long ends = 0;
-    for (long seed = first; seed <= last; seed++) {
+    for (long seed : seeds) {
       FakeCluster cluster = new FakeCluster(seed, new FakeFaults(), course(seed), directory);
       try {
         cluster.run();
@@ -46,13 +43,13 @@ class FakeClusterTest {
       ends += history.hasEnded() ? 1 : 0;
     }
     // Otherwise the scheduler is broken, and these tests prove nothing.
-    if (one.isEmpty()) {
-      assertThat(stored).isGreaterThan(5 * (last - first));
-      assertThat(reads).isGreaterThan(2 * (last - first));
-      assertThat(unknown).isGreaterThan((last - first) / 100);
-      assertThat(refusals).isGreaterThan(last - first);
-      assertThat(changes).isGreaterThan((last - first) / 2);
-      assertThat(ends).isGreaterThan((last - first) / 50);
+    if (seeds.length > 1) {
+      assertThat(stored).isGreaterThan(5L * seeds.length);
+      assertThat(reads).isGreaterThan(2L * seeds.length);
+      assertThat(unknown).isGreaterThan(seeds.length / 100);
+      assertThat(refusals).isGreaterThan(seeds.length);
+      assertThat(changes).isGreaterThan(seeds.length / 2);
+      assertThat(ends).isGreaterThan(seeds.length / 50);
     }
   }
 

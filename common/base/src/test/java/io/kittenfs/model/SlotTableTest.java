@@ -15,7 +15,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("seeds")
 class SlotTableTest {
   private static SlotTable table(Choices choices) {
     SlotTable.Builder table = SlotTable.EMPTY.change();
@@ -28,6 +27,7 @@ class SlotTableTest {
   }
 
   @Test
+  @Tag("seeds")
   void isReadAsItWasWritten() {
     Seeds.each(100, choices -> checkReadAsWritten(table(choices)));
   }
@@ -47,6 +47,7 @@ class SlotTableTest {
   }
 
   @Test
+  @Tag("seeds")
   void mergingTakesTheHigherEpochOfEachSlot() {
     Seeds.each(100, choices -> checkMerged(table(choices), table(choices)));
   }
@@ -63,6 +64,7 @@ class SlotTableTest {
   }
 
   @Test
+  @Tag("seeds")
   void theRangesOfAWorkerAreItsSlots() {
     Seeds.each(100, choices -> checkRanges(table(choices)));
   }

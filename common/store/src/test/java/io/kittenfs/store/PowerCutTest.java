@@ -55,10 +55,9 @@ class PowerCutTest {
 
   @Test
   void aBeginningOfTheWritesIsLeftWhenThePowerGoes() throws IOException {
-    int seeds = Effort.times(250);
-    for (int seed = 0; seed < seeds; seed++) {
+    for (long seed : Effort.seeds(250).toArray()) {
       try {
-        new Run(seed).run();
+        new Run(Math.floorMod(seed, Integer.MAX_VALUE)).run();
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("seed " + seed, e);
       }

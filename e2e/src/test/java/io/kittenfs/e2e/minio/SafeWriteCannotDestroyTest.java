@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>The upload of another token can be completed.
  * </ul>
  */
-@Tag("seeds")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SafeWriteCannotDestroyTest {
   /**
@@ -112,6 +111,7 @@ class SafeWriteCannotDestroyTest {
   }
 
   @Test
+  @Tag("seeds")
   void noSequenceOfRequestsLosesAValue() {
     Seeds.each(5, choices -> new Theft(choices).run());
   }

@@ -21,23 +21,14 @@ class RandomRunsTest {
     }
   }
 
-  private void assertPass(int seeds) throws IOException {
+  /** {@code scripts/simulate.sh} runs more seeds, and each of them faster. */
+  @Test
+  void nothingIsLostOrStale() throws IOException {
+    int seeds = Effort.times(1);
     ManyRuns runs = ManyRuns.run(directory, Effort.seed(), seeds);
 
     assertThat(runs.failures()).isEmpty();
     assertThat(runs.carriedOut()).isGreaterThan(100L * seeds);
-  }
-
-  @Test
-  void nothingIsLostOrStale() throws IOException {
-    assertPass(1);
-  }
-
-  /** {@code scripts/simulate.sh --patch} shows the first seed that finds a fault. */
-  @Test
-  @Tag("full")
-  void withEnoughSeedsToFindEachPlantedFault() throws IOException {
-    assertPass(Effort.times(4));
   }
 
   @Test
