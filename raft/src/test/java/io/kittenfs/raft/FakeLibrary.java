@@ -7,6 +7,7 @@ import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.tasks.Scheduler;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,6 +61,11 @@ public final class FakeLibrary {
     }
   }
 
+  /** Delays each sync of the entries that the running node at this port appends as a leader. */
+  public void delaySyncs(int port, Duration delay) {
+    Optional.ofNullable(nodes.get(port)).ifPresent(node -> node.syncDelay = delay);
+  }
+
   int numberOf(PeerId peer) {
     if (!peers.contains(peer)) {
       peers.add(peer);
@@ -80,6 +86,7 @@ public final class FakeLibrary {
     final RatisSettings settings;
     final Scheduler scheduler;
     final Map<UUID, TimedConsensus> open = new HashMap<>();
+    Duration syncDelay = Duration.ZERO;
     private final PeerAddresses addresses;
     private final Wire wire;
 

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ final class TimedConsensus implements Consensus {
   private FakeConsensus raft;
   private Events events;
   private boolean isStepPlanned;
+  private boolean isSyncing;
   private long electionDue;
 
   /** The length of the log and the committed index when the others were last sent them. */
@@ -225,8 +227,9 @@ final class TimedConsensus implements Consensus {
       sent = present;
       raft.replicate();
     }
-    if (disk.flushed < disk.size()) {
-      later(Duration.ofNanos(library.random().nextInt(2_000_000)), this::flush);
+    if (disk.flushed < disk.size() && !isSyncing) {
+      isSyncing = true;
+      later(node.syncDelay.plusNanos(library.random().nextInt(2_000_000)), this::flush);
     }
     while (raft.canApply() && !awaitsCopy()) {
       raft.apply();
@@ -242,6 +245,7 @@ final class TimedConsensus implements Consensus {
   }
 
   private void flush() {
+    isSyncing = false;
     raft.flush();
     stepSoon();
   }
@@ -281,6 +285,13 @@ final class TimedConsensus implements Consensus {
         new Configuration(
             index, disk.termAt(index), voters.all().stream().map(library::peerOf).toList()),
         numbered.failure() == null && voters.isStable() && index <= raft.applied());
+  }
+
+  @Override
+  public OptionalLong firstUnsynced() {
+    return raft != null && disk.flushed < disk.size()
+        ? OptionalLong.of(disk.flushed + 1L)
+        : OptionalLong.empty();
   }
 
   @Override

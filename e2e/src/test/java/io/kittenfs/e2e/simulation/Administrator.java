@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
+import io.kittenfs.e2e.checks.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

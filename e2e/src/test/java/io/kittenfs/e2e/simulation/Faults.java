@@ -1,5 +1,6 @@
 package io.kittenfs.e2e.simulation;
 
+import io.kittenfs.e2e.checks.Reply;
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
 import java.time.Duration;
@@ -102,7 +103,14 @@ final class Faults {
       case 15 -> fillDisk(worker);
       case 16 -> damageValue(worker);
       case 18, 19 -> halfCut(worker).begin(anyCut(), length());
-      case 20 -> slowDisk(node);
+      case 20 -> {
+        if (random.nextBoolean()) {
+          slowDisk(node);
+        } else {
+          happened.accept("stalled logs");
+          cluster.stallLogs(worker, length());
+        }
+      }
       case 25 -> loseMachine();
       case 26, 27 -> interruptDecision();
       case 21 -> cutLink(likelyActing(), any(cluster.masters()));
@@ -169,13 +177,11 @@ final class Faults {
     }
   }
 
-  /** With three copies, a calm cluster must go on without a machine that is half cut off. */
+  /** Checks a calm cluster with a machine that is half cut off. */
   void checkHalfCutMachine() {
-    if (cluster.client().ask(cluster.master(), "GET", "/").json().path("replicas").asInt() == 3) {
-      halfCut(any(cluster.workers())).check(anyCut());
-      cluster.network().heal();
-      cluster.awaitRest();
-    }
+    halfCut(any(cluster.workers())).check(anyCut());
+    cluster.network().heal();
+    cluster.awaitRest();
   }
 
   private HalfCutMachine halfCut(Host worker) {
@@ -359,7 +365,7 @@ final class Faults {
 
   private void order(String method, String target) {
     cluster.note(method + " " + target);
-    SimulatedClient.Reply unused = cluster.client().ask(cluster.master(), method, target);
+    Reply unused = cluster.client().ask(cluster.master(), method, target);
   }
 
   /** Only while nothing else is wrong, so that others have all that it had. */

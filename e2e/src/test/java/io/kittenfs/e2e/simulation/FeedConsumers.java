@@ -3,6 +3,7 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.e2e.checks.Reply;
 import io.kittenfs.e2e.cluster.FeedMirror;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,9 +33,9 @@ final class FeedConsumers {
   }
 
   private Optional<JsonNode> get(String node, String target) {
-    SimulatedClient.Reply reply = cluster.client().get(node, target);
+    Reply reply = cluster.client().get(node, target);
     assertThat(reply.status()).as("%s", reply).isIn(0, 200, 503);
-    return Optional.of(reply).filter(it -> it.status() == 200).map(SimulatedClient.Reply::json);
+    return Optional.of(reply).filter(it -> it.status() == 200).map(Reply::json);
   }
 
   /**

@@ -2,7 +2,7 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
+import io.kittenfs.e2e.checks.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,22 +1,15 @@
 package io.kittenfs.e2e.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
+import io.kittenfs.e2e.checks.Availability;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 
 /**
- * The ways in which a machine is half cut off, and what must hold then in a calm cluster with three
- * copies. Raft's connections stay open unless a link is cut, so no election helps.
+ * The ways in which a machine is half cut off. Raft's connections stay open unless a link is cut,
+ * so no election helps.
  */
 final class HalfCutMachine {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
-
-  /** Enough to be in each group. */
-  private static final int KEYS = 12;
 
   /** What fails. */
   enum Cut {
@@ -91,13 +84,19 @@ final class HalfCutMachine {
                 server -> cluster.network().closePort(caller, server.url().port(), length)));
   }
 
-  /** Begins the fault, and checks every machine after ten seconds. The fault lasts. */
+  /** Begins the fault in a calm cluster, and checks its {@link Availability}. The fault lasts. */
   void check(Cut cut) {
+    int copies = cluster.client().ask(cluster.master(), "GET", "/").json().path("replicas").asInt();
     begin(cut, Duration.ofHours(1));
-    cluster.client().pause(LIMIT);
-    // The healthy ones first, because requests to the others may take long.
-    cluster.workers().stream().filter(member -> mustServe(member, cut)).forEach(this::assertServes);
-    cluster.workers().forEach(this::assertHealthRoutesAreTrue);
+    new Availability(new SimulatedAccess(cluster))
+        .check(urls(member -> true), urls(member -> mustServe(member, cut)), copies);
+  }
+
+  private List<String> urls(Predicate<Host> ofWorker) {
+    return cluster.workers().stream()
+        .filter(ofWorker)
+        .map(member -> machineOf(member).get(0).url().toString())
+        .toList();
   }
 
   /** With more machines, some group may be led by one end of a link without the other. */
@@ -105,40 +104,5 @@ final class HalfCutMachine {
     return cut == Cut.LINK
         ? cluster.workers().size() == 3 || !List.of(worker, neighbor).contains(member)
         : !member.equals(worker);
-  }
-
-  private void assertServes(Host member) {
-    Host node = machineOf(member).get(0);
-    assertThat(firstFailure(node)).as("a request to %s after %s", node, LIMIT).isEmpty();
-    Reply probe = cluster.client().ask(node, "GET", "/ready/here");
-    assertThat(probe.status()).as("the probe of %s: %s", node, probe).isEqualTo(200);
-  }
-
-  private void assertHealthRoutesAreTrue(Host member) {
-    Host node = machineOf(member).get(0);
-    assertThat(cluster.client().ask(node, "GET", "/health").status()).isEqualTo(200);
-    Optional<Reply> failure = firstFailure(node);
-    if (failure.isPresent()) {
-      assertThat(cluster.client().ask(node, "GET", "/ready/here").status())
-          .as("the probe of %s, which answers %s", node, failure.get())
-          .isEqualTo(503);
-      Reply problems = cluster.client().ask(node, "GET", "/problems");
-      if (problems.status() == 200) {
-        assertThat(problems.json().findValuesAsText("type"))
-            .as("the problems at %s, which answers %s", node, failure.get())
-            .contains("not-ready");
-      }
-    }
-  }
-
-  private Optional<Reply> firstFailure(Host node) {
-    return IntStream.range(0, 2 * KEYS)
-        .mapToObj(
-            step ->
-                step < KEYS
-                    ? cluster.client().put(node, "once/half-cut-" + step, "value")
-                    : cluster.client().ask(node, "GET", "/kv/once/half-cut-" + (step - KEYS)))
-        .filter(reply -> reply.status() / 100 != 2)
-        .findFirst();
   }
 }

@@ -2,6 +2,8 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.e2e.checks.Availability;
+import io.kittenfs.e2e.checks.Reply;
 import io.kittenfs.e2e.simulation.HalfCutMachine.Cut;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,6 +74,59 @@ class HalfCutMachinesTest {
           test.cluster().network().heal();
           test.await("the end of all problems", () -> test.problems().isEmpty());
           awaitLeader(test, leader);
+        });
+  }
+
+  @Test
+  void aFaultThatReturnsIsHandledAsQuicklyAsTheFirstTime() throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        3,
+        test -> {
+          Host leader = leaderBesideActingMaster(test);
+          for (int time = 0; time < 5; time++) {
+            new HalfCutMachine(test.cluster(), leader, others(test, leader).get(0))
+                .check(Cut.WORKER_PORT);
+            test.cluster().network().heal();
+            awaitLeader(test, leader);
+          }
+        });
+  }
+
+  @Test
+  void aLeaderWhoseDiskStallsHandsOverUntilItHasRecovered() throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        3,
+        test -> {
+          Host leader = leaderBesideActingMaster(test);
+          List<String> machines =
+              test.cluster().masters().stream().map(it -> it.url().toString()).toList();
+
+          test.cluster().stallLogs(leader, Duration.ofSeconds(25));
+          // A list appends an entry to each log, which shows that the disk is slow.
+          test.cluster()
+              .test()
+              .threads("writer")
+              .execute(
+                  () -> {
+                    Reply unused = test.client().ask(leader, "GET", "/kv?limit=1");
+                  });
+          new Availability(new SimulatedAccess(test.cluster())).check(machines, machines, 3);
+
+          awaitLeader(test, leader);
+        });
+  }
+
+  @Test
+  void withOneCopyStatusNamesAClosedPort() throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        1,
+        test -> {
+          new HalfCutMachine(test.cluster(), test.worker(0), test.worker(1)).check(Cut.WORKER_PORT);
+
+          assertThat(test.problems()).contains("not-ready", "link-down");
         });
   }
 

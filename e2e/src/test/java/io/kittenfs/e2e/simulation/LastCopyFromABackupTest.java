@@ -2,6 +2,7 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.e2e.checks.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +81,7 @@ class LastCopyFromABackupTest {
 
           for (int second = 0; second < 12; second++) {
             assertThat(test.problems()).isNotEmpty();
-            SimulatedClient.Reply ready = test.ask("GET", "/ready");
+            Reply ready = test.ask("GET", "/ready");
             assertThat(ready.status() != 200 || ready.json().has("short")).as("%s", ready).isTrue();
             test.pause(Duration.ofSeconds(1));
           }

@@ -2,6 +2,7 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.e2e.checks.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +27,7 @@ class OpenDuringCloseTest {
     cluster.nodes().stream()
         .filter(host -> !host.equals(worker))
         .forEach(host -> cluster.crash(host, true));
-    CompletableFuture<SimulatedClient.Reply> closing =
+    CompletableFuture<Reply> closing =
         CompletableFuture.supplyAsync(
             () -> cluster.client().ask(worker, "POST", "/close"),
             cluster.test().threads("operator"));

@@ -3,6 +3,8 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.e2e.checks.Reply;
+import io.kittenfs.e2e.checks.S3Users;
 import io.kittenfs.e2e.cluster.RandomRequests;
 import io.kittenfs.e2e.cluster.Tolerance;
 import io.kittenfs.e2e.history.Answer;
@@ -70,7 +72,7 @@ final class RandomRun {
     int workers = Math.max(hasStandbys ? 3 : copies, simulator.random().nextInt(2, 5));
     IntStream.range(0, workers).forEach(worker -> cluster.addWorker());
     cluster.awaitRest();
-    S3Users s3 = new S3Users(cluster);
+    S3Users s3 = new S3Users(new SimulatedAccess(cluster));
     probes.addAll(s3.start(() -> sent < REQUESTS));
     RandomRequests requests =
         new RandomRequests(cluster.client(), Tolerance.whileNodesDie(), history);
@@ -102,7 +104,7 @@ final class RandomRun {
     causes.awaitEnd();
     cluster.awaitRest();
     check(cluster, requests);
-    s3.check();
+    s3.check(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     consumers.check();
     cluster.masters().forEach(administrator::check);
     causes.checkHalfCutMachine();
@@ -172,7 +174,7 @@ final class RandomRun {
     // A file that a lost connection was bringing cannot be fetched until that connection times out.
     cluster.client().bePatient(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     List<String> present = readAll(cluster, requests);
-    SimulatedClient.Reply list = cluster.client().ask(cluster.master(), "GET", "/kv?limit=1000");
+    Reply list = cluster.client().ask(cluster.master(), "GET", "/kv?limit=1000");
     assertThat(list.status()).as("%s", list).isEqualTo(200);
     List<String> listed =
         list.json().findValuesAsText("key").stream()

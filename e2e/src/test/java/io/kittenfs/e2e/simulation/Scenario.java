@@ -3,8 +3,8 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.e2e.checks.Reply;
 import io.kittenfs.e2e.dev.Elections;
-import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
 import io.kittenfs.fixture.Effort;
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,13 +2,12 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.NodeHttp;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.client.RequestTarget;
 import io.kittenfs.client.Timeouts;
+import io.kittenfs.e2e.checks.Reply;
 import io.kittenfs.e2e.cluster.KeyProtocol;
 import io.kittenfs.e2e.cluster.KeySender;
 import io.kittenfs.e2e.cluster.Payload;
@@ -19,19 +18,15 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.eclipse.jetty.client.BytesRequestContent;
 
 /** Sends the requests of users and operators. It runs on a host that never fails. */
 final class SimulatedClient implements KeySender {
   /** Longer than any node takes to give up on a small request. */
   private static final Timeouts TIMEOUT = Timeouts.within(Duration.ofSeconds(15));
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final NodeHttp http;
 
@@ -99,31 +94,6 @@ final class SimulatedClient implements KeySender {
     return http.request(new NodeAddress(node, Optional.empty()), method, RequestTarget.of(target));
   }
 
-  /**
-   * A response.
-   *
-   * @param status 0 if none arrived
-   */
-  record Reply(int status, String text, UnaryOperator<String> headers) {
-    /** Null if it is missing. */
-    String header(String name) {
-      return headers.apply(name);
-    }
-
-    @Override
-    public String toString() {
-      return status + " " + text;
-    }
-
-    JsonNode json() {
-      try {
-        return JSON.readTree(text);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-  }
-
   /** Sends a request without a body. Headers have the form {@code Name: value}. */
   Reply ask(Host host, String method, String target, String... headers) {
     return ask(request(host.url(), method, target), headers);
@@ -160,8 +130,8 @@ final class SimulatedClient implements KeySender {
   }
 
   /** Sends any request. Its status may be 500, by which S3 reports an unknown outcome. */
-  Reply exchange(Host host, String method, String target, String body, String... headers) {
-    org.eclipse.jetty.client.Request request = request(host.url(), method, target);
+  Reply exchange(NodeUrl node, String method, String target, String body, String... headers) {
+    org.eclipse.jetty.client.Request request = request(node, method, target);
     return exchange(
         body.isEmpty()
             ? request
@@ -186,7 +156,7 @@ final class SimulatedClient implements KeySender {
           new String(response.body().readAllBytes(), StandardCharsets.UTF_8),
           response::header);
     } catch (IOException e) {
-      return new Reply(0, "{}", name -> null);
+      return Reply.NONE;
     }
   }
 

@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.app.serve.KittenServer;
 import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.e2e.checks.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
@@ -271,6 +272,13 @@ final class SimulatedCluster {
         .forEach(other -> network.partition(host, other, length));
   }
 
+  /** Lets each sync of the logs that a worker leads take longer than a write waits. */
+  void stallLogs(Host worker, Duration length) {
+    note("the logs of " + worker + " stall for " + length.toMillis() + " ms");
+    consensus.delaySyncs(worker.raftPort(), Duration.ofSeconds(8));
+    test().after(length, () -> consensus.delaySyncs(worker.raftPort(), Duration.ZERO));
+  }
+
   /** Adds a line to the journal. */
   void note(String what) {
     simulator.journal().add("test", what);
@@ -351,7 +359,7 @@ final class SimulatedCluster {
    * nothing.
    */
   Optional<String> unrest() {
-    SimulatedClient.Reply ready = client.ask(master(), "GET", "/ready");
+    Reply ready = client.ask(master(), "GET", "/ready");
     if (ready.status() != 200) {
       return Optional.of(ready.toString());
     }

@@ -3,7 +3,7 @@ package io.kittenfs.e2e.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.cluster.RemoteRules;
-import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
+import io.kittenfs.e2e.checks.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,8 @@
-package io.kittenfs.e2e.simulation;
+package io.kittenfs.e2e.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.e2e.simulation.S3Requests.Response;
-import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
+import io.kittenfs.e2e.checks.S3Requests.Response;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -14,10 +13,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The users of a bucket in a {@link RandomRun}: writers, and an owner who replaces their token and
- * sets a lifecycle rule.
+ * The users of a bucket: writers, and an owner who replaces their token and sets a lifecycle rule.
  */
-final class S3Users {
+public final class S3Users {
   private static final String WRITER =
       "\"rights\": [\"read\", \"write\"], \"prefixes\": [\"box/\"]";
   private static final String RULE =
@@ -30,20 +28,20 @@ final class S3Users {
   /** A sweep that a fault has cut short is repeated after a minute. */
   private static final Duration SWEEP_TIMEOUT = Duration.ofMinutes(3);
 
-  private final SimulatedCluster cluster;
-  private final SimulatedClient client;
+  private final TestedCluster cluster;
+  private final String master;
   private final S3Requests owner;
   private final S3Requests reader;
   private final List<S3Writer> writers;
   private final List<S3Requests> revoked = new ArrayList<>();
-  private S3Requests writer;
+  private volatile S3Requests writer;
   private int tokens;
   private boolean hasRule;
 
   /** Creates tokens and old objects; the cluster is at rest. */
-  S3Users(SimulatedCluster cluster) {
+  public S3Users(TestedCluster cluster) {
     this.cluster = cluster;
-    this.client = cluster.client();
+    this.master = cluster.nodes().get(0);
     this.owner = signingWith(createToken("\"rights\": [\"admin\"]"));
     this.reader = signingWith(createToken("\"rights\": [\"read\"]"));
     this.writer = signingWith(createToken(WRITER));
@@ -57,13 +55,13 @@ final class S3Users {
   }
 
   /** Whether a key is of their bucket, or of an upload. */
-  static boolean owns(String key) {
+  public static boolean owns(String key) {
     return key.startsWith("box/") || key.startsWith(".s3/");
   }
 
   private Reply createToken(String rights) {
-    return client.post(
-        cluster.master(), "/tokens", "{\"name\": \"s3-%d\", %s}".formatted(tokens++, rights));
+    return cluster.send(
+        master, "POST", "/tokens", "{\"name\": \"s3-%d\", %s}".formatted(tokens++, rights));
   }
 
   private S3Requests signingWith(Reply created) {
@@ -79,12 +77,12 @@ final class S3Users {
             .minus(Duration.ofDays(days))
             .truncatedTo(ChronoUnit.SECONDS)
             .toString();
-    Reply stored = client.put(cluster.master(), key + "?modified_at=" + modified, "old");
+    Reply stored = cluster.send(master, "PUT", "/kv/" + key + "?modified_at=" + modified, "old");
     assertThat(stored.status()).as("%s", stored).isEqualTo(201);
   }
 
   /** Starts them; the results complete once the condition is false. */
-  List<CompletableFuture<Void>> start(BooleanSupplier goesOn) {
+  public List<CompletableFuture<Void>> start(BooleanSupplier goesOn) {
     return Stream.concat(
             writers.stream().map(each -> repeat(each::turn, 1500, goesOn)),
             Stream.of(repeat(this::administer, 8000, goesOn)))
@@ -95,15 +93,15 @@ final class S3Users {
     return CompletableFuture.runAsync(
         () -> {
           while (goesOn.getAsBoolean()) {
-            client.pause(cluster.simulator().between(0, maxPause));
+            cluster.pauseUpTo(maxPause);
             turn.run();
           }
         },
-        cluster.test().threads("s3"));
+        cluster.scheduler().threads("s3"));
   }
 
   private void administer() {
-    switch (cluster.simulator().random().nextInt(3)) {
+    switch (cluster.random().nextInt(3)) {
       case 0 -> setRule();
       case 1 -> replaceToken();
       default -> {
@@ -125,13 +123,8 @@ final class S3Users {
     }
   }
 
-  /** A single master may lose decisions with its disk. */
-  private boolean keepsDecisions() {
-    return cluster.masters().size() > 1;
-  }
-
   private void replaceToken() {
-    if (!keepsDecisions()) {
+    if (!cluster.keepsDecisions()) {
       return;
     }
     Reply created = createToken(WRITER);
@@ -139,19 +132,24 @@ final class S3Users {
       S3Requests former = writer;
       writer = signingWith(created);
       String target = "/tokens/" + former.token().path("id").asText();
-      if (client.ask(cluster.master(), "DELETE", target).status() == 204) {
+      if (cluster.send(master, "DELETE", target, "").status() == 204) {
         revoked.add(former);
       }
     }
   }
 
-  /** Checks objects, tokens and the rule; the cluster is at rest. */
-  void check() {
-    writers.forEach(S3Writer::check);
-    hasRule &= keepsDecisions();
+  /**
+   * Checks objects, tokens and the rule; the cluster is at rest.
+   *
+   * @param timeout of idle connections: a file that a lost connection was bringing cannot be
+   *     fetched before
+   */
+  public void check(Duration timeout) {
+    writers.forEach(each -> each.check(timeout));
+    hasRule &= cluster.keepsDecisions();
     setRule();
     awaitExpiry();
-    for (Host node : cluster.nodes()) {
+    for (String node : cluster.nodes()) {
       Response rule = owner.send(node, "GET", "/box?lifecycle=", "", Map.of());
       assertThat(rule.element("Days")).isEqualTo("7");
       for (String path : List.of("/box/old", "/box/tmp/young")) {
@@ -166,13 +164,13 @@ final class S3Users {
   }
 
   private void awaitExpiry() {
-    long end = cluster.simulator().now() + SWEEP_TIMEOUT.toNanos();
+    long end = cluster.scheduler().nanoTime() + SWEEP_TIMEOUT.toNanos();
     for (String key : EXPIRING) {
       while (!reader.send("GET", "/" + key, "").error().equals("NoSuchKey")) {
-        assertThat(cluster.simulator().now())
+        assertThat(cluster.scheduler().nanoTime())
             .withFailMessage("%s does not expire", key)
             .isLessThan(end);
-        client.pause(Duration.ofSeconds(2));
+        cluster.pause(Duration.ofSeconds(2));
       }
     }
   }

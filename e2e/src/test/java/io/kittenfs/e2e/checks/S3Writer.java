@@ -1,9 +1,9 @@
-package io.kittenfs.e2e.simulation;
+package io.kittenfs.e2e.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
-import io.kittenfs.e2e.simulation.S3Requests.Response;
+import io.kittenfs.e2e.checks.S3Requests.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ final class S3Writer {
   private static final Set<String> OVERTAKEN =
       Set.of("NoSuchUpload", "InvalidPart", "OperationAborted");
 
-  private final SimulatedCluster cluster;
+  private final TestedCluster cluster;
   private final Supplier<S3Requests> s3;
   private final Random random;
   private final String folder;
@@ -37,10 +37,10 @@ final class S3Writer {
    * @param s3 signs with the present token
    * @param folder the path of its objects, with the bucket
    */
-  S3Writer(SimulatedCluster cluster, Supplier<S3Requests> s3, String folder) {
+  S3Writer(TestedCluster cluster, Supplier<S3Requests> s3, String folder) {
     this.cluster = cluster;
     this.s3 = s3;
-    this.random = cluster.simulator().random();
+    this.random = cluster.random();
     this.folder = folder;
     this.objects = IntStream.range(0, OBJECTS).mapToObj(i -> new ObjectModel(folder + i)).toList();
   }
@@ -162,19 +162,19 @@ final class S3Writer {
 
   private void pauseAfter(Response failed) {
     hasOpenRequest |= failed.isUnknown();
-    cluster.client().pause(cluster.simulator().between(0, 2000));
+    cluster.pauseUpTo(2000);
   }
 
-  /** Reads each object; the cluster is at rest. */
-  void check() {
-    // A file that a lost connection was bringing cannot be fetched until that connection times out.
-    long end = cluster.simulator().now() + SimulatedRequest.SERVER_IDLE_TIMEOUT.toNanos();
+  /** Reads each object within this time; the cluster is at rest. */
+  void check(Duration timeout) {
+
+    long end = cluster.scheduler().nanoTime() + timeout.toNanos();
     for (ObjectModel object : objects) {
       while (read(object).isEmpty()) {
-        assertThat(cluster.simulator().now())
+        assertThat(cluster.scheduler().nanoTime())
             .withFailMessage("%s cannot be read", object.path())
             .isLessThan(end);
-        cluster.client().pause(Duration.ofSeconds(1));
+        cluster.pause(Duration.ofSeconds(1));
       }
     }
   }

@@ -1,9 +1,8 @@
-package io.kittenfs.e2e.simulation;
+package io.kittenfs.e2e.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.e2e.simulation.SimulatedClient.Reply;
 import io.kittenfs.error.KittenException;
 import java.net.URI;
 import java.time.ZoneOffset;
@@ -22,10 +21,15 @@ import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
  *
  * @param token the answer that created it
  */
-record S3Requests(SimulatedCluster cluster, JsonNode token) {
-  /** Refusals that a fault explains. A node may lack a token, or have a wrong clock. */
+record S3Requests(TestedCluster cluster, JsonNode token) {
+  /** Refusals that a fault explains. A node may lack a token, have a wrong clock, or be frozen. */
   private static final Set<String> TRANSIENT =
-      Set.of("SlowDown", "InsufficientStorage", "InvalidAccessKeyId", "RequestTimeTooSkewed");
+      Set.of(
+          "SlowDown",
+          "InsufficientStorage",
+          "InvalidAccessKeyId",
+          "RequestTimeTooSkewed",
+          "RequestTimeout");
 
   /** The answer to a request. */
   record Response(String request, Reply reply) {
@@ -70,15 +74,16 @@ record S3Requests(SimulatedCluster cluster, JsonNode token) {
   }
 
   Response send(String method, String target, String body, Map<String, String> headers) {
-    Host node = cluster.nodes().get(cluster.simulator().random().nextInt(cluster.nodes().size()));
+    String node = cluster.nodes().get(cluster.random().nextInt(cluster.nodes().size()));
     return send(node, method, target, body, headers);
   }
 
-  Response send(Host node, String method, String target, String body, Map<String, String> headers) {
+  Response send(
+      String node, String method, String target, String body, Map<String, String> headers) {
     SdkHttpRequest.Builder request =
         SdkHttpRequest.builder()
             .method(SdkHttpMethod.fromValue(method))
-            .uri(URI.create(node.url() + target));
+            .uri(URI.create(node + target));
     headers.forEach(request::putHeader);
     String[] signed =
         sign(request.build(), body).headers().entrySet().stream()
@@ -87,8 +92,8 @@ record S3Requests(SimulatedCluster cluster, JsonNode token) {
     Response response =
         new Response(
             method + " " + target + " via " + node,
-            cluster.client().exchange(node, method, target, body, signed));
-    cluster.note(response.toString());
+            cluster.send(node, method, target, body, signed));
+
     assertThat(response.reply().text())
         .as(response.request())
         .doesNotContain(KittenException.DEFECT);

@@ -1,9 +1,9 @@
-package io.kittenfs.e2e.simulation;
+package io.kittenfs.e2e.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Ascii;
-import io.kittenfs.e2e.simulation.S3Requests.Response;
+import io.kittenfs.e2e.checks.S3Requests.Response;
 import java.util.ArrayList;
 import java.util.List;
 
