@@ -4,35 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A batch has requests for keys of the worker that receives it and of another one. */
-class BatchTest {
+class BatchTest extends OnSharedWorkers {
   private static final String HERE = TwoWorkers.keyOfFirst(0);
   private static final String THERE = TwoWorkers.keyOfSecond(0);
-
-  @TempDir Path directory;
-  @AutoClose private TwoWorkers workers;
-  private RawClient client;
-
-  @BeforeEach
-  void start() {
-    workers = new TwoWorkers(directory);
-    client = workers.first.client();
-  }
 
   /** Sends these lines, with ' instead of ". */
   private Reply send(String... lines) {

@@ -4,32 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
-import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Browsers and programs can list cluster keys level by level, like directories. */
-class KeyLevelsTest {
+class KeyLevelsTest extends OnSharedWorkers {
   private static final String[] KEYS = {
     "photos/2025/a", "photos/2026/b", "photos/2026/c", "photos/cat.jpg", "photos/", "photos2", "z"
   };
   private static final String HTML = "Accept: text/html,application/xhtml+xml,*/*;q=0.8";
-
-  @TempDir Path directory;
-  @AutoClose private TwoWorkers workers;
-  private RawClient client;
-
-  @BeforeEach
-  void start() {
-    workers = new TwoWorkers(directory);
-    client = workers.first.client();
-  }
 
   /** HttpURLConnection sends this header for programs that set none. */
   @Test

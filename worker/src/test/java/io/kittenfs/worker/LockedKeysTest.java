@@ -3,27 +3,15 @@ package io.kittenfs.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.http.Reply;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Only one client at a time can lock a key, with the requests that Terraform sends for its state.
  */
-class LockedKeysTest {
+class LockedKeysTest extends OnSharedWorkers {
   private static final String MINE = lock("5f2e", "me@here");
   private static final String OTHER = lock("c07a", "another@there");
-
-  @TempDir Path directory;
-  @AutoClose private TwoWorkers workers;
-
-  @BeforeEach
-  void start() {
-    workers = new TwoWorkers(directory);
-  }
 
   private static String lock(String id, String who) {
     return """

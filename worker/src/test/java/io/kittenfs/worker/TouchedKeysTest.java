@@ -2,34 +2,19 @@ package io.kittenfs.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every node can change the time to live of a cluster key. */
-class TouchedKeysTest {
+class TouchedKeysTest extends OnSharedWorkers {
   private static final List<String> KEYS =
       List.of(TwoWorkers.keyOfFirst(0), TwoWorkers.keyOfSecond(0));
-
-  @TempDir Path directory;
-  @AutoClose private TwoWorkers workers;
-  private RawClient client;
-
-  @BeforeEach
-  void start() {
-    workers = new TwoWorkers(directory);
-    client = workers.first.client();
-  }
 
   private Reply patch(String key, String query, String... headers) {
     return client.send("PATCH", "/kv/" + key + query, headers);
