@@ -3,6 +3,8 @@ package io.kittenfs.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.e2e.history.History;
+import io.kittenfs.e2e.history.Verdict;
 import io.kittenfs.fixture.Effort;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The number of copies of each value changes, and workers join and leave a cluster with three
- * copies, while clients read, write, count and list through all nodes. No acknowledged key is ever
- * missing or stale, no increment is lost or doubled, and every list is complete.
+ * No request fails while workers join and leave, or the number of copies changes. Torture makes the
+ * same changes during faults.
  */
 @Tag("nightly")
 @Tag("ratis")
-class CopiesUnderLoadIT {
+class ChangesUnderLoadIT {
   private static final int WORKERS = 3;
+  private static final int CLIENTS = 8;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   @TempDir private Path directory;
@@ -44,23 +46,28 @@ class CopiesUnderLoadIT {
   }
 
   @Test
-  void nothingIsWrongWhileNodesAreKilledToo() throws Exception {
-    try (Cluster cluster = Cluster.start(directory, WORKERS);
+  void nothingFailsWhileWorkersJoinAndOneLeaves() throws Exception {
+    try (Cluster cluster = Cluster.start(directory, WORKERS, Cluster.NOBODY_DIES);
         KeyClient client = new KeyClient(KeyRoutes.CLUSTER)) {
       Load load = new Load(cluster, client);
       load.fill();
-      load.tolerance().nodesDie(true);
+      History history = new History();
+      RandomRequests requests = new RandomRequests(client, load.tolerance(), history);
       try (Clients clients = new Clients()) {
         load.start(clients, seed);
-        cluster.replicate(3);
-        RandomKills.some(clients, cluster, seed);
-        clients.until("there are three copies", TIMEOUT, () -> cluster.isReplicated(true));
-        cluster.replicate(1);
-        RandomKills.some(clients, cluster, seed + 1);
-        clients.until("there is one copy", TIMEOUT, () -> cluster.isReplicated(false));
+        requests.start(clients, CLIENTS, cluster::urls, seed);
+        cluster.addWorker();
+        cluster.addWorker();
+        clients.until(
+            "the new workers have their share", TIMEOUT, () -> cluster.isSpreadOver(WORKERS + 2));
+        cluster.drain(1);
+        clients.until("one worker has no slots", TIMEOUT, () -> cluster.isSpreadOver(WORKERS + 1));
         clients.stop();
       }
+      assertThat(Cluster.slotCounts(cluster.master())).doesNotContainKey(1);
       load.checkAll();
+      requests.readAll(cluster.master().url(""));
+      Verdict.of(history).assertLinearizable("joins");
     }
   }
 
