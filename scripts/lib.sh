@@ -176,7 +176,7 @@ is_stale() { # JAR: missing, or older than a source
 build_modules() { # JAVA LOG TREE MODULES
   need_build_tools "$1"
   # Maven would write into the files that running nodes read their classes from.
-  rm -f "$3"/{worker,master}/target/kittenfs-{worker,master}.jar
+  rm -f "$3"/{worker,master}/target/kittenfs-{worker,master}.jar "$3/app/target/kittenfs.jar"
   (cd "$3" && mvn -q -B -DskipTests -pl "$4" -am package) >"$2" 2>&1 </dev/null ||
     fail_with_log "the build failed" "$2"
   # Give the build output to the user who called sudo.
@@ -186,11 +186,11 @@ build_modules() { # JAVA LOG TREE MODULES
 # Builds the programs that are among the tests, if they are missing or old.
 build_tests_if_needed() { # JAVA LOG
   local built=$ROOT/e2e/target/classpath
-  if [ ! -f "$built" ] || is_stale "$(jar_of worker)" || is_stale "$(jar_of master)" ||
+  if [ ! -f "$built" ] || is_stale "$(jar_of app)" ||
     [ -n "$(find "$ROOT"/{,common/}*/src/test -type f -newer "$built" 2>/dev/null)" ]; then
     say "building KittenFS and its tests, which takes some minutes the first time ..."
     build_modules "$1" "$2" "$ROOT" e2e
-    touch "$built" "$(jar_of worker)" "$(jar_of master)"
+    touch "$built" "$(jar_of app)" "$(jar_of worker)" "$(jar_of master)"
   fi
 }
 

@@ -64,7 +64,7 @@ if [ -n "$patch" ]; then
   mkdir "$tree"
   (cd "$ROOT" && tar --exclude=target --exclude=.git -cf - .) | tar -xf - -C "$tree"
   (cd "$tree" && GIT_CEILING_DIRECTORIES=$report git apply "$patch") || fail "the patch does not fit these sources"
-  build_modules "$java" "$report/build.log" "$tree" worker,master
+  build_modules "$java" "$report/build.log" "$tree" app
 fi
 
 # Runs in new namespaces for mounts, processes and, if the command ip is installed, the network. They end with it.
@@ -83,10 +83,9 @@ fi
 cd "$report"
 say "torturing KittenFS for $minutes min, from seed $seed on; Ctrl-C ends it"
 status=0
-${enter[@]+"${enter[@]}"} "$java" -XX:+UseSerialGC -Xmx512m \
+${enter[@]+"${enter[@]}"} "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m \
   -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
-  -Dkittenfs.worker.jar="$tree/worker/target/kittenfs-worker.jar" \
-  -Dkittenfs.master.jar="$tree/master/target/kittenfs-master.jar" \
+  -Dkittenfs.app.jar="$tree/app/target/kittenfs.jar" \
   -cp "$(classpath_of_tests)" io.kittenfs.e2e.torture.Torture \
   --directory "$report" --seed "$seed" --minutes "$minutes" ${options[@]+"${options[@]}"} || status=$?
 exit "$status"

@@ -114,6 +114,7 @@ jobs:
           mvn -q -B -f ../earlier/pom.xml -DskipTests -pl app -am package
           ./kittenfs --version
           sudo --preserve-env=JAVA_HOME env "PATH=$PATH" scripts/test-machines.sh
+          sudo --preserve-env=JAVA_HOME env "PATH=$PATH" scripts/test-machines.sh --cuts
           sudo --preserve-env=JAVA_HOME env "PATH=$PATH" scripts/test-machines.sh ../earlier/app/target/kittenfs.jar
 
   # All files in docker/tests; .ci/run leaves out machines, scale and package.
@@ -178,7 +179,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: sudo apt-get install -y --no-install-recommends faketime
+      - run: sudo apt-get install -y --no-install-recommends faketime strace
       - run: sudo --preserve-env=KITTEN_HOME,JAVA_HOME env "PATH=$PATH" scripts/torture.sh --minutes 60
       # Torture must find each planted fault; otherwise its success proves nothing.
       - name: Find each planted fault

@@ -1,6 +1,5 @@
 package io.kittenfs.e2e;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -8,8 +7,6 @@ import java.util.Map;
 
 /** Runs commands of {@code kittenfs.jar}, each in a separate process. */
 public final class AppJar {
-  private static final Path JAR =
-      Path.of(System.getProperty("kittenfs.root"), "app", "target", "kittenfs.jar");
 
   private AppJar() {}
 
@@ -22,7 +19,8 @@ public final class AppJar {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElseThrow());
     command.addAll(NodeSetup.SHORT_LIFE);
-    command.addAll(List.of("-jar", JAR.toString()));
+    command.addAll(ClassArchive.options(NodeSetup.SERVER));
+    command.addAll(List.of("-jar", NodeSetup.jar(NodeSetup.SERVER).toString()));
     command.addAll(Arrays.asList(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(variables);

@@ -95,6 +95,8 @@ final class ClassArchive {
       node.put("cat", "meow");
       node.get("cat");
       node.send("GET", "/stats");
+      node.send("PUT", "/kv/cat");
+      node.send("GET", "/kv/cat");
       node.send("GET", "/kv");
       node.stop();
     }

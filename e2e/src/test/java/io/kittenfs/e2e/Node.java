@@ -24,11 +24,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * A master or a worker that runs as a separate process with a log file. Requests are thread-safe;
+ * A master or a worker that runs in another process with a log file. Requests are thread-safe;
  * starting and stopping is not. Closing it kills the process.
  */
 public final class Node implements AutoCloseable {
@@ -36,13 +37,27 @@ public final class Node implements AutoCloseable {
 
   private final NodeSetup setup;
   private final HttpClient client;
-  private Process process;
+  private final int port;
+
+  /** The present process, which the master and the worker of a server share. */
+  private final AtomicReference<Process> process;
 
   Node(NodeSetup setup) {
+    this(setup, setup.port(), new AtomicReference<>());
+  }
+
+  private Node(NodeSetup setup, int port, AtomicReference<Process> process) {
     this.setup = setup;
+    this.port = port;
+    this.process = process;
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     setup.trusting().ifPresent(builder::sslContext);
     this.client = builder.build();
+  }
+
+  /** The worker of a server with a list of machines. It lives and dies with this master. */
+  public Node worker() {
+    return new Node(setup, setup.port() + 1, process);
   }
 
   /** Starts the process with the existing data, and waits until it is healthy. */
@@ -53,12 +68,12 @@ public final class Node implements AutoCloseable {
 
   /** Starts the process with the existing data, without waiting. */
   public void launch() throws IOException {
-    process =
+    process.set(
         setup
             .process()
             .redirectErrorStream(true)
             .redirectOutput(Redirect.appendTo(setup.log().toFile()))
-            .start();
+            .start());
   }
 
   /** Waits until the launched process is healthy; ends it if it does not become healthy. */
@@ -75,7 +90,7 @@ public final class Node implements AutoCloseable {
   }
 
   private void checkAlive() {
-    if (!process.isAlive()) {
+    if (!process.get().isAlive()) {
       throw new AssertionError(setup.name() + " ended:\n" + log());
     }
   }
@@ -114,7 +129,7 @@ public final class Node implements AutoCloseable {
 
   /** Kills the process as {@code kill -9} does. */
   public void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor();
+    process.get().destroyForcibly().waitFor();
   }
 
   /** Kills the process, and deletes all its data. */
@@ -149,8 +164,7 @@ public final class Node implements AutoCloseable {
   }
 
   private void signal(String signal) throws IOException, InterruptedException {
-    int exitCode =
-        new ProcessBuilder("kill", signal, Long.toString(process.pid())).start().waitFor();
+    int exitCode = new ProcessBuilder("kill", signal, Long.toString(pid())).start().waitFor();
     if (exitCode != 0) {
       throw new IOException("kill " + signal + " ended with " + exitCode);
     }
@@ -160,29 +174,33 @@ public final class Node implements AutoCloseable {
    * Asks the process to stop, as {@code kill} does, and waits for its end. On Windows it is killed.
    */
   public void stop() throws InterruptedException {
-    process.destroy();
-    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+    process.get().destroy();
+    if (!process.get().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       throw new AssertionError(setup.name() + " did not stop:\n" + log());
     }
   }
 
+  public long pid() {
+    return process.get().pid();
+  }
+
   public boolean isAlive() {
-    return process.isAlive();
+    return process.get().isAlive();
   }
 
   /** The exit code of the process, which must have ended. */
   public int exitCode() {
-    return process.exitValue();
+    return process.get().exitValue();
   }
 
   /** The URL of a path on this node. */
   public String url(String path) {
     String scheme = setup.trusting().isPresent() ? "https" : "http";
-    return scheme + "://" + setup.host() + ":" + setup.port() + path;
+    return scheme + "://" + setup.host() + ":" + port + path;
   }
 
   public int port() {
-    return setup.port();
+    return port;
   }
 
   /** Everything that the node has logged since its first start. */
@@ -203,10 +221,11 @@ public final class Node implements AutoCloseable {
   public <T> HttpResponse<T> send(
       String method, String path, BodyPublisher body, BodyHandler<T> answer)
       throws InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url(path))).timeout(TIMEOUT).method(method, body).build();
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url(path))).timeout(TIMEOUT).method(method, body);
+    setup.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
     try {
-      return client.send(request, answer);
+      return client.send(request.build(), answer);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -235,10 +254,10 @@ public final class Node implements AutoCloseable {
 
   @Override
   public void close() {
-    if (process != null) {
-      process.destroyForcibly();
+    if (process.get() != null) {
+      process.get().destroyForcibly();
       try {
-        process.waitFor();
+        process.get().waitFor();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -257,10 +276,5 @@ public final class Node implements AutoCloseable {
 
   private static <T> T call(Callable<T> action) {
     return Assertions.assertDoesNotThrow(action::call);
-  }
-
-  /** Adds flags for its later starts. */
-  public void addFlags(String... flags) {
-    setup.flags(flags);
   }
 }

@@ -19,8 +19,19 @@ import javax.net.ssl.SSLContext;
  * a restart.
  */
 public final class NodeSetup {
-  /** The second compiler and a parallel collector pay off only after minutes. */
-  static final List<String> SHORT_LIFE = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+  /**
+   * The second compiler and a parallel collector pay off only after minutes. Loading classes causes
+   * no full collections.
+   */
+  static final List<String> SHORT_LIFE =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=256m",
+          "-XX:-UsePerfData");
+
+  /** The role of {@code kittenfs serve}, which has three ports: master, worker and Raft. */
+  static final String SERVER = "app";
 
   private final String role;
   private final Path directory;
@@ -36,6 +47,7 @@ public final class NodeSetup {
   private String host = "127.0.0.1";
   private boolean archived = true;
   private SSLContext trusting;
+  private Optional<String> token = Optional.empty();
   private Supplier<Path> jar;
 
   private NodeSetup(String role, Path directory, String name) {
@@ -43,7 +55,7 @@ public final class NodeSetup {
     this.directory = directory;
     this.name = name;
     this.data = directory.resolve(name);
-    this.port = LeasedPorts.next();
+    this.port = LeasedPorts.nextInARow(role.equals(SERVER) ? 3 : 1);
     this.jar = () -> jar(role);
   }
 
@@ -57,7 +69,12 @@ public final class NodeSetup {
     return new NodeSetup("worker", directory, name);
   }
 
-  /** A master or a worker with its data and log in this directory, under the name of its role. */
+  /** {@code kittenfs serve} with its data and log in this directory, under this name. */
+  public static NodeSetup server(Path directory, String name) {
+    return new NodeSetup(SERVER, directory, name);
+  }
+
+  /** A node with its data and log in this directory, under the name of its role. */
   static NodeSetup of(String role, Path directory) {
     return new NodeSetup(role, directory, role);
   }
@@ -84,6 +101,13 @@ public final class NodeSetup {
         identity.key().toString(),
         "--tls-ca",
         files.authorities().orElseThrow().toString());
+  }
+
+  /** Sets how this process calls the node. */
+  public NodeSetup calledWith(ClientSecurity security) {
+    token = security.token();
+    security.authority().ifPresent(authority -> trusting = authority.sslContext());
+    return this;
   }
 
   /** Adds options of the Java virtual machine. */
@@ -148,14 +172,14 @@ public final class NodeSetup {
   }
 
   /**
-   * Runs the node on another host.
+   * Runs a server on another host.
    *
    * @param address at which others reach it
    * @param enter command prefix that starts a process there
    */
   public NodeSetup host(String address, String... enter) {
     host = address;
-    return prefix(enter).flags("--host", address, "--insecure");
+    return prefix(enter);
   }
 
   /** Starts the node without waiting for it. */
@@ -191,11 +215,15 @@ public final class NodeSetup {
     command.addAll(archived ? ClassArchive.options(role) : List.of());
     command.addAll(options);
     command.addAll(program());
+    if (role.equals(SERVER)) {
+      command.addAll(List.of("serve", data.toString(), "--host", host));
+    } else {
+      command.addAll(
+          pool == null
+              ? List.of("--data", data.toString())
+              : List.of("--data-pool", pool.toString()));
+    }
     command.addAll(List.of("--port", Integer.toString(port)));
-    command.addAll(
-        pool == null
-            ? List.of("--data", data.toString())
-            : List.of("--data-pool", pool.toString()));
     command.addAll(flags);
     return command;
   }
@@ -224,7 +252,7 @@ public final class NodeSetup {
   }
 
   /** The address at which others reach the node. */
-  String host() {
+  public String host() {
     return host;
   }
 
@@ -233,13 +261,17 @@ public final class NodeSetup {
     return name;
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
   /** Checks the certificate of the node; empty if it uses plain HTTP. */
   Optional<SSLContext> trusting() {
     return Optional.ofNullable(trusting);
+  }
+
+  Optional<String> token() {
+    return token;
   }
 
   Path log() {

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Threads that repeat tasks until they are stopped. The first failure stops all of them, and is
@@ -31,26 +32,25 @@ public final class Clients implements AutoCloseable {
     void run(int number) throws Exception;
   }
 
-  private static final int DEFAULT_REST = 3;
   private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
-  private final int rest;
+  private final LongUnaryOperator pause;
   private final List<Thread> threads = new ArrayList<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean stopped;
 
   /** Creates clients that pause three times as long as they work. */
   Clients() {
-    this(DEFAULT_REST);
+    this(worked -> Math.min(3 * worked, MAX_REST_NANOS));
   }
 
   /**
    * Creates clients with other pauses.
    *
-   * @param rest the length of a pause, as a multiple of the time worked
+   * @param pause the nanoseconds of a pause, from those that the turn before took
    */
-  Clients(int rest) {
-    this.rest = rest;
+  Clients(LongUnaryOperator pause) {
+    this.pause = pause;
   }
 
   /** Runs a task once for each number below a count, on several threads. */
@@ -82,7 +82,7 @@ public final class Clients implements AutoCloseable {
           while (!stopped) {
             long begin = System.nanoTime();
             task.run();
-            LockSupport.parkNanos(Math.min(rest * (System.nanoTime() - begin), MAX_REST_NANOS));
+            LockSupport.parkNanos(pause.applyAsLong(System.nanoTime() - begin));
           }
         });
   }

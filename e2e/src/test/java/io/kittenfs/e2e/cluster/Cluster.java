@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,25 +8,20 @@ import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
 import io.kittenfs.model.Member;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A master and workers as separate processes. Workers that are added later have indices in the
  * order in which they were added. Thread-safe, except for adding workers.
  */
-public final class Cluster implements AutoCloseable {
+public final class Cluster implements RunningCluster {
   /** The number of slots. */
   public static final int SLOTS = 1_024;
 
@@ -41,8 +35,7 @@ public final class Cluster implements AutoCloseable {
   private final List<String> workerFlags;
   private final UnaryOperator<NodeSetup> place;
   private final Node master;
-  private final List<String> masterFlags;
-  private final List<Node> standbys = new CopyOnWriteArrayList<>();
+
   private final List<Node> workers = new CopyOnWriteArrayList<>();
 
   private Cluster(
@@ -55,14 +48,14 @@ public final class Cluster implements AutoCloseable {
     this.workerFlags = workerFlags;
     this.place = place;
     // Several groups make more of a test than the one that three workers get by default.
-    this.masterFlags =
+    List<String> flags =
         masterFlags.contains("--max-groups")
             ? masterFlags
             : Stream.concat(masterFlags.stream(), Stream.of("--max-groups", "1024")).toList();
     this.master =
         place
             .apply(NodeSetup.master(directory, "master"))
-            .flags(this.masterFlags.toArray(String[]::new))
+            .flags(flags.toArray(String[]::new))
             .launch();
   }
 
@@ -156,68 +149,14 @@ public final class Cluster implements AutoCloseable {
     return worker;
   }
 
-  /** Starts two standby masters, and waits until they can take over. */
-  public void addStandbys() throws IOException {
-    for (String name : List.of("master1", "master2")) {
-      standbys.add(
-          place
-              .apply(NodeSetup.master(directory, name))
-              .flags(masterFlags.toArray(String[]::new))
-              .flags("--join", master.url(""))
-              .launch());
-    }
-    // As docs/operations.md says: without it, an emptied master that is cut off would act alone.
-    master.addFlags(
-        "--join", masters().stream().map(it -> it.url("")).collect(Collectors.joining(",")));
-    await("the standbys can take over")
-        .until(
-            () -> json("/"),
-            status -> status.path("takeover").asBoolean() && status.path("masters").size() == 3);
-  }
-
-  /** The first master and the standbys. */
+  @Override
   public List<Node> masters() {
-    return Stream.concat(Stream.of(master), standbys.stream()).toList();
+    return List.of(master);
   }
 
-  /** The master that acts, or the first one if that is not known now. */
-  public Node actingMaster() throws InterruptedException {
-    try {
-      JsonNode roles = json("/").path("masters");
-      return standbys.stream()
-          .filter(it -> roles.path(it.url("")).asText().equals("acting"))
-          .findAny()
-          .orElse(master);
-    } catch (IOException | UncheckedIOException e) {
-      return master;
-    }
-  }
-
-  /** The first master. */
-  public Node master() {
-    return master;
-  }
-
-  /** The worker with this index, if none was added since the start. */
-  public Node worker(int index) {
-    return workers.get(index);
-  }
-
-  /** The workers. */
+  @Override
   public List<Node> workers() {
     return List.copyOf(workers);
-  }
-
-  /** All masters and workers. */
-  public List<Node> nodes() {
-    List<Node> nodes = new ArrayList<>(workers);
-    nodes.addAll(masters());
-    return nodes;
-  }
-
-  /** The URLs of the master and all workers. */
-  List<String> urls() {
-    return nodes().stream().map(it -> it.url("")).toList();
   }
 
   /** Waits until every group has a leader that answers. */
@@ -238,38 +177,6 @@ public final class Cluster implements AutoCloseable {
                 }
               }
               return isAtRest();
-            });
-  }
-
-  /**
-   * Restarts nodes that ended by themselves, as a service manager does.
-   *
-   * @param mayEnd whether a node had a reason to end; otherwise this fails
-   */
-  public void startEnded(Predicate<Node> mayEnd) throws IOException {
-    for (Node node : nodes()) {
-      if (!node.isAlive()) {
-        if (!mayEnd.test(node)) {
-          throw new AssertionError(node.name() + " ended by itself, with " + node.exitCode());
-        }
-        node.start();
-      }
-    }
-  }
-
-  /**
-   * Starts to drain a worker. Retries while the worker counts as down, because a busy machine may
-   * have delayed its heartbeats for ten seconds, and during a takeover.
-   */
-  public void drain(int index) {
-    await("worker " + index + " is drained")
-        .until(
-            () -> {
-              HttpResponse<String> answer = master.send("POST", "/workers/" + index + "/drain");
-              assertThat(answer.statusCode())
-                  .as(answer.body())
-                  .isIn(standbys.isEmpty() ? List.of(200, 409) : List.of(200, 409, 503, 504));
-              return answer.statusCode() == 200;
             });
   }
 
@@ -295,12 +202,6 @@ public final class Cluster implements AutoCloseable {
     return true;
   }
 
-  /** Makes the cluster keep this number of copies of each value. */
-  public void replicate(int copies) {
-    await(copies + " copies are configured")
-        .until(() -> master.send("PUT", "/replicas?n=" + copies).statusCode() == 200);
-  }
-
   /** Whether all slots are in replicated groups, or none is, and no slot is moving. */
   boolean isReplicated(boolean all) throws InterruptedException, IOException {
     int inGroups = 0;
@@ -311,44 +212,11 @@ public final class Cluster implements AutoCloseable {
         && json("/rebalance").path("state").asText().equals("idle");
   }
 
-  /**
-   * Whether every group has all its members, and no slot or member is moving. Only then may any one
-   * worker lose its disk.
-   */
-  public boolean isAtRest() throws InterruptedException, IOException {
-    JsonNode rebalance = json("/rebalance");
-    return rebalance.path("state").asText().equals("idle")
-        && !rebalance.has("members")
-        && !rebalance.has("short");
-  }
-
-  /** Whether a worker is a member of a replicated group. */
-  boolean hasCopies(int worker) throws InterruptedException, IOException {
-    for (JsonNode group : json("/groups")) {
-      for (JsonNode member : group.path("members")) {
-        if (group.path("kind").asText().equals("replicated")
-            && member.path("worker").asInt() == worker) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  JsonNode json(String target) throws InterruptedException, IOException {
-    return JSON.readTree(master.send("GET", target).body());
-  }
-
   /** Waits until {@link #isSpreadOver}. */
   void awaitSpread(int size) {
     await("slots are spread evenly over " + size + " workers")
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(200))
         .until(() -> isSpreadOver(size));
-  }
-
-  @Override
-  public void close() {
-    nodes().forEach(Node::close);
   }
 }

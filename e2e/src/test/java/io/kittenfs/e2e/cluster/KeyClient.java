@@ -1,18 +1,17 @@
 package io.kittenfs.e2e.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.e2e.ClientSecurity;
 import io.kittenfs.e2e.history.Answer;
 import io.kittenfs.e2e.history.Condition;
 import io.kittenfs.e2e.history.Request;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import okhttp3.ConnectionPool;
+import javax.net.ssl.SSLHandshakeException;
 import okhttp3.OkHttpClient;
 import okhttp3.RequestBody;
 import okhttp3.Response;
@@ -32,17 +31,13 @@ final class KeyClient implements KeySender, AutoCloseable {
    * @param routes the paths of the keys
    * @param timeout maximum time for a response
    */
-  KeyClient(KeyRoutes routes, Duration timeout) {
+  KeyClient(KeyRoutes routes, Duration timeout, ClientSecurity security) {
     this.routes = routes;
-    this.http =
-        new OkHttpClient.Builder()
-            .retryOnConnectionFailure(false)
-            .followRedirects(false)
-            .proxy(Proxy.NO_PROXY)
-            .callTimeout(timeout)
-            .readTimeout(timeout)
-            .connectionPool(new ConnectionPool(64, 10, TimeUnit.SECONDS))
-            .build();
+    this.http = security.client(timeout);
+  }
+
+  KeyClient(KeyRoutes routes, Duration timeout) {
+    this(routes, timeout, ClientSecurity.NONE);
   }
 
   /** Creates a client that waits longer than any node does. */
@@ -55,7 +50,7 @@ final class KeyClient implements KeySender, AutoCloseable {
     try (Response response = http.newCall(http(node, key, request, size)).execute()) {
       return KeyProtocol.meaning(
           node, key, request, response.code(), response.header("ETag"), response.body().bytes());
-    } catch (ConnectException e) {
+    } catch (ConnectException | SSLHandshakeException e) {
       return new Answer.NothingDone(); // no connection was opened
     } catch (IOException e) {
       return new Answer.Unknown();

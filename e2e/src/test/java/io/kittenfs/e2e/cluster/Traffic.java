@@ -3,6 +3,7 @@ package io.kittenfs.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.e2e.ClientSecurity;
 import io.kittenfs.e2e.history.Answer;
 import io.kittenfs.e2e.history.History;
 import io.kittenfs.e2e.history.Request;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
@@ -20,7 +22,7 @@ import java.util.function.Supplier;
 public final class Traffic implements AutoCloseable {
   private static final int CLIENTS = 8;
   private static final int READERS = 4;
-  private static final int ARCHIVISTS = 8;
+  private static final int ARCHIVISTS = 4;
   private static final int COUNTERS = 2;
   private static final int NUMBERED = 60;
   private static final int NUMBERED_FILES = 4;
@@ -40,20 +42,20 @@ public final class Traffic implements AutoCloseable {
   private static final Duration RECOVERY = Duration.ofMinutes(1);
 
   private final boolean sameClocks;
-  private final KeyClient impatient = new KeyClient(KeyRoutes.CLUSTER, SHORT_TIMEOUT);
-  private final KeyClient patient = new KeyClient(KeyRoutes.CLUSTER, TIMEOUT);
+  private final KeyClient impatient;
+  private final KeyClient patient;
   private final Tolerance tolerance = Tolerance.whileNodesDie();
-  private final Clients clients = new Clients(1);
+  private final Clients clients = new Clients(Traffic::pause);
   private final RandomRequests requests;
   private final KeysLoad numbered;
   private final CounterLoad counters;
   private final ListingLoad listings;
   private final ExpiringLoad expiring;
   private final ArchiveLoad archive;
-  private final FeedMirror mirror = new FeedMirror(patient::json, "");
+  private final FeedMirror mirror;
 
   /** The sender that the clients use. */
-  private volatile KeySender sender = patient;
+  private volatile KeySender sender;
 
   private volatile boolean damaged;
 
@@ -64,14 +66,27 @@ public final class Traffic implements AutoCloseable {
    * @param history records requests
    * @param sameClocks whether the clocks of all nodes agree, as keys with a time to live need it
    */
-  public Traffic(History history, boolean sameClocks) {
+  public Traffic(History history, boolean sameClocks, ClientSecurity security) {
     this.sameClocks = sameClocks;
+    impatient = new KeyClient(KeyRoutes.CLUSTER, SHORT_TIMEOUT, security);
+    patient = new KeyClient(KeyRoutes.CLUSTER, TIMEOUT, security);
+    sender = patient;
+    mirror = new FeedMirror(patient::json, "");
     requests = RandomRequests.within(SLOTS, this::send, tolerance, history);
     numbered = new KeysLoad(this::send, tolerance, CLIENTS, NUMBERED, NUMBERED_FILES, SLOTS);
     counters = new CounterLoad(this::send, tolerance, COUNTERS, CLIENTS);
     listings = new ListingLoad(patient, tolerance, KeysLoad.PREFIX, numbered.names());
     expiring = new ExpiringLoad(this::send, tolerance, System::nanoTime);
     archive = new ArchiveLoad(this::send, tolerance);
+  }
+
+  /**
+   * Nodes go on with the requests that clients have given up. Without longer pauses after those,
+   * they would pile up on a small machine, and keep restarted nodes from recovering.
+   */
+  private static long pause(long workedNanos) {
+    return ThreadLocalRandom.current().nextLong(SHORT_TIMEOUT.toNanos() / 2)
+        + 2 * Math.min(workedNanos, SHORT_TIMEOUT.toNanos());
   }
 
   private Answer send(String node, String key, Request request, int size) {

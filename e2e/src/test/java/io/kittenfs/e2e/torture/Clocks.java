@@ -4,6 +4,7 @@ import io.kittenfs.e2e.NodeSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ final class Clocks {
 
   /** Gives a node its own clock, which is initially right. */
   NodeSetup place(NodeSetup node) throws IOException {
-    set(node.name(), 0);
+    set(node.name(), Duration.ZERO);
     return node.environment("LD_PRELOAD", library.toString())
         .environment("FAKETIME_TIMESTAMP_FILE", file(node.name()).toString())
         .environment("FAKETIME_CACHE_DURATION", "1")
@@ -52,8 +53,8 @@ final class Clocks {
   }
 
   /** Changes the offset of a node's clock, which takes effect within a second. */
-  void set(String node, int seconds) throws IOException {
-    Files.writeString(file(node), String.format("%+ds%n", seconds));
+  void set(String node, Duration offset) throws IOException {
+    Files.writeString(file(node), String.format("%+ds%n", offset.toSeconds()));
   }
 
   private Path file(String node) {

@@ -2,9 +2,10 @@ package io.kittenfs.e2e.torture;
 
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.e2e.Node;
-import io.kittenfs.e2e.cluster.Cluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -29,11 +31,12 @@ final class LastingFaults {
 
   private static final Duration COPYING = Duration.ofMinutes(3);
 
-  private final Cluster cluster;
+  private final Servers cluster;
   private final Optional<Network> network;
   private final int copies;
   private final Runnable damaged;
   private final Random random;
+  private OptionalInt drained = OptionalInt.empty();
 
   /**
    * @param network between the nodes, if it can fail
@@ -42,7 +45,7 @@ final class LastingFaults {
    * @param random chooses the affected nodes
    */
   LastingFaults(
-      Cluster cluster, Optional<Network> network, int copies, Runnable damaged, Random random) {
+      Servers cluster, Optional<Network> network, int copies, Runnable damaged, Random random) {
     this.damaged = damaged;
     this.cluster = cluster;
     this.network = network;
@@ -79,18 +82,32 @@ final class LastingFaults {
     return kinds.get(Math.floorMod(round, kinds.size())).get();
   }
 
+  /** Checks that a worker that was drained can be removed; the cluster is at rest. */
+  void check() {
+    drained.ifPresent(
+        index ->
+            await("the drained worker " + index + " can be removed")
+                .until(
+                    () -> cluster.master().send("DELETE", "/workers/" + index),
+                    answer -> answer.statusCode() == 200));
+  }
+
   private Node anyWorker() {
     return cluster.worker(random.nextInt(cluster.workers().size()));
   }
 
-  /** Another worker joins, and one leaves. */
+  /** Another machine joins, and one leaves. */
   private Fault exchange() {
-    int leaver = random.nextInt(cluster.workers().size());
+    Node leaver = anyWorker();
     return new Fault(
-        "a worker joins, then this one is drained",
-        List.of(cluster.worker(leaver)),
-        cluster::addWorker,
-        () -> cluster.drain(leaver));
+        "a machine joins, then this one is drained",
+        List.of(leaver),
+        cluster::addMachine,
+        () -> {
+          leaver.awaitHealth();
+          drained = OptionalInt.of(leaver.awaitIndex().index());
+          cluster.drain(drained.getAsInt());
+        });
   }
 
   private Fault convert() {
@@ -104,7 +121,16 @@ final class LastingFaults {
 
   private Fault forgetfulMaster() {
     Node master = cluster.master();
-    return new Fault("empty disk", List.of(master), () -> emptyDisk(master), () -> {});
+    return new Fault(
+        "the master's directory is lost",
+        List.of(master),
+        () -> {
+          master.kill();
+          MoreFiles.deleteRecursively(
+              master.data().resolve("master"), RecursiveDeleteOption.ALLOW_INSECURE);
+          master.start();
+        },
+        () -> {});
   }
 
   /**
@@ -113,7 +139,7 @@ final class LastingFaults {
    */
   private Fault emptyDisk() {
     Node node = anyWorker();
-    List<Node> others = cluster.workers().stream().filter(other -> other != node).toList();
+    List<Node> others = cluster.workersApartFrom(node);
     return new Fault(
         "sends no files, then loses its disk",
         List.of(node),
@@ -123,10 +149,11 @@ final class LastingFaults {
             network.get().withhold(node, others);
             Uninterruptibles.sleepUninterruptibly(WITHHOLDING_MILLIS, TimeUnit.MILLISECONDS);
           }
-          emptyDisk(node);
+          node.loseDisk();
           if (network.isPresent()) {
             network.get().heal();
           }
+          node.start();
         },
         () -> {});
   }
@@ -139,11 +166,6 @@ final class LastingFaults {
           .ignoreExceptions()
           .until(cluster::isAtRest);
     }
-  }
-
-  private static void emptyDisk(Node node) throws IOException, InterruptedException {
-    node.loseDisk();
-    node.start();
   }
 
   private Fault oldDirectory() {
@@ -166,7 +188,8 @@ final class LastingFaults {
               .until(() -> !node.isAlive() || servesAgain(node));
           if (!node.isAlive()) {
             // The master refuses the old directory. The log of the worker asks for an empty one.
-            emptyDisk(node);
+            node.loseDisk();
+            node.start();
           }
         });
   }
@@ -204,7 +227,7 @@ final class LastingFaults {
   /** Chooses a file of a worker's copies or of their logs. */
   private static Path fileOfCopies(Node node, int choice, boolean isValue) throws IOException {
     List<Path> files = new ArrayList<>();
-    for (String part : List.of("cluster", "raft")) {
+    for (String part : List.of("worker/cluster", "worker/raft")) {
       try (Stream<Path> all = Files.walk(node.data().resolve(part))) {
         all.filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0)
             .filter(file -> !isValue || file.toString().contains("/blobs/"))

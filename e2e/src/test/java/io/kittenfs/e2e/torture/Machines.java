@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The machines of one cluster: a host, a disk and a clock for each node, as far as the system
+ * The machines of one cluster: a host, a disk and a clock for each server, as far as the system
  * allows.
  */
 final class Machines implements AutoCloseable {
   private final Path directory;
   private final Optional<Network> network;
   private final boolean haveDisks;
+  private final boolean haveSlowDisks;
   private final Optional<Clocks> clocks;
   private final Map<String, Disk> disks = new HashMap<>();
 
@@ -31,6 +32,7 @@ final class Machines implements AutoCloseable {
     this.directory = directory;
     this.network = means.network() ? Optional.of(Network.create()) : Optional.empty();
     this.haveDisks = means.disks();
+    this.haveSlowDisks = means.slowDisks();
     this.clocks = means.clocks().filter(there -> clocksDiffer).map(it -> new Clocks(it, directory));
   }
 
@@ -64,6 +66,11 @@ final class Machines implements AutoCloseable {
   /** Whether each node has its own {@link Disk}. */
   boolean haveDisks() {
     return haveDisks;
+  }
+
+  /** Whether {@link SlowSyncs} work. */
+  boolean haveSlowDisks() {
+    return haveSlowDisks;
   }
 
   /** The separate disk of a node, if it has one. */

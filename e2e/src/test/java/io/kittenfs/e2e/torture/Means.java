@@ -12,9 +12,10 @@ import java.util.Optional;
  *
  * @param network whether a {@link Network} can be created
  * @param disks whether a {@link Disk} can be created
+ * @param slowDisks whether {@link SlowSyncs} work
  * @param clocks path of the library that {@link Clocks} need
  */
-record Means(boolean network, boolean disks, Optional<Path> clocks) {
+record Means(boolean network, boolean disks, boolean slowDisks, Optional<Path> clocks) {
   private static final String WHAT_FAULTS_NEED =
       "iptables -w -A INPUT -p tcp -s 10.99.0.2 -j REJECT --reject-with tcp-reset"
           + " && tc qdisc add dev lo root tbf rate 4mbit burst 16kb latency 300ms && ss -V";
@@ -27,7 +28,10 @@ record Means(boolean network, boolean disks, Optional<Path> clocks) {
    */
   static Means find(boolean ownNamespaces, Path scratch) throws IOException {
     return new Means(
-        ownNamespaces && hasNetwork(), ownNamespaces && hasDisks(scratch), Clocks.library());
+        ownNamespaces && hasNetwork(),
+        ownNamespaces && hasDisks(scratch),
+        SlowSyncs.arePossible(),
+        Clocks.library());
   }
 
   private static boolean hasNetwork() {
@@ -55,6 +59,9 @@ record Means(boolean network, boolean disks, Optional<Path> clocks) {
     }
     if (!disks) {
       missing.add("power loss and full disks (needs Linux and root)");
+    }
+    if (!slowDisks) {
+      missing.add("slow disks (needs strace, and permission to trace processes)");
     }
     if (clocks.isEmpty()) {
       missing.add("wrong clocks (needs libfaketime)");

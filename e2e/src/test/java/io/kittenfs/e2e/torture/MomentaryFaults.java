@@ -3,9 +3,9 @@ package io.kittenfs.e2e.torture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.Node;
-import io.kittenfs.e2e.cluster.Cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +19,10 @@ import java.util.function.Supplier;
 /** Short faults, chosen by a seed. Not thread-safe. */
 final class MomentaryFaults {
   private static final int MAX_SKEW_SECONDS = 90;
+  private static final int MAX_SKEW_DAYS = 400;
+
+  /** Long enough for the nodes to compare their clocks, and to delete by them. */
+  private static final long WRONG_DAY_MILLIS = 5_000;
 
   /** Maximum wait for a new leader, because the chosen worker may be unable to take over. */
   private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -27,8 +31,9 @@ final class MomentaryFaults {
   private static final long POLL_MILLIS = 50;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Cluster cluster;
+  private final Servers cluster;
   private final Machines machines;
+  private final boolean hasTakeover;
   private final Random random;
   private Node acting;
   private final Deque<Supplier<Fault>> ofNodes = new ArrayDeque<>();
@@ -37,7 +42,8 @@ final class MomentaryFaults {
   /**
    * @param random chooses the faults and the affected nodes
    */
-  MomentaryFaults(Cluster cluster, Machines machines, Random random) {
+  MomentaryFaults(Servers cluster, Machines machines, int copies, Random random) {
+    this.hasTakeover = copies > 1;
     this.cluster = cluster;
     this.machines = machines;
     this.random = random;
@@ -45,7 +51,7 @@ final class MomentaryFaults {
 
   /** The next faults: either one, or a fault of nodes together with one of the network. */
   List<Fault> next() throws IOException, InterruptedException {
-    cluster.startEnded(machines::mayEnd);
+    cluster.startEnded();
     acting = cluster.actingMaster();
     return switch (random.nextInt(3)) {
       case 0 -> List.of(next(ofNodes, ofNodes()));
@@ -74,10 +80,10 @@ final class MomentaryFaults {
             List.of(
                 this::kill,
                 this::kill,
-                () -> freeze(anyNode()),
+                () -> freeze(anyMaster()),
                 () -> leading(freeze(anyWorker())),
                 this::killAll));
-    if (cluster.masters().size() > 1) {
+    if (hasTakeover) {
       kinds.addAll(
           List.of(
               () -> untilTakeover(down("kill -9", List.of(acting), node -> {})),
@@ -86,6 +92,13 @@ final class MomentaryFaults {
     if (machines.haveDisks()) {
       kinds.addAll(List.of(this::losePower, this::losePowerEverywhere, this::fillDisk));
     }
+    if (machines.haveSlowDisks()) {
+      kinds.add(
+          () -> PartialFaults.slowDisk(anyMaster(), Duration.ofMillis(random.nextInt(100, 2_000))));
+    }
+    machines
+        .clocks()
+        .ifPresent(clocks -> kinds.addAll(Collections.nCopies(4, () -> setDate(clocks))));
     return kinds;
   }
 
@@ -95,7 +108,7 @@ final class MomentaryFaults {
       Network network = machines.network().get();
       kinds.addAll(
           List.of(
-              () -> cut("disconnected", anyNode(), network::isolate, network),
+              () -> cut("disconnected", anyMaster(), network::isolate, network),
               () -> divide(network),
               () -> cut("receives nothing", anyWorker(), network::deafen, network),
               () -> cut("sends nothing", anyWorker(), network::silence, network),
@@ -115,7 +128,10 @@ final class MomentaryFaults {
               () -> leading(loseAnswers(network)),
               () -> loseAnswers(network),
               () -> narrow(network)));
-      if (cluster.masters().size() > 1) {
+      PartialFaults partial = new PartialFaults(cluster, machines);
+      kinds.addAll(
+          Collections.nCopies(4, () -> leading(oneOf(partial.ofNetwork(anyWorker())).fault())));
+      if (hasTakeover) {
         kinds.addAll(
             Collections.nCopies(
                 3, () -> untilTakeover(cut("disconnected", acting, network::isolate, network))));
@@ -144,8 +160,9 @@ final class MomentaryFaults {
     return all.get(random.nextInt(all.size()));
   }
 
-  private Node anyNode() {
-    return oneOf(cluster.nodes());
+  /** A master answers first after a start, also while its machine is cut off. */
+  private Node anyMaster() {
+    return oneOf(cluster.masters());
   }
 
   private Node anyWorker() {
@@ -153,20 +170,20 @@ final class MomentaryFaults {
   }
 
   private Fault kill() {
-    Node node = anyNode();
+    Node node = anyMaster();
     return new Fault("kill -9", List.of(node), node::kill, node::start);
   }
 
   private Fault killAll() {
-    return down("kill -9", cluster.nodes(), node -> {});
+    return down("kill -9", cluster.masters(), node -> {});
   }
 
   private Fault losePower() {
-    return down("power loss", List.of(anyNode()), this::losePowerOf);
+    return down("power loss", List.of(anyMaster()), this::losePowerOf);
   }
 
   private Fault losePowerEverywhere() {
-    return down("power loss", cluster.nodes(), this::losePowerOf);
+    return down("power loss", cluster.masters(), this::losePowerOf);
   }
 
   private void losePowerOf(Node node) throws IOException {
@@ -204,13 +221,13 @@ final class MomentaryFaults {
   }
 
   private Fault fillDisk() {
-    Node node = anyNode();
+    Node node = anyMaster();
     Disk disk = machines.disk(node).orElseThrow();
     return new Fault("full disk", List.of(node), disk::fill, disk::free);
   }
 
   private List<String> allBut(Node one) {
-    return cluster.nodes().stream().filter(node -> node != one).map(Node::name).toList();
+    return cluster.workersApartFrom(one).stream().map(Node::name).toList();
   }
 
   /** Disconnects a host from others in some way. */
@@ -224,7 +241,7 @@ final class MomentaryFaults {
   }
 
   private Fault divide(Network network) {
-    List<Node> nodes = new ArrayList<>(cluster.nodes());
+    List<Node> nodes = new ArrayList<>(cluster.masters());
     Collections.shuffle(nodes, random);
     List<Node> one = nodes.subList(0, nodes.size() / 2);
     List<String> others = nodes.subList(one.size(), nodes.size()).stream().map(Node::name).toList();
@@ -249,7 +266,7 @@ final class MomentaryFaults {
   /** Requests to the node arrive, but its responses are lost. */
   private Fault loseAnswers(Network network) {
     Node node = anyWorker();
-    List<Node> others = cluster.nodes().stream().filter(other -> other != node).toList();
+    List<Node> others = cluster.workersApartFrom(node);
     Flapping flapping =
         new Flapping(
             () -> network.loseAnswers(node, others),
@@ -270,13 +287,36 @@ final class MomentaryFaults {
   }
 
   private Fault setClock(Clocks clocks) {
-    Node node = anyNode();
+    Node node = anyMaster();
     int seconds = random.nextInt(2 * MAX_SKEW_SECONDS) - MAX_SKEW_SECONDS;
     return new Fault(
         String.format("clock %+d s", seconds),
         List.of(node),
-        () -> clocks.set(node.name(), seconds),
-        () -> clocks.set(node.name(), 0));
+        () -> clocks.set(node.name(), Duration.ofSeconds(seconds)),
+        () -> clocks.set(node.name(), Duration.ZERO));
+  }
+
+  /** The clock of a machine is wrong by days: from its start on, or suddenly. */
+  private Fault setDate(Clocks clocks) {
+    Node node = random.nextBoolean() ? acting : anyMaster();
+    int days = random.nextInt(2, MAX_SKEW_DAYS) * (random.nextInt(3) == 0 ? -1 : 1);
+    boolean startsWithIt = random.nextBoolean();
+    return new Fault(
+        String.format("clock %+d days%s", days, startsWithIt ? " at the start" : ""),
+        List.of(node),
+        () -> {
+          clocks.set(node.name(), Duration.ofDays(days));
+          if (startsWithIt) {
+            node.kill();
+            // Clients refuse its certificate until the clock is set.
+            node.launch();
+          }
+          Thread.sleep(WRONG_DAY_MILLIS);
+        },
+        () -> {
+          clocks.set(node.name(), Duration.ZERO);
+          node.awaitHealth();
+        });
   }
 
   /** Changes the leaders without any other fault. */
@@ -288,7 +328,7 @@ final class MomentaryFaults {
    * Makes the worker the leader of all groups before the fault, because the loss of a worker that
    * leads none has little effect.
    */
-  private Fault leading(Fault fault) {
+  Fault leading(Fault fault) {
     Node worker = fault.nodes().get(0);
     return new Fault(
         fault.what(),

@@ -32,6 +32,29 @@ final class Network implements AutoCloseable {
     }
   }
 
+  /** Ports of a server, by their distance from that of its worker. */
+  enum Ports {
+    MASTER("master port", -1, -1),
+    WORKER("worker port", 0, 0),
+    RAFT("Raft port", 1, 1),
+    ALL("all ports", -1, 1);
+
+    private final String description;
+    private final int first;
+    private final int last;
+
+    Ports(String description, int first, int last) {
+      this.description = description;
+      this.first = first;
+      this.last = last;
+    }
+
+    @Override
+    public String toString() {
+      return description;
+    }
+  }
+
   private final Map<String, Host> hosts = new LinkedHashMap<>();
 
   private Network() {}
@@ -111,6 +134,17 @@ final class Network implements AutoCloseable {
   void isolate(String host, Collection<String> others) throws IOException {
     deafen(host, others);
     silence(host, others);
+  }
+
+  /** Drops calls to ports on the machines of some workers. Calls the other way still work. */
+  void closePorts(List<Node> callers, List<Node> workers, Ports ports) throws IOException {
+    String from = addresses(callers.stream().map(Node::name).toList());
+    for (Node worker : workers) {
+      filter(
+          worker.name(),
+          "-A INPUT -p tcp -s %s --dport %d:%d -j DROP"
+              .formatted(from, worker.port() + ports.first, worker.port() + ports.last));
+    }
   }
 
   /**

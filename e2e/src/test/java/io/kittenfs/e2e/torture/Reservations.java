@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.Node;
-import io.kittenfs.e2e.cluster.Cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -17,37 +16,40 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Reserves indices through all masters in turn, if there are several. Workers do not know for whom,
- * so only the registry can keep that.
+ * Reserves indices through all masters in turn. Workers do not know for whom, so only the registry
+ * can keep that.
  */
 final class Reservations implements AutoCloseable {
   private static final long PAUSE_MILLIS = 700;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Cluster cluster;
+  private final Servers cluster;
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final Queue<JsonNode> acknowledged = new ConcurrentLinkedQueue<>();
-  private int sent;
+  private final AtomicInteger sent = new AtomicInteger();
 
-  Reservations(Cluster cluster) {
+  Reservations(Servers cluster) {
     this.cluster = cluster;
+  }
+
+  /** Only with three copies does the registry survive the loss of a disk. */
+  void start() {
     Future<?> unused =
         thread.scheduleWithFixedDelay(this::reserve, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void reserve() {
     List<Node> masters = cluster.masters();
-    if (masters.size() == 1) {
-      return;
-    }
-    sent++;
+
+    int number = sent.incrementAndGet();
     try {
       HttpResponse<String> answer =
           masters
-              .get(sent % masters.size())
-              .send("POST", "/add_worker?url=http://reserved-" + sent + ":1");
+              .get(number % masters.size())
+              .send("POST", "/add_worker?url=http://reserved-" + number + ":1");
       if (answer.statusCode() == 200) {
         acknowledged.add(JSON.readTree(answer.body()));
       }
@@ -62,7 +64,7 @@ final class Reservations implements AutoCloseable {
   void check() {
     close();
     List<JsonNode> expected = List.copyOf(acknowledged);
-    if (cluster.masters().size() > 1) {
+    if (sent.get() > 0) {
       JsonNode status =
           await("a master acts")
               .until(

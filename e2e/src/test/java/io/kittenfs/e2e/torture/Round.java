@@ -1,11 +1,12 @@
 package io.kittenfs.e2e.torture;
 
 import io.kittenfs.e2e.Node;
-import io.kittenfs.e2e.cluster.Cluster;
+import io.kittenfs.e2e.checks.Availability;
 import io.kittenfs.e2e.cluster.Traffic;
 import io.kittenfs.e2e.history.History;
 import io.kittenfs.e2e.history.Verdict;
 import io.kittenfs.e2e.history.Violation;
+import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** The life of one cluster, with faults that depend on a seed. */
 final class Round {
-  private static final int WORKERS = 3;
 
   /** Maximum time after the last fault until all keys can be reached. */
   private static final Duration REACHED = Duration.ofSeconds(30);
@@ -63,33 +64,18 @@ final class Round {
     // Always drawn, so that a seed has the same meaning on systems that cannot set clocks.
     // Neighbouring seeds draw the same first number, so the seed is added.
     boolean clocksDiffer = (random.nextInt(4) + seed / 2) % 4 == 0 && means.clocks().isPresent();
+    // Not drawn from the round's Random, whose sequence decides the faults of a seed.
+    int maxGroups = copies > 1 && new SplittableRandom(seed).nextBoolean() ? 1 : SlotTable.SLOTS;
+    // Filling disks over TLS would take most of the round.
+    boolean hasTls = Math.floorMod(seed, 8) >= 4 && means.network() && !fillsDisks();
     try (Machines machines = new Machines(directory, means, clocksDiffer);
-        Cluster cluster = start(directory, machines);
-        Reservations reservations = new Reservations(cluster);
-        Traffic traffic = new Traffic(begin(), !clocksDiffer)) {
-      // Some rounds keep a single master. So does seed 1, which each build runs on two cores.
-      if (copies > 1 && Math.floorMod(seed, 4) != 1) {
-        cluster.addStandbys();
-      }
-      name(cluster);
-      traffic.fill(urls(cluster));
-      traffic.start(() -> urls(cluster), seed);
-      traffic.follow(() -> urls(cluster), seed);
-      Optional<SmallValues> filling =
-          fillsDisks() ? Optional.of(new SmallValues(cluster, machines)) : Optional.empty();
-      torture(cluster, machines, traffic, filling, random, faults);
-      name(cluster);
-      progress.accept("all faults are over, the cluster recovers");
-      recover(cluster, machines, traffic);
-      traffic.stop();
-      reservations.check();
-      progress.accept("reading all keys");
-      traffic.checkAll(urls(cluster));
-      traffic.checkFeed(urls(cluster).get(0));
-      compareCopies(cluster, traffic);
-      if (filling.isPresent()) {
-        filling.get().check();
-      }
+        Servers cluster = new Servers(directory, machines, hasTls)) {
+      progress.accept("starting a cluster " + (hasTls ? "with" : "without") + " TLS");
+      // With pauses, moves would not be finished when the load ends.
+      cluster.start(
+          copies, List.of("--replace-after=10s", "--move-pause=0s", "--max-groups=" + maxGroups));
+      history = new History();
+      play(cluster, machines, random, faults);
     } catch (Exception | AssertionError e) {
       problems.add(describe(e));
     }
@@ -105,50 +91,26 @@ final class Round {
     return means.disks() && Math.floorMod(seed, 7) >= 5;
   }
 
-  private Cluster start(Path directory, Machines machines) throws Exception {
-    progress.accept("starting a cluster");
-    List<String> flags =
-        new ArrayList<>(List.of("--replicas", Integer.toString(copies), "--replace-after", "10s"));
-    // Not drawn from the round's Random, whose sequence decides the faults of a seed.
-    if (copies > 1 && new SplittableRandom(seed).nextBoolean()) {
-      flags.addAll(List.of("--max-groups", "1"));
-    }
-    return Cluster.start(directory, WORKERS, flags, List.of(), machines::place);
-  }
-
-  /** Starts a new history, because the cluster is ready now. */
-  private History begin() {
-    history = new History();
-    return history;
-  }
-
-  private void name(Cluster cluster) {
-    cluster.nodes().stream()
-        .sorted(Comparator.comparing(Node::name))
-        .forEach(node -> nodes.put(node.url(""), node.name()));
-  }
-
-  private static List<String> urls(Cluster cluster) {
-    return cluster.nodes().stream().map(node -> node.url("")).toList();
-  }
-
-  private void torture(
-      Cluster cluster,
-      Machines machines,
-      Traffic traffic,
-      Optional<SmallValues> filling,
-      Random random,
-      Duration time)
+  private void play(Servers cluster, Machines machines, Random random, Duration time)
       throws Exception {
     FaultSchedule schedule = new FaultSchedule(history, random, progress);
-    try {
-      MomentaryFaults momentary = new MomentaryFaults(cluster, machines, random);
-      Fault lasting =
-          filling.isPresent()
-              ? filling.get().fault(random)
-              : new LastingFaults(
-                      cluster, machines.network(), copies, traffic::expectDamage, random)
-                  .choose(seed);
+    try (RealAccess access = new RealAccess(cluster, copies, seed);
+        S3Traffic s3 = new S3Traffic(access);
+        Reservations reservations = new Reservations(cluster);
+        Traffic traffic = new Traffic(history, machines.clocks().isEmpty(), cluster.security())) {
+      traffic.fill(cluster.urls());
+      traffic.start(cluster::urls, seed);
+      traffic.follow(cluster::urls, seed);
+      if (copies > 1) {
+        reservations.start();
+      }
+      MomentaryFaults momentary = new MomentaryFaults(cluster, machines, copies, random);
+      LastingFaults changes =
+          new LastingFaults(cluster, machines.network(), copies, traffic::expectDamage, random);
+      Optional<SmallValues> filling =
+          fillsDisks() ? Optional.of(new SmallValues(cluster, machines)) : Optional.empty();
+      Fault lasting = filling.map(it -> it.fault(random)).orElseGet(() -> changes.choose(seed));
+
       long third = time.toNanos() / 3;
       schedule.run(momentary, traffic, third);
       if (filling.isPresent()) {
@@ -158,27 +120,83 @@ final class Round {
       schedule.run(momentary, traffic, third);
       schedule.end(lasting);
       schedule.run(momentary, traffic, third);
+
+      progress.accept("all faults are over, the cluster recovers");
+      recover(cluster, traffic);
+      traffic.stop();
+      reservations.check();
+      progress.accept("reading all keys");
+      traffic.checkAll(cluster.urls());
+      access.reconnect();
+      checkAvailability(cluster, new PartialFaults(cluster, machines), momentary, schedule, access);
+      recover(cluster, traffic);
+      s3.check();
+      traffic.checkFeed(cluster.urls().get(0));
+      compareCopies(cluster, traffic);
+      if (filling.isPresent()) {
+        filling.get().check();
+      }
+      changes.check();
     } finally {
+      name(cluster);
       incidents.addAll(schedule.incidents());
     }
   }
 
-  private void recover(Cluster cluster, Machines machines, Traffic traffic)
-      throws InterruptedException, IOException {
+  /**
+   * Half breaks the machine that leads, while nothing else is wrong. The kinds take turns. Only the
+   * S3 clients still write, so that the result does not depend on the number of processors.
+   */
+  private void checkAvailability(
+      Servers cluster,
+      PartialFaults faults,
+      MomentaryFaults momentary,
+      FaultSchedule schedule,
+      RealAccess access)
+      throws Exception {
+    List<PartialFaults.Partial> kinds =
+        faults.of(cluster.worker(Math.floorMod(seed, cluster.workers().size())));
+    if (kinds.isEmpty()) {
+      return;
+    }
+    PartialFaults.Partial partial = kinds.get(Math.floorMod(seed, kinds.size()));
+    Fault fault = momentary.leading(partial.fault());
+    schedule.begin(fault);
     try {
-      traffic.until("all keys can be reached", REACHED, () -> isReady(cluster, machines));
+      new Availability(access)
+          .check(
+              cluster.masters().stream().map(it -> it.url("")).toList(),
+              faults.healthyDuring(partial),
+              copies);
+    } catch (CompletionException e) {
+      // An error, but the round goes on: whether anything is lost matters more.
+      problems.add(fault.what() + ": " + describe(e.getCause()));
+    } finally {
+      schedule.end(fault);
+    }
+  }
+
+  private void name(Servers cluster) {
+    cluster.nodes().stream()
+        .sorted(Comparator.comparing(Node::name))
+        .forEach(node -> nodes.put(node.url(""), node.name()));
+  }
+
+  private void recover(Servers cluster, Traffic traffic) throws InterruptedException, IOException {
+    try {
+      traffic.until("all keys can be reached", REACHED, () -> isReady(cluster));
     } catch (ConditionTimeoutException e) {
       // An error, but the round goes on: whether anything was lost matters more.
       problems.add(describe(explained(cluster, e)));
     }
     try {
-      traffic.until("the cluster has recovered", RECOVERY, () -> recordSuccess(cluster, machines));
+      traffic.until("the cluster has recovered", RECOVERY, () -> hasRecovered(cluster));
     } catch (ConditionTimeoutException e) {
       throw explained(cluster, e);
     }
   }
 
-  private void compareCopies(Cluster cluster, Traffic traffic)
+  private void compareCopies(Servers cluster, Traffic traffic)
       throws InterruptedException, IOException {
     try {
       new CopiesOfKeys(cluster.workers(), copies).awaitSame(traffic.keys());
@@ -187,7 +205,7 @@ final class Round {
     }
   }
 
-  private static AssertionError explained(Cluster cluster, ConditionTimeoutException e)
+  private static AssertionError explained(Servers cluster, ConditionTimeoutException e)
       throws InterruptedException, IOException {
     StringBuilder text = new StringBuilder(e.getMessage());
     for (String target : List.of("/ready", "/rebalance", "/groups")) {
@@ -202,20 +220,19 @@ final class Round {
     return new AssertionError(text.toString(), e);
   }
 
-  private static boolean isReady(Cluster cluster, Machines machines) throws InterruptedException {
+  private static boolean isReady(Servers cluster) throws InterruptedException {
     try {
-      cluster.startEnded(machines::mayEnd);
-      return cluster.master().send("GET", "/ready").statusCode() == 200;
+      cluster.startEnded();
+      return cluster.isReady();
     } catch (IOException | RuntimeException e) {
       return false;
     }
   }
 
   /** Whether every key can be reached, and no slot or member is moving. */
-  private static boolean recordSuccess(Cluster cluster, Machines machines)
-      throws InterruptedException {
+  private static boolean hasRecovered(Servers cluster) throws InterruptedException {
     try {
-      return isReady(cluster, machines) && cluster.isAtRest();
+      return isReady(cluster) && cluster.isAtRest();
     } catch (IOException | RuntimeException e) {
       return false;
     }

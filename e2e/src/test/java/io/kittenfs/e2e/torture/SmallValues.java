@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
 import io.kittenfs.e2e.Node;
-import io.kittenfs.e2e.cluster.Cluster;
 import io.kittenfs.fixture.SideBySide;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,13 +41,13 @@ final class SmallValues {
   private static final String STAYING = "small/stays/";
   private static final String DELETED = "small/deleted/";
 
-  private final Cluster cluster;
+  private final Servers cluster;
   private final Machines machines;
   private final Set<String> stored = ConcurrentHashMap.newKeySet();
   private final AtomicInteger sent = new AtomicInteger();
   private final AtomicInteger refused = new AtomicInteger();
 
-  SmallValues(Cluster cluster, Machines machines) {
+  SmallValues(Servers cluster, Machines machines) {
     this.cluster = cluster;
     this.machines = machines;
   }
@@ -80,7 +79,7 @@ final class SmallValues {
         .ignoreExceptions()
         .until(
             () -> {
-              cluster.startEnded(machines::mayEnd);
+              cluster.startEnded();
               return cluster.isAtRest();
             });
     for (Node worker : cluster.workers()) {

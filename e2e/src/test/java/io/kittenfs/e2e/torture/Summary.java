@@ -22,12 +22,12 @@ final class Summary {
   }
 
   /** Whether a round had no errors. */
-  static boolean recordSuccess(RoundResult round) {
+  static boolean hasPassed(RoundResult round) {
     return round.violations().isEmpty() && round.problems().isEmpty();
   }
 
   /** Whether no round had errors. */
-  boolean recordSuccess() {
+  boolean hasPassed() {
     return wrongRounds == 0;
   }
 
@@ -44,7 +44,7 @@ final class Summary {
     rounds++;
     requests += round.operations().size();
     faults += round.incidents().size();
-    wrongRounds += recordSuccess(round) ? 0 : 1;
+    wrongRounds += hasPassed(round) ? 0 : 1;
     long unknown =
         round.operations().stream().filter(it -> it.answer() instanceof Answer.Unknown).count();
     System.out.printf(
@@ -56,7 +56,7 @@ final class Summary {
         round.operations().size(),
         unknown,
         round.incidents().size(),
-        recordSuccess(round) ? "no errors" : "ERRORS");
+        hasPassed(round) ? "no errors" : "ERRORS");
     round.violations().forEach(it -> System.out.println("  " + firstLines(it.toString())));
     round.problems().forEach(it -> System.out.println("  " + firstLines(it)));
   }
@@ -76,6 +76,6 @@ final class Summary {
         rounds == 1 ? "1 round" : rounds + " rounds",
         requests,
         faults,
-        recordSuccess() ? "no errors." : "ERRORS in " + wrongRounds + " of the rounds.");
+        hasPassed() ? "no errors." : "ERRORS in " + wrongRounds + " of the rounds.");
   }
 }

@@ -72,7 +72,7 @@ public final class Torture implements Callable<Integer> {
     long end = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
     long left = Duration.ofMinutes(minutes).toNanos();
     for (long next = seed;
-        left > MIN_DURATION.toNanos() && !(untilWrong && !summary.recordSuccess());
+        left > MIN_DURATION.toNanos() && !(untilWrong && !summary.hasPassed());
         next++) {
       Duration faults = Duration.ofNanos(Math.min(left, FAULTS.toNanos()));
       RoundResult result = play(next, faults, means, summary);
@@ -82,7 +82,7 @@ public final class Torture implements Callable<Integer> {
     }
     System.out.println(summary.verdict());
     System.out.println("Report: " + page);
-    return summary.recordSuccess() ? 0 : WRONG;
+    return summary.hasPassed() ? 0 : WRONG;
   }
 
   private RoundResult play(long number, Duration faults, Means means, Summary summary)
@@ -91,7 +91,7 @@ public final class Torture implements Callable<Integer> {
     Path place = Files.createDirectory(directory.resolve("seed-" + number));
     Round round = new Round(number, copies, means, what -> summary.progress(number, what));
     RoundResult result = round.play(place, faults);
-    if (Summary.recordSuccess(result)) {
+    if (Summary.hasPassed(result)) {
       MoreFiles.deleteRecursively(place, RecursiveDeleteOption.ALLOW_INSECURE);
     }
     return result;
