@@ -253,8 +253,9 @@ final class Faults {
   }
 
   private void cutPowerDuringWrite(Host host) {
-    if (down.add(host)) {
-      SimulatedProcess process = host.process();
+    SimulatedProcess process = host.process();
+    // Otherwise the next process would meet the failing write, and live on.
+    if (process.isAlive() && down.add(host)) {
       AtomicBoolean isDone = new AtomicBoolean();
       Runnable cut =
           () -> {
