@@ -3,7 +3,6 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Group;
 import io.kittenfs.raft.Consensus;
@@ -21,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members agree on one order of entries, whichever of them are stopped and started. */
@@ -42,7 +42,7 @@ class AgreementOfThreeTest {
     members.close();
   }
 
-  @WaitingTest
+  @Test
   void allGetTheEntriesOfTheLeaderInTheOrderOfProposal() {
     int leader = members.awaitLeader(GROUP);
     List<String> proposed = IntStream.range(0, 200).mapToObj(i -> "entry " + i).toList();
@@ -67,7 +67,7 @@ class AgreementOfThreeTest {
     assertThat(members.part(GROUP, leader).consensus().logBytes()).isGreaterThan(200);
   }
 
-  @WaitingTest
+  @Test
   void whatAFollowerProposesIsRejected() {
     int follower = (members.awaitLeader(GROUP) + 1) % Members.COUNT;
     List<String> rejected = new CopyOnWriteArrayList<>();
@@ -79,7 +79,7 @@ class AgreementOfThreeTest {
     assertThat(members.part(GROUP, follower).copy().entries()).containsExactly("yes");
   }
 
-  @WaitingTest
+  @Test
   void anotherGoesOnAfterTheLeaderAndGivesItWhatItMissed() throws IOException {
     int first = members.awaitLeader(GROUP);
     members.commit(GROUP, "before");
@@ -101,7 +101,7 @@ class AgreementOfThreeTest {
                 members.part(GROUP, first).copy().entries().equals(List.of("before", "meanwhile")));
   }
 
-  @WaitingTest
+  @Test
   void aRestartOfAllKeepsEverythingAndDeliversNothingTwice() throws IOException {
     members.commit(GROUP, "one");
     members.commit(GROUP, "two");
@@ -126,7 +126,7 @@ class AgreementOfThreeTest {
             });
   }
 
-  @WaitingTest
+  @Test
   void aMemberThatReachesNobodyDoesNotKeepTheOthersFromElectingOne() throws IOException {
     members.cut(0, 1);
     members.cut(0, 2);
@@ -141,7 +141,7 @@ class AgreementOfThreeTest {
     members.commit(other, "one");
   }
 
-  @WaitingTest
+  @Test
   void whatMayBeInALogIsNotCalledRejected() {
     int leader = members.awaitLeader(GROUP);
     members.commit(GROUP, "before");

@@ -3,7 +3,6 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Group;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -39,7 +39,7 @@ class BrokenSenderTest {
             .equals(group.uuid());
   }
 
-  @WaitingTest
+  @Test
   void aMemberThatHasMoreThanTheLogBeginsWithGetsTheRest() throws IOException {
     // Only the leader's log is shortened.
     try (Members members =

@@ -3,7 +3,6 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
@@ -22,6 +21,7 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes become members of a group, and stop being members. */
@@ -85,7 +85,7 @@ class ChangeOfMembersTest {
             .toList());
   }
 
-  @WaitingTest
+  @Test
   void aNewMemberCountsLikeTheOthers() throws IOException {
     start();
     lose(2);
@@ -97,7 +97,7 @@ class ChangeOfMembersTest {
     assertThat(entries(Members.SPARE)).isEqualTo(entries(1)).startsWith("before");
   }
 
-  @WaitingTest
+  @Test
   void itCatchesUpWithACopyWhenTheLogIsTooShort() throws IOException {
     start(new RatisSettings.Compaction(100_000, 200_000, Duration.ofHours(1), 400_000));
     lose(2);
@@ -114,7 +114,7 @@ class ChangeOfMembersTest {
   }
 
   /** As when a member may have lost its last vote in a loss of power. */
-  @WaitingTest
+  @Test
   void itFollowsNoLeaderOfAnEarlierTermThanItHeardOf() throws IOException {
     start();
     lose(2);
@@ -128,7 +128,7 @@ class ChangeOfMembersTest {
     assertThat(entries(Members.SPARE)).startsWith("before").endsWith("after");
   }
 
-  @WaitingTest
+  @Test
   void allKnowItAfterARestart() throws IOException {
     start();
     lose(2);
@@ -147,7 +147,7 @@ class ChangeOfMembersTest {
         .hasValueSatisfying(agreed -> assertThat(agreed.isOf(peers(0, 1, Members.SPARE))).isTrue());
   }
 
-  @WaitingTest
+  @Test
   void aFormerMemberDisturbsNobodyAndCannotLead() throws IOException {
     start();
     lose(2);
@@ -166,7 +166,7 @@ class ChangeOfMembersTest {
   /**
    * Its log ends with a change of members that was never agreed on, behind the one that removed it.
    */
-  @WaitingTest
+  @Test
   void aLeaderThatWasCutOffLearnsFromTheTermThatItIsNoMember() throws IOException {
     // The first node goes on leading for a while when it hears of no other.
     members =
@@ -207,7 +207,7 @@ class ChangeOfMembersTest {
     assertThat(former.state().configuration()).isEqualTo(own);
   }
 
-  @WaitingTest
+  @Test
   void aMemberThatLeftComesBack() throws IOException {
     start();
     members.lead(group, 0);
@@ -233,7 +233,7 @@ class ChangeOfMembersTest {
    * elected, or vote, besides the current members. Ratis prevents both until the leader sends it
    * entries for members.
    */
-  @WaitingTest
+  @Test
   void aNewMemberThatLagsDoesNotVoteByAnOldEntry() throws IOException {
     start();
     join(Members.SPARE, 0, 1, 2);
@@ -279,7 +279,7 @@ class ChangeOfMembersTest {
     return members.part(group, members.awaitLeader(group)).consensus().state().agreed().get();
   }
 
-  @WaitingTest
+  @Test
   void anOldEntryDoesNotMakeAMemberOfOneThatIsOnItsWay() throws IOException {
     start();
     members.close(group, 2);
@@ -292,7 +292,7 @@ class ChangeOfMembersTest {
     assertThat(entries(2)).isEqualTo(entries(0)).startsWith("before");
   }
 
-  @WaitingTest
+  @Test
   void twoMembersGoOnWhenOneIsGone() throws IOException {
     start();
     lose(2);
@@ -307,7 +307,7 @@ class ChangeOfMembersTest {
   }
 
   /** Otherwise Ratis would close it in the middle of its requests. */
-  @WaitingTest
+  @Test
   void aLeaderIsRemovedByItsSuccessor() throws IOException {
     start();
     members.lead(group, 0);
@@ -317,12 +317,12 @@ class ChangeOfMembersTest {
   }
 
   /** Ratis would wait for the new member as long as there are entries to commit. */
-  @WaitingTest
+  @Test
   void aNewMemberThatIsGoneKeepsNoOtherFromComingOrGoing() throws IOException {
     removeTheLastWhileOneIsAwaited(0);
   }
 
-  @WaitingTest
+  @Test
   void norDoesItKeepALeaderFromGoing() throws IOException {
     removeTheLastWhileOneIsAwaited(2);
   }
@@ -342,7 +342,7 @@ class ChangeOfMembersTest {
             });
   }
 
-  @WaitingTest
+  @Test
   void anOrderForOtherMembersChangesNothing() throws IOException {
     start();
     members.lead(group, 0);

@@ -2,7 +2,6 @@ package io.kittenfs.raft.ratis;
 
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Group;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log closes although Ratis wants to empty its cache at that moment. */
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CloseWithAFullCacheTest {
   private static final Group GROUP = Members.group(65_536);
 
-  @WaitingTest
+  @Test
   void bothEnd(@TempDir Path directory) throws IOException {
     RatisSettings.Compaction smallFiles =
         new RatisSettings.Compaction(50_000, 1 << 30, Duration.ofHours(1), 1 << 30);

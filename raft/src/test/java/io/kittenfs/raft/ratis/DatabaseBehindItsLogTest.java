@@ -3,7 +3,6 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Group;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log delivers the entries again that a database lost in a loss of power, and no others. */
@@ -45,7 +45,7 @@ class DatabaseBehindItsLogTest {
     members.open(GROUP, index, lost);
   }
 
-  @WaitingTest
+  @Test
   void oneMemberIsBehind() throws IOException {
     startWith(0, 2);
     for (int i = 1; i < Members.COUNT; i++) {
@@ -55,7 +55,7 @@ class DatabaseBehindItsLogTest {
     await().until(() -> members.part(GROUP, 0).copy().entries().equals(ENTRIES));
   }
 
-  @WaitingTest
+  @Test
   void allAreBehindByAsManyAsTheyLost() throws IOException {
     for (int i = 0; i < Members.COUNT; i++) {
       startWith(i, i);

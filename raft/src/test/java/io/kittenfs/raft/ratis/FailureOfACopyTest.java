@@ -3,7 +3,6 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Group;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy that cannot apply an entry stops, and applies no later one; the others continue. */
@@ -66,7 +66,7 @@ class FailureOfACopyTest {
         .contains("the disk failed");
   }
 
-  @WaitingTest
+  @Test
   void aFollowerStopsAlone() throws IOException {
     create(1);
     propose("poison");
@@ -79,7 +79,7 @@ class FailureOfACopyTest {
         .containsExactly("before", "poison", "after");
   }
 
-  @WaitingTest
+  @Test
   void aLeaderStopsAndAnotherGoesOn() throws IOException {
     create(0);
     propose("poison");

@@ -3,13 +3,13 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader transfers its leadership on request. */
@@ -37,7 +37,7 @@ class HandOverTest {
     members.part(GROUP, member).consensus().transferLeadership(to);
   }
 
-  @WaitingTest
+  @Test
   void eachMemberMayBeTheNext() {
     for (int next : new int[] {1, 2, 0}) {
       members.lead(GROUP, next);
@@ -49,7 +49,7 @@ class HandOverTest {
     assertThat(members.part(GROUP, 2).copy().leadership()).endsWith("follows");
   }
 
-  @WaitingTest
+  @Test
   void itIsAnnouncedWheneverAMemberBeginsToLead() {
     members.lead(GROUP, 0);
     int before = members.part(GROUP, 1).leaderships();
@@ -58,7 +58,7 @@ class HandOverTest {
     await().until(() -> members.part(GROUP, 1).leaderships() > before);
   }
 
-  @WaitingTest
+  @Test
   void onlyTheLeaderDoesAndOnlyToAnotherMember() {
     int leader = members.awaitLeader(GROUP);
     int other = (leader + 1) % Members.COUNT;

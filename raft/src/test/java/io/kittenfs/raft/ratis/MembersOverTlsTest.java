@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.fixture.TestAuthority;
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Group;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import okhttp3.tls.HandshakeCertificates;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members with certificates use TLS between each other, and accept nothing else. */
@@ -48,7 +48,7 @@ class MembersOverTlsTest {
     tls.close();
   }
 
-  @WaitingTest
+  @Test
   void onlyWhoHasACertificateOfTheirAuthorityIsHeard() throws IOException {
     assertThat(firstByte(authority.member())).isNotNegative();
 
@@ -57,7 +57,7 @@ class MembersOverTlsTest {
         .isInstanceOf(IOException.class);
   }
 
-  @WaitingTest
+  @Test
   void whoSpeaksInClearIsNotHeard() throws IOException {
     InetSocketAddress member = members.address(0);
     try (Socket clear = new Socket(member.getAddress(), member.getPort())) {
@@ -68,7 +68,7 @@ class MembersOverTlsTest {
     }
   }
 
-  @WaitingTest
+  @Test
   void aNewCertificateCountsWithoutARestart() throws IOException {
     Certificate before = certificate();
     authority.issue(directory.resolve("tls"), "localhost");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
@@ -22,6 +21,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node opens and closes its part in each group separately. */
@@ -45,7 +45,7 @@ class OpenAndCloseTest {
   }
 
   /** Without the check, Ratis would end the process. */
-  @WaitingTest
+  @Test
   void aPortThatIsTakenIsAnErrorOfTheNode() throws IOException {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       RatisSettings settings =
@@ -64,7 +64,7 @@ class OpenAndCloseTest {
     }
   }
 
-  @WaitingTest
+  @Test
   void aGroupThatIsToBeThereIsNotBegunAnew() throws IOException {
     assertThatThrownBy(() -> members.open(FIRST, 0, false))
         .isInstanceOf(IOException.class)
@@ -72,7 +72,7 @@ class OpenAndCloseTest {
     assertThat(members.directoryOf(0, FIRST)).doesNotExist();
   }
 
-  @WaitingTest
+  @Test
   void creatingAGroupAgainGoesOnWithIt() throws IOException {
     members.create(FIRST);
     members.commit(FIRST, "one");
@@ -83,7 +83,7 @@ class OpenAndCloseTest {
     assertThat(members.part(FIRST, 0).copy().entries()).containsExactly("one", "two");
   }
 
-  @WaitingTest
+  @Test
   void aGroupIsClosedAndOpenedWhileAnotherGoesOn() throws IOException {
     members.create(FIRST);
     members.create(SECOND);
@@ -115,7 +115,7 @@ class OpenAndCloseTest {
     }
   }
 
-  @WaitingTest
+  @Test
   void aGroupThatCouldNotBeOpenedCanBeLater() throws IOException {
     members.create(FIRST);
     members.close(FIRST, 1);
@@ -127,7 +127,7 @@ class OpenAndCloseTest {
     assertThat(copy.entries()).containsExactly("one");
   }
 
-  @WaitingTest
+  @Test
   void aGroupIsOpenOnce() throws IOException {
     members.create(FIRST);
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Group;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries that every database has are removed from the log. */
@@ -46,7 +46,7 @@ class ShorterLogTest {
     members.commitLarge(GROUP, from, to);
   }
 
-  @WaitingTest
+  @Test
   void itGoesOnAfterARestartWithoutThem() throws IOException {
     commit(0, 30);
     for (int i = 0; i < Members.COUNT; i++) {
@@ -63,7 +63,7 @@ class ShorterLogTest {
     members.running(GROUP).forEach(part -> assertThat(part.copy().entries()).hasSize(32));
   }
 
-  @WaitingTest
+  @Test
   void aDatabaseThatIsOlderThanTheLogIsRefused() throws IOException {
     commit(0, 30);
     await().until(() -> segments(1).get(0).start() > 0);
@@ -74,7 +74,7 @@ class ShorterLogTest {
         .hasMessageContaining("the database ends with entry 0, but the log begins with entry");
   }
 
-  @WaitingTest
+  @Test
   void aMemberThatIsAwayFindsThemOrTakesAWholeCopyWhenTheyAreTooMany() throws IOException {
     commit(0, 2);
     members.lead(GROUP, 0);
@@ -103,7 +103,7 @@ class ShorterLogTest {
     assertThat(copy.entries()).isEqualTo(members.part(GROUP, 0).copy().entries());
   }
 
-  @WaitingTest
+  @Test
   void aCopyThatWasReplacedRightBeforeACrashGoesOnBehindIt() throws IOException {
     commit(0, 2);
     members.lead(GROUP, 0);

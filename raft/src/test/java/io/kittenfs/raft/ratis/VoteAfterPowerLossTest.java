@@ -3,7 +3,6 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.files.RunningFile;
-import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.model.Group;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a loss of power, a member does not vote in a term in which it may already have voted. */
@@ -44,7 +44,7 @@ class VoteAfterPowerLossTest {
     return members.part(GROUP, index).consensus().state().term();
   }
 
-  @WaitingTest
+  @Test
   void itGoesOnInALaterTermThanAnyItMayHaveForgotten() throws IOException {
     new RunningFile(members.directoryOf(1, GROUP), Optional.of("a boot before")).begin();
     members.startNode(1);
@@ -55,7 +55,7 @@ class VoteAfterPowerLossTest {
     assertThat(members.part(GROUP, 1).copy().entries()).containsExactly("before", "after");
   }
 
-  @WaitingTest
+  @Test
   void itGoesOnInItsTermAfterACleanEnd() throws IOException {
     members.startNode(1);
     members.open(GROUP, 1, false);
@@ -63,7 +63,7 @@ class VoteAfterPowerLossTest {
     assertThat(term(1)).isBetween(term, term + 99);
   }
 
-  @WaitingTest
+  @Test
   void itHasVotedForNobodyInThatTerm() throws IOException {
     // Only by chance has a member voted for its current leader.
     Path file = directory.resolve("voted");
@@ -73,7 +73,7 @@ class VoteAfterPowerLossTest {
     assertThat(Files.readAllLines(file)).contains("votedFor=", "term=1007");
   }
 
-  @WaitingTest
+  @Test
   void itNeverBeginsTwiceInOneTermWhenItsVoteIsLostOnAFullDisk() throws IOException {
     VoteFile vote = new VoteFile(Files.createFile(directory.resolve("voted")));
     vote.beginAfter(7);
