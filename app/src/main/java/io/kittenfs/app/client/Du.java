@@ -31,7 +31,7 @@ public final class Du extends ClientCommand {
       description = "Show exact numbers, for programs.")
   private boolean isExact;
 
-  /** Its sizes are for people anyway. */
+  /** Accepted and ignored: sizes are human-readable by default. */
   @Mixin private HumanSizes unusedSizes;
 
   /** The folder that the list is in; empty text for none. Its keys follow each other. */

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Finds the files and the empty folders below a folder, also while they are deleted. Follows no
  * link.
  *
- * @param skipped is told of what belongs to a node or cannot be read
+ * @param skipped receives a message for each path that belongs to a node or cannot be read
  */
 record FolderWalk(Visitor visitor, Consumer<String> skipped) {
   interface Visitor {

@@ -85,7 +85,7 @@ public record RestoreSettings(
     if (mayChange) {
       after = after.with(row);
     }
-    // Even without keys: whoever has changed the rules may have closed these folders.
+    // Even without keys: an operator who changed the rules may have closed these folders.
     boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
     (mayChangeRules ? restored : needsForce).addAll(ofRules);
     if (mayChangeRules) {
