@@ -89,6 +89,8 @@ final class FirstAttempt {
 
   private boolean isToBeAvoided(SlotRoute route) {
     return known.local().contains(route.leader())
+        // Only a RoutedCall notes that a worker is back.
+        || known.down().isFailing(route.leader())
         || known.isSilent(route.leader(), route.address());
   }
 

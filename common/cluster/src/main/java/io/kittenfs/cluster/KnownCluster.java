@@ -66,11 +66,11 @@ final class KnownCluster {
   }
 
   /**
-   * Whether the last request from this process to a worker failed, or it is known to be down. Does
-   * not block.
+   * Whether the last request from this process to a worker has just failed, or it is known to be
+   * down. Does not block.
    */
   boolean isSilent(int worker, NodeAddress address) {
-    return down.isFailing(worker)
+    return down.hasFailedRecently(worker)
         || local.find(here -> here.cannotCall(worker)).isPresent()
         || down.downSince(worker, address).isPresent();
   }

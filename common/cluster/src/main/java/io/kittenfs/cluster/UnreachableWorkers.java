@@ -22,6 +22,9 @@ import java.util.function.IntFunction;
 public final class UnreachableWorkers {
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
+  /** Within this time, the master reports a worker that stays away. */
+  private static final Duration RECENT = Duration.ofSeconds(10);
+
   private final InstantSource clock;
   private final IntFunction<Optional<Instant>> givenUp;
   private final Duration timeout;
@@ -85,6 +88,12 @@ public final class UnreachableWorkers {
   /** Whether the last request to it from here failed. */
   boolean isFailing(int worker) {
     return failing.containsKey(worker);
+  }
+
+  /** The same, unless that request was so long ago that the worker has probably returned. */
+  boolean hasFailedRecently(int worker) {
+    Failing known = failing.get(worker);
+    return known != null && known.last().plus(RECENT).isAfter(clock.instant());
   }
 
   void failed(int worker, NodeAddress address) {

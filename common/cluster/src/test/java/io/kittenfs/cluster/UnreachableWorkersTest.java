@@ -52,6 +52,16 @@ class UnreachableWorkersTest {
   }
 
   @Test
+  void anOldFailureIsNoReasonToAskOthersFirst() {
+    down.failed(3, ADDRESS);
+    clock.advance(Duration.ofSeconds(9));
+    assertThat(down.hasFailedRecently(3)).isTrue();
+
+    clock.advance(Duration.ofSeconds(1));
+    assertThat(down.hasFailedRecently(3)).isFalse();
+  }
+
+  @Test
   void aWorkerThatFailedForLongIsDownSinceItsFirstFailure() {
     down.failed(3, ADDRESS);
     clock.advance(TIMEOUT.minusMillis(1));
