@@ -303,6 +303,9 @@ public final class Election implements AutoCloseable {
       // Workers may need an answer before the group can have a leader.
       enter(waiting("One is taking over."));
     }
+    if (role.kind() != Role.Kind.ACTING && mayBeCutOff()) {
+      return waiting("One is taking over.");
+    }
     try {
       RegistryGroup.Grant grant = group.tryLease(now, now.registryGroup().orElseThrow());
       if (!grant.holder().equals(self())) {
@@ -328,6 +331,17 @@ public final class Election implements AutoCloseable {
     long failing =
         peers.live().stream().filter(peer -> peer.report().unreachable().contains(self())).count();
     return failing > 0 && 2 * failing >= now.masters().orElseThrow().urls().size();
+  }
+
+  /**
+   * Whether a master can call all others but this one, early in a takeover. Standbys call each
+   * other only then, so they need seconds to confirm it. A second takeover would cost more than
+   * that wait.
+   */
+  private boolean mayBeCutOff() {
+    return scheduler.nanoTime() - lastReachedActing < SETTLING.toNanos()
+        && peers.live().stream()
+            .anyMatch(peer -> peer.report().unreachable().equals(List.of(self())));
   }
 
   /** The role while another master has the lease, but is not known to act. */
