@@ -36,6 +36,12 @@ public final class Traffic implements AutoCloseable {
    */
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(400);
 
+  /**
+   * Cold nodes on shared processors need longer for a handshake, and would do nothing but abandoned
+   * ones.
+   */
+  private static final Duration SHORT_TLS_TIMEOUT = Duration.ofSeconds(3);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Maximum time until a request is answered after the last fault. */
@@ -68,7 +74,11 @@ public final class Traffic implements AutoCloseable {
    */
   public Traffic(History history, boolean sameClocks, ClientSecurity security) {
     this.sameClocks = sameClocks;
-    impatient = new KeyClient(KeyRoutes.CLUSTER, SHORT_TIMEOUT, security);
+    impatient =
+        new KeyClient(
+            KeyRoutes.CLUSTER,
+            security.authority().isPresent() ? SHORT_TLS_TIMEOUT : SHORT_TIMEOUT,
+            security);
     patient = new KeyClient(KeyRoutes.CLUSTER, TIMEOUT, security);
     sender = patient;
     mirror = new FeedMirror(patient::json, "");
@@ -86,7 +96,7 @@ public final class Traffic implements AutoCloseable {
    */
   private static long pause(long workedNanos) {
     return ThreadLocalRandom.current().nextLong(SHORT_TIMEOUT.toNanos() / 2)
-        + 2 * Math.min(workedNanos, SHORT_TIMEOUT.toNanos());
+        + 2 * Math.min(workedNanos, SHORT_TLS_TIMEOUT.toNanos());
   }
 
   private Answer send(String node, String key, Request request, int size) {
