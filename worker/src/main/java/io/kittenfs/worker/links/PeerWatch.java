@@ -146,7 +146,9 @@ public final class PeerWatch {
         view.groups().stream()
             .filter(group -> !group.isDissolved())
             .flatMap(group -> group.leader().stream()),
-        view.copies() == 1 ? view.members().stream().map(Member::index) : Stream.empty());
+        view.copies() == 1
+            ? view.members().stream().filter(it -> !it.removed()).map(Member::index)
+            : Stream.empty());
   }
 
   private void call(Member member, PeerReport own) {
