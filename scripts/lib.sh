@@ -173,12 +173,17 @@ is_stale() { # JAR: missing, or older than a source
   [ -n "$(find "$ROOT/pom.xml" "$ROOT"/{,common/}*/{pom.xml,src/main} -type f -newer "$1" 2>/dev/null)" ]
 }
 
-build_modules() { # JAVA LOG TREE MODULES
+build_modules() { # JAVA LOG TREE MODULES [ARGUMENT OF MAVEN]...
+  local jar jars=("$3/app/target/kittenfs.jar" "$3/worker/target/kittenfs-worker.jar" "$3/master/target/kittenfs-master.jar")
   need_build_tools "$1"
   # Maven would write into the files that running nodes read their classes from.
-  rm -f "$3"/{worker,master}/target/kittenfs-{worker,master}.jar "$3/app/target/kittenfs.jar"
-  (cd "$3" && mvn -q -B -DskipTests -pl "$4" -am package) >"$2" 2>&1 </dev/null ||
+  for jar in "${jars[@]}"; do [ ! -f "$jar" ] || mv -f "$jar" "$jar.old"; done
+  (cd "$3" && mvn -q -B -DskipTests "${@:5}" -pl "$4" -am package) >"$2" 2>&1 </dev/null || {
+    # `down` needs a jar to stop running nodes.
+    for jar in "${jars[@]}"; do [ ! -f "$jar.old" ] || mv -f "$jar.old" "$jar"; done
     fail_with_log "the build failed" "$2"
+  }
+  rm -f "${jars[@]/%/.old}"
   # Give the build output to the user who called sudo.
   [ -z "${SUDO_UID:-}" ] || chown -R "$SUDO_UID" "$3"/{,common/}*/target
 }
@@ -213,15 +218,7 @@ build_if_needed() { # JAVA
     need_build_tools "$1"
     mkdir -p "$ROOT/target"
     say "building KittenFS, which takes a minute or two ..." >&2
-    # Maven would write into the files that running nodes read their classes from.
-    for jar in "${jars[@]}"; do [ ! -f "$jar" ] || mv -f "$jar" "$jar.old"; done
-    (cd "$ROOT" && mvn -q -B -DskipTests -DskipTestClasses=true -P '!error-prone' -DskipNodeJars="$only_app" \
-      -pl app -am package) >"$log" 2>&1 </dev/null || {
-      # `down` needs a jar to stop running nodes.
-      for jar in "${jars[@]}"; do [ ! -f "$jar.old" ] || mv -f "$jar.old" "$jar"; done
-      fail_with_log "the build failed" "$log"
-    }
-    rm -f "${jars[@]/%/.old}"
+    build_modules "$1" "$log" "$ROOT" app -DskipTestClasses=true -P '!error-prone' -DskipNodeJars="$only_app"
     # Maven does not rewrite a jar whose content stays the same, so mark it as current.
     touch -c "${jars[@]}"
   fi
