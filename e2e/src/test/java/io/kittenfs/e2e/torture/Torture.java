@@ -64,6 +64,10 @@ public final class Torture implements Callable<Integer> {
     Awaitility.setDefaultTimeout(TIMEOUT);
     Awaitility.setDefaultPollDelay(Duration.ZERO);
     Files.createDirectories(directory);
+    if (ownNamespaces && !directory.toRealPath().startsWith("/dev/shm")) {
+      // libfaketime leaves files there when its process is killed.
+      boolean unused = Commands.works("mount", "-t", "tmpfs", "tmpfs", "/dev/shm");
+    }
     Means means = Means.find(ownNamespaces, directory);
     means.missing().forEach(it -> System.out.println("Not tested here: " + it));
     Path page = directory.resolve("report.html");
