@@ -141,7 +141,6 @@ class PackageArrowsTest {
             "kv.watch",
             "cluster",
             "keys",
-            "client",
             "http.server",
             "http.access",
             "http.request",
@@ -166,7 +165,6 @@ class PackageArrowsTest {
             "worker.registration", "cluster", "client", "files", "tasks", "wire", "model", "error")
         .from(
             "worker.values",
-            "kv",
             "keys",
             "http.request",
             "http",
@@ -423,14 +421,14 @@ class PackageArrowsTest {
         .check(CLASSES);
   }
 
-  /** Only what passes requests on, or reports where a key is, may know how its owner is reached. */
+  /** Only the class that wires the protocols may know how the owner of a key is reached. */
   @Test
   void usersOfKeysDoNotKnowTheHttpClient() {
     noClasses()
         .that()
         .haveNameMatching("io\\.kittenfs\\.((kv|s3|keys)\\.|worker\\.Adoption).*")
         .and()
-        .haveNameNotMatching(".*\\.(KeyProtocols|KvRoutes|LocalKeys|RequestProxy|Explanation)\\b.*")
+        .haveNameNotMatching(".*\\.KeyProtocols\\b.*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(

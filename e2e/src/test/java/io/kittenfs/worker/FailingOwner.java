@@ -1,6 +1,7 @@
 package io.kittenfs.worker;
 
 import com.google.common.reflect.Reflection;
+import io.kittenfs.cluster.LocalWorker;
 import io.kittenfs.e2e.dev.OneProcess;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -14,12 +15,11 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.kv.ListQuery;
-import io.kittenfs.kv.LocalKeys;
+import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.KvProtocol;
-import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real worker, of whose operations one kind fails: for nodes in its process, and over HTTP. */
 final class FailingOwner implements AutoCloseable {
-  private final LocalKeys worker;
+  private final LocalWorker worker;
   private final HttpService service;
   private final ClusterMap map;
   private final AtomicInteger failures = new AtomicInteger();
@@ -86,9 +86,9 @@ final class FailingOwner implements AutoCloseable {
   }
 
   /** The same as a worker in this process. */
-  LocalKeys local() {
+  LocalWorker local() {
     return Reflection.newProxy(
-        LocalKeys.class,
+        LocalWorker.class,
         (proxy, method, arguments) -> {
           Object result = invoke(worker, method, arguments);
           return result instanceof KeyOperations keys ? failing(keys) : result;
@@ -147,7 +147,7 @@ final class FailingOwner implements AutoCloseable {
           default -> "get";
         };
     check(operation);
-    ValueRoutes values = (ValueRoutes) worker.values(key.slot());
+    ValueHandler values = new ValueHandler(worker.keys(key.slot()));
     switch (operation) {
       case "put" -> values.put(exchange, key);
       case "join" -> values.putJoined(exchange, key);

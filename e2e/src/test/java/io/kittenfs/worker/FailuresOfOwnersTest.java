@@ -3,6 +3,7 @@ package io.kittenfs.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.Explanation;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.e2e.dev.OneProcess;
@@ -14,7 +15,6 @@ import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.kv.KvRoutes;
-import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
@@ -64,12 +64,12 @@ class FailuresOfOwnersTest {
     owner = new FailingOwner(cluster);
     nodeLocal = TestStores.open(directory.resolve("node-local"));
     TestStores.put(nodeLocal, "box/key", "another value");
-    LocalWorkers<LocalKeys> local = new LocalWorkers<>();
+    LocalWorkers local = new LocalWorkers();
     local.add(owner.local());
-    nodes = Map.of("local", node(local), "remote", node(new LocalWorkers<>()));
+    nodes = Map.of("local", node(local), "remote", node(new LocalWorkers()));
   }
 
-  private static HttpService node(LocalWorkers<LocalKeys> local) {
+  private static HttpService node(LocalWorkers local) {
     ClusterClient client = cluster.client(owner.map(), local);
     Bulkheads limits = Bulkheads.forHeap(1 << 30, new SystemScheduler());
     InstantSource clock = InstantSource.system();
@@ -77,7 +77,14 @@ class FailuresOfOwnersTest {
         LoopbackSettings.anyPort(),
         () -> NodeIdentity.ofMaster(Optional.empty()),
         routes -> {
-          new KvRoutes(client, local, limits, clock, client.scheduler()).addTo(routes);
+          new KvRoutes(
+                  new RoutedKeys(client),
+                  client.feeds(),
+                  new Explanation(client)::document,
+                  limits,
+                  clock,
+                  client.scheduler())
+              .addTo(routes);
           S3Routes.addTo(
               routes,
               new RoutedKeys(client),

@@ -4,7 +4,6 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.request.BodySource;
 import io.kittenfs.keys.ReplayableBody;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,12 +11,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The body of a client's request that is forwarded to the owner of its key. It is read only when
- * needed. A small one is then kept, so that it can be sent again when a worker refuses it; a larger
- * one can be streamed only once. Used by one thread.
+ * The body of a client's request. It is read only when needed. A small one is then kept, so that it
+ * can be sent again when a worker refuses it; a larger one can be streamed only once. Used by one
+ * thread.
  */
-final class ClientBody extends ReplayableBody implements BodySource {
-  private static final int BUFFER_BYTES = 32 << 10;
+final class ClientBody extends ReplayableBody {
+  private static final int BUFFER_BYTES = 64 << 10;
 
   private final Exchange exchange;
   private final boolean isSmall;
@@ -80,7 +79,7 @@ final class ClientBody extends ReplayableBody implements BodySource {
   }
 
   @Override
-  public InputStream open() throws IOException {
+  public InputStream stream() throws IOException {
     if (isSmall) {
       return new ByteArrayInputStream(keep());
     }
@@ -95,7 +94,7 @@ final class ClientBody extends ReplayableBody implements BodySource {
       return;
     }
     byte[] buffer = new byte[BUFFER_BYTES];
-    InputStream in = open();
+    InputStream in = stream();
     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
       out.write(buffer, 0, read);
     }

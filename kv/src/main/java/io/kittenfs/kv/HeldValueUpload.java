@@ -8,6 +8,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.InternalKeys;
@@ -27,9 +28,8 @@ record HeldValueUpload(ClusterKeys keys, Bulkhead bulkhead) {
     if (InternalKeys.isOfUpload(key) || InternalKeys.isMirrorState(key)) {
       throw KittenException.invalid("Such a key holds no value. Nothing was stored.");
     }
-    PutHead head = PutHead.ofRaw(exchange);
-    PutOptions options =
-        head.options().with(ChangeOptions.IF_ABSENT).withDigest(sha256(head.digests()));
+    PutOptions head = PutHead.ofRaw(exchange);
+    PutOptions options = head.with(ChangeOptions.IF_ABSENT).withDigest(sha256(head.digests()));
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     ClientBody body = new ClientBody(exchange);
     body.readAhead();

@@ -13,6 +13,7 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
 import io.kittenfs.keys.CopySteps;
+import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;

@@ -1,7 +1,7 @@
 package io.kittenfs.kv;
 
 import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.Explanation;
 import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.server.Routes;
@@ -15,12 +15,10 @@ import java.util.random.RandomGenerator;
 /**
  * The ways in which every node offers the keys of the cluster: {@code /kv}, public folders and S3.
  *
- * @param local the workers in this process
  * @param random must be unpredictable
  */
 public record KeyProtocols(
     ClusterClient client,
-    LocalWorkers<LocalKeys> local,
     RuleChanges rules,
     S3Settings s3,
     InstantSource clock,
@@ -43,8 +41,10 @@ public record KeyProtocols(
   public void addTo(Routes routes, S3 s3Routes) {
     Scheduler scheduler = client.scheduler();
     Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
-    new KvRoutes(client, local, limits, clock, scheduler).addTo(routes);
+    ClusterKeys keys = new RoutedKeys(client);
+    new KvRoutes(keys, client.feeds(), new Explanation(client)::document, limits, clock, scheduler)
+        .addTo(routes);
     PublicRoutes.addTo(routes, rules, limits.forwarding());
-    s3Routes.addTo(routes, new RoutedKeys(client), rules, limits, s3, clock, scheduler, random);
+    s3Routes.addTo(routes, keys, rules, limits, s3, clock, scheduler, random);
   }
 }

@@ -1,77 +1,61 @@
 package io.kittenfs.kv;
 
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.ClusterClient.LocalHandler;
-import io.kittenfs.cluster.LocalWorkers;
-import io.kittenfs.cluster.MapCache;
-import io.kittenfs.cluster.RoutedKeys;
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
-import io.kittenfs.error.NotLeaderException;
-import io.kittenfs.error.NotOwnerException;
-import io.kittenfs.error.SlotFrozenException;
-import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.GroupFeeds;
-import io.kittenfs.keys.ReplayableBody;
-import io.kittenfs.keys.WriteResult;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.watch.WatchRoutes;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.RequestId;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/**
- * The routes for cluster keys on every node: {@code /kv}. A node answers requests for the keys in
- * its process, and forwards others to the owner. Safe for use by many threads.
- */
+/** The routes for cluster keys on every node: {@code /kv}. Safe for use by many threads. */
 public final class KvRoutes {
-  private final LocalWorkers<LocalKeys> local;
+
   private final ClusterKeys keys;
-  private final MapCache maps;
+
   private final GroupFeeds feeds;
-  private final RequestProxy proxy;
+
   private final KeyCopy copy;
   private final KeyLocks locks;
   private final KvList list;
   private final KeyPages pages;
   private final PrefixOperations prefixes;
-  private final Explanation explanation;
+  private final Function<Key, ?> explanation;
   private final Bulkheads limits;
   private final Scheduler scheduler;
 
   /**
-   * @param local the workers in this process
+   * @param explanation returns the answer of {@code /explain}
    */
   public KvRoutes(
-      ClusterClient client,
-      LocalWorkers<LocalKeys> local,
+      ClusterKeys keys,
+      GroupFeeds feeds,
+      Function<Key, ?> explanation,
       Bulkheads limits,
       InstantSource clock,
       Scheduler scheduler) {
-    this.local = local;
+
     this.scheduler = scheduler;
-    this.keys = new RoutedKeys(client);
-    this.maps = client.maps();
-    this.feeds = client.feeds();
+    this.keys = keys;
+    this.feeds = feeds;
     this.limits = limits;
     Bulkhead forwarding = limits.forwarding();
     Bulkhead lists = limits.lists();
-    this.proxy = new RequestProxy(client, forwarding);
+
     this.copy = new KeyCopy(keys, forwarding);
     this.locks = new KeyLocks(keys, forwarding);
 
@@ -79,7 +63,7 @@ public final class KvRoutes {
     this.pages = new KeyPages(keys, forwarding, lists);
     this.prefixes = new PrefixOperations(keys, lists, clock, scheduler);
 
-    this.explanation = new Explanation(client, local, forwarding);
+    this.explanation = explanation;
   }
 
   /** Adds the routes. */
@@ -91,8 +75,8 @@ public final class KvRoutes {
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
-        .getValue("/kv", watch.waiting(this::tryGet), this::get)
-        .readValue("/kv", this::getPlain)
+        .getValue("/kv", watch.waiting((exchange, key, none) -> tryGet(exchange, key)), this::get)
+        .readValue("/kv", (exchange, key) -> tryGet(exchange, key).getNow(false))
         .putKey(
             "/kv",
             this::tryPut,
@@ -124,7 +108,7 @@ public final class KvRoutes {
             "dry_run",
             PrefixOperations.SINCE,
             PrefixOperations.REPLACED)
-        .getKey("/explain", explanation::explain);
+        .getKey("/explain", this::explain);
     routes
         .openTo(Access.KNOWN)
         .post("/kv:batch", batch::answer)
@@ -138,51 +122,21 @@ public final class KvRoutes {
             KvProtocol.EXPIRES_AT);
   }
 
-  private void getHeld(Exchange exchange, Key key) throws IOException {
-    LocalAnswer answering = worker -> worker.values(key.slot()).getHeld(exchange, key);
-    proxy.forwardForHeld(
-        exchange, key, worker -> answerWhole(exchange, answering, local.get(worker)));
+  private void explain(Exchange exchange, Key key) throws IOException {
+    limits.forwarding().run(() -> Json.write(exchange, 200, explanation.apply(key)));
   }
 
-  private CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key, byte[] none)
-      throws IOException {
-    boolean takesAnyReplica = ReadConsistency.of(exchange).maxStale().isPresent();
-    if ((takesAnyReplica && withReplica(key).isPresent()) || KeyPages.areAskedFor(exchange, key)) {
-      return NonBlockingRoute.NEEDS_THREAD;
-    }
-    Optional<Values> values = takesAnyReplica ? Optional.empty() : localValues(key);
-    return values.isPresent()
-        ? NonBlockingRoute.result(values.get().tryGet(exchange, key))
-        : proxy.tryForward(exchange, key, none);
+  private CompletableFuture<Boolean> tryGet(Exchange exchange, Key key) {
+    ReadSource source = ReadConsistency.of(exchange);
+    return KeyPages.areAskedFor(exchange, key)
+        ? NonBlockingRoute.NEEDS_THREAD
+        : new ValueHandler(keysFor(exchange)).tryGet(exchange, key, source);
   }
 
-  private boolean getPlain(Exchange exchange, Key key) throws IOException {
-    Optional<Values> values = localValues(key);
-    return values.isPresent()
-        && !KeyPages.areAskedFor(exchange, key)
-        && values.get().tryGet(exchange, key);
-  }
-
-  private CompletableFuture<Boolean> tryPut(AsyncExchange exchange, Key key, byte[] body)
-      throws IOException {
-    if (KeyCopy.isAskedFor(exchange) || exchange.query().get(KeyLocks.ID).isPresent()) {
-      return NonBlockingRoute.NEEDS_THREAD;
-    }
-    // Refuses invalid header fields here, without asking another node.
-    PutHead head = PutHead.of(exchange);
-    Optional<Values> values = localValues(key);
-    return values.isPresent()
-        ? values.get().tryPut(exchange, key, head, body)
-        : proxy.tryForward(exchange, key, body);
-  }
-
-  private Optional<Values> localValues(Key key) {
-    return local.ownerOf(key).map(owner -> owner.values(key.slot()));
-  }
-
-  /** The leader comes first: another replica may have to ask it how old its data are. */
-  private Optional<LocalKeys> withReplica(Key key) {
-    return local.ownerOf(key).or(() -> local.find(worker -> worker.hasReplicaOf(key.slot())));
+  private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
+    return KeyCopy.isAskedFor(exchange) || exchange.query().get(KeyLocks.ID).isPresent()
+        ? NonBlockingRoute.NEEDS_THREAD
+        : new ValueHandler(keysFor(exchange)).tryPut(exchange, key, body);
   }
 
   private void list(Exchange exchange) throws IOException {
@@ -208,7 +162,7 @@ public final class KvRoutes {
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
-    // Refuses an invalid time; a valid one is over.
+    // Refuses an invalid ?wait=. With a valid one, the request has waited already.
     Optional<Duration> unused = WatchRoutes.waitOf(exchange);
     if (KeyPages.areAskedFor(exchange, key)) {
       open(exchange, key.text());
@@ -218,138 +172,50 @@ public final class KvRoutes {
   }
 
   private void getValue(Exchange exchange, Key key) throws IOException {
-    Optional<Duration> maxStale = ReadConsistency.of(exchange).maxStale();
-    if (maxStale.isPresent()) {
-      answer(
-          exchange,
-          key,
-          Optional.empty(),
-          withReplica(key),
-          worker -> worker.readStale(exchange, key, maxStale.get()));
-    } else {
-      answer(
-          exchange, key, Optional.empty(), worker -> worker.values(key.slot()).get(exchange, key));
-    }
+    answer(exchange, values -> values.get(exchange, key, ReadConsistency.of(exchange)));
   }
 
-  private void delete(Exchange exchange, Key key) throws IOException {
-    answer(
-        exchange, key, Optional.empty(), worker -> worker.values(key.slot()).delete(exchange, key));
-  }
-
-  private void touch(Exchange exchange, Key key) throws IOException {
-    // Refuse an invalid ttl here, without asking another node.
-    Optional<Duration> unused = TimeToLive.ofExisting(exchange);
-    answer(
-        exchange, key, Optional.empty(), worker -> worker.values(key.slot()).touch(exchange, key));
-  }
-
-  /** Brings back the value that a key had before it was last deleted or replaced. */
-  private void undo(Exchange exchange, Key key) throws IOException {
-    ChangeOptions options = WriteHeaders.ofPut(exchange);
-    limits
-        .forwarding()
-        .run(
-            () -> {
-              Optional<WriteResult> restored =
-                  keys.forRequest(exchange.requestId()).undo(key, options);
-              KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
-            });
+  private void getHeld(Exchange exchange, Key key) throws IOException {
+    answer(exchange, values -> values.get(exchange, key, ReadSource.HELD));
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
     locks.requireNamed(exchange, key);
     if (KeyCopy.isAskedFor(exchange)) {
       copy.copy(exchange, key);
-      return;
+    } else {
+      answer(exchange, values -> values.put(exchange, key));
     }
-    // Refuse invalid header fields first, which needs neither the body nor another node.
-    PutHead head = PutHead.of(exchange);
-    ClientBody body = new ClientBody(exchange);
-    answer(
-        exchange,
-        key,
-        Optional.of(body),
-        worker -> worker.values(key.slot()).put(exchange, key, head, body));
   }
 
-  /** Answers a request from a worker in this process. Throws as a {@link LocalHandler} does. */
+  private void delete(Exchange exchange, Key key) throws IOException {
+    answer(exchange, values -> values.delete(exchange, key));
+  }
+
+  private void touch(Exchange exchange, Key key) throws IOException {
+    answer(exchange, values -> values.touch(exchange, key));
+  }
+
+  private void undo(Exchange exchange, Key key) throws IOException {
+    answer(exchange, values -> values.undo(exchange, key));
+  }
+
   @FunctionalInterface
-  private interface LocalAnswer {
-    void from(LocalKeys worker) throws IOException;
+  private interface Answer {
+    void with(ValueHandler values) throws IOException;
   }
 
-  private void answer(Exchange exchange, Key key, Optional<ClientBody> body, LocalAnswer answering)
-      throws IOException {
-    answer(exchange, key, body, local.ownerOf(key), answering);
-  }
-
-  /**
-   * @param first the worker in this process that is asked before any other
-   */
-  private void answer(
-      Exchange exchange,
-      Key key,
-      Optional<ClientBody> body,
-      Optional<LocalKeys> first,
-      LocalAnswer answering)
-      throws IOException {
-    LocalHandler handler = worker -> answerWhole(exchange, answering, local.get(worker));
-    if (first.isPresent()) {
-      try {
-        answerWhole(exchange, answering, first.get());
-        return;
-      } catch (NotOwnerException | NotLeaderException | SlotFrozenException e) {
-        // The client of the cluster finds the owner, or waits for it.
-      } catch (KittenException e) {
-        if (!mayOthersAnswer(e, key, body)) {
-          throw e;
-        }
-        handler = refusedBefore(first.get(), e, handler);
-      }
-    }
-    if (body.isPresent()) {
-      body.get().requireReplayable();
-      body.get().readAhead();
-    }
-    proxy.forward(exchange, key, body.map(ReplayableBody.class::cast), handler);
-  }
-
-  /**
-   * Reports a response that breaks off as an IOException: after a refusal, another node would
-   * answer as well.
-   */
-  private static void answerWhole(Exchange exchange, LocalAnswer answering, LocalKeys worker)
-      throws IOException {
-    try {
-      answering.from(worker);
-    } catch (KittenException e) {
-      if (exchange.committed()) {
-        throw new IOException("The answer broke off.", e);
-      }
-      throw e;
+  /** Answers on this thread, which counts as forwarding once it waits for another node. */
+  private void answer(Exchange exchange, Answer answer) throws IOException {
+    try (Bulkhead.Place place = limits.forwarding().place()) {
+      answer.with(new ValueHandler(keysFor(exchange).beforeWaiting(place::take)));
     }
   }
 
-  /** Whether this node's copy takes no requests, but another copy of the key's group may. */
-  private boolean mayOthersAnswer(KittenException refusal, Key key, Optional<ClientBody> body) {
-    return refusal.code() == ErrorCode.UNAVAILABLE
-        && maps.group(key.slot()) > Member.MAX_INDEX
-        && body.filter(ClientBody::isConsumed).isEmpty();
-  }
-
-  /**
-   * Repeats a refusal before the request is tried here again: it may have taken seconds, so other
-   * members come first.
-   */
-  private static LocalHandler refusedBefore(
-      LocalKeys refuser, KittenException refusal, LocalHandler handler) {
-    Iterator<KittenException> before = List.of(refusal).iterator();
-    return worker -> {
-      if (refuser.hasIndex(worker) && before.hasNext()) {
-        throw before.next();
-      }
-      handler.answer(worker);
-    };
+  /** Reads without an id of their own are alike, which lets their owner answer them faster. */
+  private ClusterKeys keysFor(Exchange exchange) {
+    return exchange.method().equals("GET") && exchange.header(RequestId.HEADER).isEmpty()
+        ? keys
+        : keys.forRequest(exchange.requestId());
   }
 }

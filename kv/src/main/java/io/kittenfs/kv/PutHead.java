@@ -6,6 +6,8 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.http.request.MultipartValue;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
@@ -17,16 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The header fields and parameters of a PUT, checked before its body is requested. Immutable.
- *
- * @param options how the value is stored
- * @param digests the claimed digests of the body and of the value in it
- * @param isRaw whether the body is the value, even if it has the type of a form
+ * Reads the header fields and parameters of a PUT, and checks them before its body is requested.
  */
-public record PutHead(PutOptions options, DigestClaims digests, boolean isRaw) {
+final class PutHead {
   /** Several lines of these fields form one list (RFC 9110, section 5.3). */
   private static final Set<String> LISTS =
       Set.of("Content-Encoding", "Content-Language", "Cache-Control");
+
+  private PutHead() {}
 
   /**
    * Reads and checks the header fields and parameters.
@@ -34,7 +34,7 @@ public record PutHead(PutOptions options, DigestClaims digests, boolean isRaw) {
    * @throws KittenException INVALID_REQUEST when the value could not be stored, whatever the body
    *     contains
    */
-  public static PutHead of(Exchange exchange) {
+  static PutOptions of(Exchange exchange) {
     Optional<String> body = exchange.header(KvProtocol.RAW_BODY);
     if (body.isPresent()) {
       if (!body.get().equalsIgnoreCase("raw")) {
@@ -42,35 +42,28 @@ public record PutHead(PutOptions options, DigestClaims digests, boolean isRaw) {
       }
       return ofRaw(exchange);
     }
-    PutHead head = of(exchange, false);
-    head.options.fields().contentType().ifPresent(MultipartValue::checkType);
-    return head;
+    PutOptions options = of(exchange, false);
+    options.fields().contentType().ifPresent(MultipartValue::checkType);
+    return options;
   }
 
   /** The same for a request whose body is the value, with any type. */
-  public static PutHead ofRaw(Exchange exchange) {
-    return of(exchange, true);
+  static PutOptions ofRaw(Exchange exchange) {
+    return of(exchange, true).withDefaultType(MediaTypes.BYTES);
   }
 
-  /** The head of a value that comes from this process. */
-  public static PutHead of(PutOptions options) {
-    return new PutHead(options, DigestClaims.ofSha256(options.digest()), true);
-  }
-
-  private static PutHead of(Exchange exchange, boolean isRaw) {
+  private static PutOptions of(Exchange exchange, boolean isRaw) {
     requireWholeBody(exchange);
-    PutOptions options =
-        new PutOptions(
-            WriteHeaders.ofPut(exchange),
-            fields(exchange),
-            exchange.header(RepresentationFields.MD5).isPresent(),
-            TimeToLive.of(exchange),
-            TimeParameters.of(exchange),
-            Optional.empty());
-    return new PutHead(
-        isRaw ? options.withDefaultType(MediaTypes.BYTES) : options,
+    ChangeOptions change = WriteHeaders.ofPut(exchange);
+    RepresentationFields fields = fields(exchange);
+    return new PutOptions(
+        change,
+        fields,
+        exchange.header(RepresentationFields.MD5).isPresent(),
+        TimeToLive.of(exchange),
+        TimeParameters.of(exchange),
         DigestClaims.of(exchange),
-        isRaw);
+        !isRaw && fields.contentType().filter(MediaTypes::isForm).isPresent());
   }
 
   private static void requireWholeBody(Exchange exchange) {

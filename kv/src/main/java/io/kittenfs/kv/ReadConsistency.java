@@ -2,44 +2,41 @@ package io.kittenfs.kv;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.math.LongMath;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.model.DurationText;
 import io.kittenfs.wire.KvProtocol;
+import java.math.RoundingMode;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * How old the value may be that a read returns: {@code ?consistency=stale&max_stale=30s}. By
  * default a read is linearizable.
- *
- * @param maxStale the greatest age that is accepted; empty for a linearizable read
  */
-public record ReadConsistency(Optional<Duration> maxStale) {
+public final class ReadConsistency {
   private static final Duration DEFAULT_MAX_STALE = Duration.ofSeconds(10);
-  private static final ReadConsistency LINEARIZABLE = new ReadConsistency(Optional.empty());
+
+  private ReadConsistency() {}
 
   /**
-   * Reads the parameters of a request.
+   * Reads the parameters of a request. A stale read names its copy in the response.
    *
    * @throws KittenException INVALID_REQUEST when they are invalid
    */
-  public static ReadConsistency of(Exchange exchange) {
+  public static ReadSource of(Exchange exchange) {
     Query query = exchange.query();
     if (query.raw().isEmpty()) {
-      return LINEARIZABLE;
+      return ReadSource.CURRENT;
     }
     return switch (query.get(KvProtocol.CONSISTENCY).orElse("linearizable")) {
-      case "linearizable" -> LINEARIZABLE;
+      case "linearizable" -> ReadSource.CURRENT;
       case KvProtocol.STALE ->
-          new ReadConsistency(
-              Optional.of(
-                  query
-                      .get(KvProtocol.MAX_STALE)
-                      .map(ReadConsistency::span)
-                      .orElse(DEFAULT_MAX_STALE)));
+          new ReadSource.Stale(
+              query.get(KvProtocol.MAX_STALE).map(ReadConsistency::span).orElse(DEFAULT_MAX_STALE),
+              (worker, age) -> nameCopy(exchange, worker, age));
       default ->
           throw invalid("The parameter ?consistency= must be linearizable, the default, or stale.");
     };
@@ -57,16 +54,10 @@ public record ReadConsistency(Optional<Duration> maxStale) {
                         + " or a number of milliseconds."));
   }
 
-  /** These as query parameters. */
-  Map<String, String> parameters() {
-    return maxStale
-        .map(
-            most ->
-                Map.of(
-                    KvProtocol.CONSISTENCY,
-                    KvProtocol.STALE,
-                    KvProtocol.MAX_STALE,
-                    Long.toString(most.toMillis())))
-        .orElse(Map.of());
+  private static void nameCopy(Exchange exchange, int worker, Duration age) {
+    exchange.header(KvProtocol.COPY, Integer.toString(worker));
+    exchange.header(
+        KvProtocol.STALENESS,
+        Long.toString(LongMath.divide(age.toNanos(), 1_000_000, RoundingMode.CEILING)));
   }
 }

@@ -37,7 +37,7 @@ public final class TimeParameters {
         query.get(KvProtocol.EXPIRES_AT).map(text -> parse(KvProtocol.EXPIRES_AT, text)));
   }
 
-  /** These parameters and the time to live as they were sent, for the owner of the key. */
+  /** These parameters and the time to live as they were sent. */
   static Map<String, String> sent(Exchange exchange) {
     Map<String, String> sent = new TreeMap<>();
     ALL.forEach(name -> exchange.query().get(name).ifPresent(text -> sent.put(name, text)));

@@ -18,6 +18,7 @@ import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.http.request.FormField;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.http.request.MultipartValue;
+import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;

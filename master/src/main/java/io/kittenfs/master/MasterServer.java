@@ -19,7 +19,6 @@ import io.kittenfs.http.server.Port;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.kv.KeyProtocols;
-import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
@@ -149,7 +148,7 @@ public final class MasterServer implements Closeable {
    * @throws KittenException when another process uses the directory or the port
    */
   public static MasterServer start(Settings settings, InstantSource clock) throws IOException {
-    return start(settings, clock, new SystemMachine(), new LocalWorkers<>());
+    return start(settings, clock, new SystemMachine(), new LocalWorkers());
   }
 
   /**
@@ -158,7 +157,7 @@ public final class MasterServer implements Closeable {
    * @param local the workers in this process, whose stores it uses directly
    */
   public static MasterServer start(
-      Settings settings, InstantSource clock, Machine machine, LocalWorkers<LocalKeys> local)
+      Settings settings, InstantSource clock, Machine machine, LocalWorkers local)
       throws IOException {
     Closer parts = Closer.create();
     try {
@@ -171,11 +170,7 @@ public final class MasterServer implements Closeable {
   }
 
   private static MasterServer start(
-      Settings settings,
-      InstantSource clock,
-      Machine machine,
-      LocalWorkers<LocalKeys> local,
-      Closer parts)
+      Settings settings, InstantSource clock, Machine machine, LocalWorkers local, Closer parts)
       throws IOException {
     // First, so that a node that cannot listen leaves no directory behind.
     Port port = parts.register(machine.listen(settings.http()));
@@ -288,8 +283,7 @@ public final class MasterServer implements Closeable {
                           expiry::wake,
                           machine.random())
                       .addTo(forwarded);
-                  new KeyProtocols(
-                          keys, local, rules, settings.http().s3(), clock, machine.random())
+                  new KeyProtocols(keys, rules, settings.http().s3(), clock, machine.random())
                       .addTo(routes, S3Routes::addTo);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(forwarded);
                 }));

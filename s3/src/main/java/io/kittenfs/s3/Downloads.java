@@ -94,30 +94,11 @@ final class Downloads {
       if (value.isEmpty()) {
         buckets.require(exchange, target);
       }
-      send(exchange, value.orElseThrow(S3Error::noSuchKey));
+      Value found = value.orElseThrow(S3Error::noSuchKey);
+      found.sendTo(
+          exchange, () -> ObjectFields.answer(exchange, found.info(), found.range(), settings));
     } catch (NotModifiedException e) {
       ObjectFields.answerNotModified(exchange, e.validators(), settings);
-    }
-  }
-
-  /** Closes the value, now or when all of it is sent. */
-  private void send(Exchange exchange, Value value) throws IOException {
-    boolean isHandedOver = false;
-    try {
-      ObjectFields.answer(exchange, value.info(), value.range(), settings);
-      if (exchange.method().equals("HEAD")) {
-        return;
-      }
-      if (value.isRemote()) {
-        value.writeTo(exchange.output());
-      } else {
-        exchange.send(value.content());
-        isHandedOver = true;
-      }
-    } finally {
-      if (!isHandedOver) {
-        value.close();
-      }
     }
   }
 }

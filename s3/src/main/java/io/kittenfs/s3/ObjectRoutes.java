@@ -61,7 +61,7 @@ final class ObjectRoutes {
         .tryPut(key, options(exchange, signer), body.bytes())
         .thenApply(
             result -> {
-              result.ifPresent(stored -> answerStored(exchange, stored));
+              result.ifPresent(stored -> answerStored(exchange, stored.tags()));
               return result.isPresent();
             });
   }

@@ -5,6 +5,7 @@ import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorker;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.RemoteRules;
@@ -18,7 +19,6 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.kv.KeyProtocols;
-import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
@@ -78,13 +78,13 @@ final class ClusterParts implements Closeable {
   private final Optional<MasterChoice> masters;
   private final MapCache maps;
   private final Replicas replicas;
-  private final ReplicaManager keeper;
+  private final ReplicaManager manager;
   private final Scrubs scrubs;
   private final DiskLatency latency;
   private final PeerWatch peers;
   private final CutOffLeader cutOff;
   private final KeysOfWorker keys;
-  private final LocalWorkers<LocalKeys> local;
+  private final LocalWorkers local;
   private final ClusterClient client;
   private final Runnable tellMaster;
   private final SlotMover mover;
@@ -152,7 +152,7 @@ final class ClusterParts implements Closeable {
     this.replicas = new Replicas(identity, maps::group);
 
     Jitter jitter = new Jitter(stores.random());
-    this.keeper =
+    this.manager =
         new ReplicaManager(
             replicas,
             new ReplicaSpace(usableBytes, stores.space()::deadBytes, settings.minFree()),
@@ -176,11 +176,11 @@ final class ClusterParts implements Closeable {
                         () -> fullGroups.contains(group.id())),
                 tellMaster),
             settings.bodies().withoutImports());
-    this.scrubs = new Scrubs(replicas, keeper, identity, nodes.http(), scheduler);
+    this.scrubs = new Scrubs(replicas, manager, identity, nodes.http(), scheduler);
     this.latency = new DiskLatency(replicas::pendingWrites);
     this.peers =
         new PeerWatch(identity, nodes.http(), latency, group -> mayLead(group, stores.clock()));
-    this.cutOff = new CutOffLeader(peers, latency, this::leads, keeper::handOver, scheduler);
+    this.cutOff = new CutOffLeader(peers, latency, this::leads, manager::handOver, scheduler);
     this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers);
     this.client =
         new ClusterClient(
@@ -248,7 +248,7 @@ final class ClusterParts implements Closeable {
     ClusterView view = identity.view();
     Group known = view.group(group.id()).orElse(group);
     // The leader knows its members before the master reports them.
-    Group agreed = keeper.agreed(group.id()).map(known::agreed).orElse(known);
+    Group agreed = manager.agreed(group.id()).map(known::agreed).orElse(known);
     return ReplicaAddresses.of(agreed, view, identity.index().orElse(null));
   }
 
@@ -295,12 +295,12 @@ final class ClusterParts implements Closeable {
   }
 
   /** Opens and closes its stores of cluster keys. */
-  ReplicaManager keeper() {
-    return keeper;
+  ReplicaManager manager() {
+    return manager;
   }
 
   /** Their keys, for the nodes in this process. */
-  LocalKeys keys() {
+  LocalWorker keys() {
     return keys;
   }
 
@@ -334,7 +334,7 @@ final class ClusterParts implements Closeable {
       use = use.plus(replica.ask(Store::spaceUse).orElse(SpaceUse.NONE));
     }
     for (Replica replica : replicas.replicated()) {
-      use = use.plus(SpaceUse.ofLogs(keeper.logBytes(replica.group().id())));
+      use = use.plus(SpaceUse.ofLogs(manager.logBytes(replica.group().id())));
     }
     return use;
   }
@@ -346,15 +346,15 @@ final class ClusterParts implements Closeable {
   }
 
   WorkerReport report(OpenableStore own) {
-    Optional<SlotReport> report = keeper.soloReport(mover::destinations);
+    Optional<SlotReport> report = manager.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
     DiskSpace space = disk.poll();
     isFull = space.full();
     return new WorkerReport(
         report.orElse(null),
         mover.progress().orElse(null),
-        keeper.vote().orElse(null),
-        keeper.reports(mover::destinations),
+        manager.vote().orElse(null),
+        manager.reports(mover::destinations),
         NodeVersion.text(),
         space
             .with(corrupt(own), hasFailed(own))
@@ -369,9 +369,9 @@ final class ClusterParts implements Closeable {
   void replied(HeartbeatReply reply) {
     saidToBeDown = reply.down();
     fullGroups.set(reply.fullGroups());
-    keeper.changeSolo(reply);
+    manager.changeSolo(reply);
     mover.accept(reply.orders());
-    keeper.replied(reply, cutOff::checked);
+    manager.replied(reply, cutOff::checked);
   }
 
   /** Starts to move slots and to watch links; call once, after the worker listens. */
@@ -379,7 +379,7 @@ final class ClusterParts implements Closeable {
     mover.start();
     cutOff.start();
     if (startsWithoutMaster) {
-      keeper.startWithoutMaster();
+      manager.startWithoutMaster();
     }
   }
 
@@ -390,10 +390,10 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    new KeyProtocols(client, local, rules, s3, clock, random).addTo(routes, S3Routes::addTo);
+    new KeyProtocols(client, rules, s3, clock, random).addTo(routes, S3Routes::addTo);
     new PeerRoutes(keys, identity, maps).addTo(routes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
-    new GroupScrubRoutes(replicas, keeper, scrubs).addTo(routes);
+    new GroupScrubRoutes(replicas, manager, scrubs).addTo(routes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
     new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes);
     peers.addTo(routes);
@@ -408,7 +408,7 @@ final class ClusterParts implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (keeper;
+    try (manager;
         scrubs;
         cutOff) {
       mover.close();

@@ -1,9 +1,8 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.cluster.LocalWorker;
 import io.kittenfs.error.NotOwnerException;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.KeyOperations;
-import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -21,9 +20,7 @@ import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.registration.WorkerIdentity;
-import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +35,7 @@ import java.util.stream.Stream;
  * @param requests counts the requests for keys
  */
 record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder requests, PeerWatch peers)
-    implements LocalKeys {
+    implements LocalWorker {
   @Override
   public boolean answersFor(int slot) {
     return replicas.answerFor(slot);
@@ -47,25 +44,6 @@ record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder reques
   @Override
   public boolean cannotCall(int worker) {
     return peers.isSilent(worker);
-  }
-
-  @Override
-  public boolean hasReplicaOf(int slot) {
-    return replicas.withSlot(slot).isPresent();
-  }
-
-  @Override
-  public ValueRoutes values(int slot) {
-    requests.increment();
-    return replicas.forSlot(slot).values();
-  }
-
-  @Override
-  public void readStale(Exchange exchange, Key key, Duration maxStale) throws IOException {
-    int slot = key.slot();
-    int self =
-        identity.index().orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty()));
-    values(slot).getStale(exchange, key, self, maxStale);
   }
 
   @Override
@@ -98,7 +76,15 @@ record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder reques
 
   @Override
   public KeyOperations keys(int slot) {
-    return values(slot).keys();
+    requests.increment();
+    return replicas
+        .forSlot(slot)
+        .keys()
+        .onWorker(
+            () ->
+                identity
+                    .index()
+                    .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty())));
   }
 
   @Override

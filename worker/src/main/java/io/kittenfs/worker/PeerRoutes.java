@@ -16,10 +16,11 @@ import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.NamedIds;
-import io.kittenfs.kv.PutHead;
 import io.kittenfs.kv.ReadConsistency;
+import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
@@ -29,10 +30,8 @@ import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.StoreAccess;
-import io.kittenfs.worker.values.ValueRoutes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -71,11 +70,8 @@ final class PeerRoutes {
   /** Adds the routes. */
   void addTo(Routes routes) {
     routes
-        .getValue(
-            "/local/kv",
-            (exchange, key, none) -> NonBlockingRoute.result(tryGet(exchange, key)),
-            answering(this::get))
-        .readValue("/local/kv", this::tryGet)
+        .getValue("/local/kv", (exchange, key, none) -> tryGet(exchange, key), answering(this::get))
+        .readValue("/local/kv", (exchange, key) -> tryGet(exchange, key).getNow(false))
         .getList("/local/kv", exchange -> answer(exchange, this::list))
         .putKey(
             "/local/kv",
@@ -95,15 +91,15 @@ final class PeerRoutes {
             KvProtocol.HELD)
         .getKey(
             KvProtocol.HELD_VALUES,
-            answering((exchange, key) -> values(key).getHeld(exchange, key)))
+            answering((exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
         .getKey("/local/explain", answering(this::explain))
         .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
         .getLater("/local/hints", this::hints)
         .get("/local/slots", exchange -> answer(exchange, this::slots));
   }
 
-  private ValueRoutes values(Key key) {
-    return keys.values(key.slot());
+  private ValueHandler values(Key key) {
+    return new ValueHandler(keys.keys(key.slot()));
   }
 
   private KeyRoute answering(KeyRoute route) {
@@ -161,37 +157,28 @@ final class PeerRoutes {
     return address.worker().map(id -> named.with(who + "_uuid", id)).orElse(named);
   }
 
-  private boolean tryGet(Exchange exchange, Key key) throws IOException {
-    if (ReadConsistency.of(exchange).maxStale().isPresent()) {
-      return false;
-    }
+  private CompletableFuture<Boolean> tryGet(Exchange exchange, Key key) {
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).tryGet(exchange, key);
+    return values(key).tryGet(exchange, key, ReadConsistency.of(exchange));
   }
 
-  private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body)
-      throws IOException {
+  private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
     if (exchange.query().flag(KvProtocol.JOINED)) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).tryPut(exchange, key, PutHead.of(exchange), body);
+    return values(key).tryPut(exchange, key, body);
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
-    Optional<Duration> maxStale = ReadConsistency.of(exchange).maxStale();
-    if (maxStale.isPresent()) {
-      keys.readStale(exchange, key, maxStale.get());
-    } else {
-      values(key).get(exchange, key);
-    }
+    values(key).get(exchange, key, ReadConsistency.of(exchange));
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
     if (exchange.query().flag(KvProtocol.JOINED)) {
       values(key).putJoined(exchange, key);
     } else {
-      values(key).put(exchange, key, PutHead.of(exchange), exchange::body);
+      values(key).put(exchange, key);
     }
   }
 

@@ -63,7 +63,7 @@ record WorkerFacts(
         identity.view().copies(),
         stores.clock().skew().map(ClockSkew::millis).orElse(null),
         cluster.replicas().replicated().stream()
-            .map(replica -> stats(replica, cluster.keeper()))
+            .map(replica -> stats(replica, cluster.manager()))
             .toList());
   }
 

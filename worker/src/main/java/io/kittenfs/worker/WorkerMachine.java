@@ -1,7 +1,6 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cluster.LocalWorkers;
-import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.worker.groups.storage.ConsensusLibrary;
@@ -21,7 +20,7 @@ public record WorkerMachine(
     ConsensusLibrary consensus,
     ToLongFunction<Path> usableBytes,
     MoveObserver observer,
-    LocalWorkers<LocalKeys> local) {
+    LocalWorkers local) {
   /** The real machine, without workers yet. */
   public static WorkerMachine ofSystem() {
     return ofSystem(MoveObserver.NONE);
@@ -33,6 +32,6 @@ public record WorkerMachine(
         ConsensusLibrary.RATIS,
         directory -> directory.toFile().getUsableSpace(),
         observer,
-        new LocalWorkers<>());
+        new LocalWorkers());
   }
 }

@@ -6,10 +6,11 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.WireName;
@@ -23,7 +24,7 @@ import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.RegistrationStatus;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.values.BodyRules;
-import io.kittenfs.worker.values.ValueRoutes;
+import io.kittenfs.worker.values.StoreKeys;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ final class WorkerRoutes {
   void addTo(Routes routes, BodyRules bodies) {
     CloneRoutes clones =
         new CloneRoutes(own, new PeerDirectory(identity, client, facts::master), client);
-    ValueRoutes values = new ValueRoutes(own, bodies);
+    ValueHandler values = new ValueHandler(new StoreKeys(own, bodies));
     routes
         .delete("/clear", this::clear)
         .command("/worker/{index}", this::open)
@@ -76,7 +77,7 @@ final class WorkerRoutes {
             KvProtocol.EXPIRES_AT)
         .getValue(
             "/get",
-            (exchange, key, none) -> NonBlockingRoute.result(values.tryGet(exchange, key)),
+            (exchange, key, none) -> values.tryGet(exchange, key, ReadSource.CURRENT),
             values::get)
         .deleteKey("/delete", values::delete);
     routes
@@ -197,7 +198,7 @@ final class WorkerRoutes {
   private void open(Exchange exchange) throws IOException {
     identity.claim(NamedIds.workerInPath(exchange));
     own.open();
-    cluster.keeper().open();
+    cluster.manager().open();
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("index", identity.index().orElseThrow());
     document.put("state", "open");
@@ -214,7 +215,7 @@ final class WorkerRoutes {
 
   private void close(Exchange exchange) throws IOException {
     own.close();
-    cluster.keeper().closeReplicas();
+    cluster.manager().closeReplicas();
     Map<String, Object> document = new HashMap<>();
     document.put("index", identity.index().orElse(null));
     document.put("state", "closed");

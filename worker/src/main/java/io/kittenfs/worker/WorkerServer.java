@@ -141,7 +141,7 @@ public final class WorkerServer implements Closeable {
     ClusterParts cluster =
         parts.register(
             new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine));
-    cluster.keeper().open();
+    cluster.manager().open();
     parts.register(machine.local().add(cluster.keys()));
     RegistrationHooks hooks =
         new RegistrationHooks(
@@ -176,7 +176,7 @@ public final class WorkerServer implements Closeable {
                   cluster.addTo(routes, own);
                 }));
     // Closed first, so that others lead while the requests in flight finish.
-    parts.register(cluster.keeper()::handOver);
+    parts.register(cluster.manager()::handOver);
     LoggerFactory.getLogger(WorkerServer.class)
         .info(
             "KittenFS worker {} listens on {}, {}, data in {}, {} LevelDB, fsync {}",

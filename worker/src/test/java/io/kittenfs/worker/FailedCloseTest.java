@@ -41,7 +41,7 @@ class FailedCloseTest {
                 ConsensusLibrary.RATIS,
                 any -> Long.MAX_VALUE,
                 MoveObserver.NONE,
-                new LocalWorkers<>()))) {
+                new LocalWorkers()))) {
 
       RawClient client = new RawClient(worker.port());
       // Only databases that are opened from now on fail: that of node-local keys is open already.

@@ -56,7 +56,7 @@ public final class ClusterClient {
       NodeClient client,
       MapCache maps,
       Supplier<List<NodeAddress>> others,
-      LocalWorkers<?> local,
+      LocalWorkers local,
       UnreachableWorkers down,
       Jitter jitter) {
     this(client, maps, others, local, down, jitter, TIMEOUT);
@@ -66,7 +66,7 @@ public final class ClusterClient {
       NodeClient client,
       MapCache maps,
       Supplier<List<NodeAddress>> others,
-      LocalWorkers<?> local,
+      LocalWorkers local,
       UnreachableWorkers down,
       Jitter jitter,
       Duration timeout) {
@@ -125,7 +125,7 @@ public final class ClusterClient {
     return retries.scheduler();
   }
 
-  LocalWorkers<?> localWorkers() {
+  LocalWorkers localWorkers() {
     return known.local();
   }
 
@@ -146,7 +146,14 @@ public final class ClusterClient {
    * @throws IOException what {@code handler} throws
    */
   public Optional<NodeStream> send(KvRequest request, LocalHandler handler) throws IOException {
-    return new RoutedCall(known, calls, search, request, handler, new Backoff(retries)).run();
+    return send(request, handler, () -> {});
+  }
+
+  /** The same with an action that runs before the request waits for another node, and may throw. */
+  Optional<NodeStream> send(KvRequest request, LocalHandler handler, Runnable beforeWaiting)
+      throws IOException {
+    return new RoutedCall(known, calls, search, request, handler, new Backoff(retries))
+        .run(beforeWaiting);
   }
 
   /** Reads what the copy of a worker in this process has of a key. */

@@ -26,7 +26,7 @@ final class KnownCluster {
   private final MapCache maps;
   private final NodeClient client;
   private final Supplier<List<NodeAddress>> others;
-  private final LocalWorkers<?> local;
+  private final LocalWorkers local;
   private final UnreachableWorkers down;
   private final Lock lock = new ReentrantLock();
   private final Jitter jitter;
@@ -40,7 +40,7 @@ final class KnownCluster {
       MapCache maps,
       NodeClient client,
       Supplier<List<NodeAddress>> others,
-      LocalWorkers<?> local,
+      LocalWorkers local,
       UnreachableWorkers down,
       Jitter jitter) {
     this.down = down;
@@ -57,7 +57,7 @@ final class KnownCluster {
     return maps;
   }
 
-  LocalWorkers<?> local() {
+  LocalWorkers local() {
     return local;
   }
 

@@ -1,14 +1,14 @@
 package io.kittenfs.cluster;
 
 import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
-import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
@@ -36,7 +36,19 @@ final class KvRequests {
         .ifPresent(time -> headers.put("If-Unmodified-Since", Conditions.httpDate(time)));
     options.range().ifPresent(range -> headers.put("Range", range));
     options.ifRange().ifPresent(tag -> headers.put("If-Range", tag));
-    return request(options.wantsContent() ? "GET" : "HEAD", key, Map.of(), headers);
+    return new KvRequest(
+        options.wantsContent() ? "GET" : "HEAD",
+        options.source() instanceof ReadSource.Held ? KvProtocol.HELD_VALUES : KvProtocol.VALUES,
+        key,
+        options.source() instanceof ReadSource.Stale stale
+            ? Map.of(
+                KvProtocol.CONSISTENCY,
+                KvProtocol.STALE,
+                KvProtocol.MAX_STALE,
+                Long.toString(stale.maxAge().toMillis()))
+            : Map.of(),
+        List.copyOf(headers.entrySet()),
+        Optional.empty());
   }
 
   /** Without its body. */
@@ -54,7 +66,7 @@ final class KvRequests {
     return request(
         "DELETE",
         key,
-        forever ? Map.of(KvProtocol.FOREVER, "true") : parameters(options),
+        forever && !options.holds() ? Map.of(KvProtocol.FOREVER, "true") : parameters(options),
         headers(options));
   }
 
@@ -107,11 +119,11 @@ final class KvRequests {
   private static Map<String, String> headers(PutOptions options) {
     Map<String, String> headers = headers(options.change());
     headers.putAll(options.fields().values());
-    // Without a type the body cannot be taken for a form, and the owner guesses one.
-    options.fields().contentType().ifPresent(type -> headers.put(KvProtocol.RAW_BODY, "raw"));
-    options
-        .digest()
-        .ifPresent(digest -> headers.put(ValueHeaders.DIGEST, Metadata.reprDigestOf(digest)));
+    if (!options.isForm()
+        && options.fields().contentType().filter(MediaTypes::isForm).isPresent()) {
+      headers.put(KvProtocol.RAW_BODY, "raw");
+    }
+    headers.putAll(options.digests().headers());
     if (options.wantsMd5()) {
       headers.put(RepresentationFields.MD5, "wanted");
     }

@@ -6,9 +6,11 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -50,4 +52,12 @@ public interface LocalWorker {
    * {@link #page} does.
    */
   CompletableFuture<ChangeHints> hints(int group, long after) throws IOException;
+
+  /**
+   * Reads what a copy has of a key.
+   *
+   * @param group the id of a replicated group whose copy on the worker is read, whether or not it
+   *     leads; empty for the copy that answers for the key, which throws as {@link #keys} do
+   */
+  KeyReplica explain(Key key, OptionalInt group) throws IOException;
 }

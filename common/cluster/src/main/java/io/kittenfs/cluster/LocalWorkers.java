@@ -12,20 +12,18 @@ import java.util.function.Predicate;
 /**
  * The workers that run in this process. All nodes of {@code kittenfs serve} share them; a master by
  * itself has none. Safe for use by many threads.
- *
- * @param <W> what its users need of a worker
  */
-public final class LocalWorkers<W extends LocalWorker> {
-  private final List<W> workers = new CopyOnWriteArrayList<>();
+public final class LocalWorkers {
+  private final List<LocalWorker> workers = new CopyOnWriteArrayList<>();
 
   /** Adds a worker until the result is closed. */
-  public Closeable add(W worker) {
+  public Closeable add(LocalWorker worker) {
     workers.add(worker);
     return () -> workers.remove(worker);
   }
 
   /** The worker with this index, if it is here. */
-  public Optional<W> withIndex(int index) {
+  public Optional<LocalWorker> withIndex(int index) {
     return find(worker -> worker.hasIndex(index));
   }
 
@@ -39,7 +37,7 @@ public final class LocalWorkers<W extends LocalWorker> {
    *
    * @throws KittenException UNAVAILABLE when it has stopped since
    */
-  public W get(int index) {
+  public LocalWorker get(int index) {
     return withIndex(index)
         .orElseThrow(
             () ->
@@ -48,14 +46,14 @@ public final class LocalWorkers<W extends LocalWorker> {
   }
 
   /** The worker that answers for a key, if it is here and knows that without waiting. */
-  public Optional<W> ownerOf(Key key) {
+  public Optional<LocalWorker> ownerOf(Key key) {
     int slot = key.slot();
     return find(worker -> worker.answersFor(slot));
   }
 
   /** The first worker that meets a condition. */
-  public Optional<W> find(Predicate<W> condition) {
-    for (W worker : workers) {
+  public Optional<LocalWorker> find(Predicate<LocalWorker> condition) {
+    for (LocalWorker worker : workers) {
       if (condition.test(worker)) {
         return Optional.of(worker);
       }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -36,13 +37,18 @@ final class MembersInTurn {
 
   /** The member of this group to ask now; empty when the round is over, or no member is known. */
   Optional<GroupMember> next(int of) {
+    return next(of, member -> false);
+  }
+
+  /** The same, with a member that is asked before all others. */
+  Optional<GroupMember> next(int of, Predicate<GroupMember> isFirst) {
     if (of != group) {
       group = of;
       startOver();
     }
     return known.maps().members(group).stream()
         .filter(member -> !asked.contains(member.worker()))
-        .min(Comparator.comparing(this::rank));
+        .min(Comparator.comparing(member -> isFirst.test(member) ? Rank.FIRST : rank(member)));
   }
 
   private Rank rank(GroupMember member) {
@@ -60,6 +66,7 @@ final class MembersInTurn {
 
   /** In the order in which members are asked. */
   private enum Rank {
+    FIRST,
     LEADER,
     /** Costs nothing, and it may know the leader. */
     THIS_NODE,

@@ -4,14 +4,20 @@ import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.error.UnsatisfiableRangeException;
 import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueTags;
+import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +31,7 @@ import org.eclipse.jetty.util.Promise;
  * A response of a key's owner that has no value in it. The only place that turns its status into a
  * result or an exception.
  */
-record OwnerResponse(int status, HttpFields fields, byte[] body) {
+record OwnerResponse(int status, HttpFields fields, byte[] body) implements WriteReceipt {
   /** The members of a write's response. */
   record Written(long size, Instant createdAt, Instant modifiedAt, Instant expiresAt) {}
 
@@ -54,8 +60,20 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) {
     return status == HttpStatus.OK_200 || status == HttpStatus.PARTIAL_CONTENT_206;
   }
 
+  /** Tells a stale read which copy has answered. */
+  static void reportCopy(HttpFields fields, ReadOptions options) {
+    if (options.source() instanceof ReadSource.Stale stale && fields.contains(KvProtocol.COPY)) {
+      stale
+          .listener()
+          .answeredBy(
+              (int) fields.getLongField(KvProtocol.COPY),
+              Duration.ofMillis(fields.getLongField(KvProtocol.STALENESS)));
+    }
+  }
+
   /** The result of a read. The caller closes it. */
-  static Optional<Value> value(NodeStream response) {
+  static Optional<Value> value(NodeStream response, ReadOptions options) {
+    reportCopy(response.fields(), options);
     if (!hasValue(response.status())) {
       read(response).requireMissing();
       return Optional.empty();
@@ -97,17 +115,22 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) {
     return hasChanged() ? Optional.of(written()) : Optional.empty();
   }
 
-  /** The tags of the value that a write has stored. */
-  ValueTags tags() {
+  /** Throws unless a put has succeeded. */
+  WriteReceipt receipt() {
     if (!HttpStatus.isSuccess(status)) {
       throw failure();
     }
+    return this;
+  }
+
+  @Override
+  public ValueTags tags() {
     return new ValueTags(fields.get(HttpHeader.ETAG), ValueHeaders.md5(fields));
   }
 
-  /** The result of a put. */
-  WriteResult written() {
-    ValueTags tags = tags();
+  @Override
+  public WriteResult written() {
+    ValueTags tags = receipt().tags();
     try {
       Written written = WireJson.read(body, Written.class);
       return new WriteResult(
@@ -137,6 +160,13 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) {
     if (code == ErrorCode.PRECONDITION_FAILED) {
       return new PreconditionFailedException(
           Optional.ofNullable(fields.get(HttpHeader.ETAG)), detail);
+    }
+    String range = fields.get(HttpHeader.CONTENT_RANGE);
+    if (code == ErrorCode.RANGE_NOT_SATISFIABLE
+        && range != null
+        && range.matches("bytes \\*/[0-9]{1,18}")) {
+      return new UnsatisfiableRangeException(
+          Long.parseLong(range.substring(range.indexOf('/') + 1)));
     }
     if (code == ErrorCode.BAD_GATEWAY) {
       // That would promise that nothing was stored.

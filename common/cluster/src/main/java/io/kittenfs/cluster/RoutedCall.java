@@ -68,10 +68,13 @@ final class RoutedCall {
   }
 
   /** The response of the slot's group; throws as {@link ClusterClient#send} does. */
-  Optional<NodeStream> run() throws IOException {
+  Optional<NodeStream> run(Runnable beforeWaiting) throws IOException {
     try {
       while (true) {
-        Optional<GroupMember> member = members.next(known.maps().group(slot));
+        Optional<GroupMember> member = members.next(known.maps().group(slot), this::answersLocally);
+        if (member.filter(it -> known.local().contains(it.worker())).isEmpty()) {
+          beforeWaiting.run();
+        }
         if (member.isEmpty()) {
           nobodyAnswered();
         } else {
@@ -82,6 +85,7 @@ final class RoutedCall {
           if (attempt instanceof AttemptResult.Answered answered) {
             return Optional.of(answered.answer());
           }
+          beforeWaiting.run();
           handleFailure(member.get(), attempt);
         }
       }
@@ -89,6 +93,11 @@ final class RoutedCall {
       stopWaiting();
       search.end(this, deadline.isOver());
     }
+  }
+
+  /** A store in this process knows sooner than the map that it leads. */
+  private boolean answersLocally(GroupMember member) {
+    return known.local().withIndex(member.worker()).filter(it -> it.answersFor(slot)).isPresent();
   }
 
   private AttemptResult attempt(GroupMember member) throws IOException {

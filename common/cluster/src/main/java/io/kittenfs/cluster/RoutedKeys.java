@@ -3,6 +3,9 @@ package io.kittenfs.cluster;
 import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.error.NotLeaderException;
+import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
@@ -14,7 +17,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueReceiver;
-import io.kittenfs.keys.ValueTags;
+import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -38,15 +41,17 @@ public final class RoutedKeys implements ClusterKeys {
   private static final byte[] NO_BODY = {};
 
   private final ClusterClient client;
-  private final LocalWorkers<?> local;
+  private final LocalWorkers local;
   private final Optional<String> requestId;
+  private final Runnable beforeWaiting;
 
   /** Uses the map, the connections and the local workers of a client. */
   public RoutedKeys(ClusterClient client) {
-    this(client, Optional.empty());
+    this(client, Optional.empty(), () -> {});
   }
 
-  private RoutedKeys(ClusterClient client, Optional<String> requestId) {
+  private RoutedKeys(ClusterClient client, Optional<String> requestId, Runnable beforeWaiting) {
+    this.beforeWaiting = beforeWaiting;
     this.client = client;
     this.local = client.localWorkers();
     this.requestId = requestId;
@@ -54,13 +59,20 @@ public final class RoutedKeys implements ClusterKeys {
 
   @Override
   public ClusterKeys forRequest(String id) {
-    return new RoutedKeys(client, Optional.of(id));
+    return new RoutedKeys(client, Optional.of(id), beforeWaiting);
+  }
+
+  @Override
+  public ClusterKeys beforeWaiting(Runnable action) {
+    return new RoutedKeys(client, requestId, action);
   }
 
   @Override
   public Optional<Value> get(Key key, ReadOptions options) {
     return call(
-        store -> store.get(key, options), KvRequests.get(key, options), OwnerResponse::value);
+        store -> store.get(key, options),
+        KvRequests.get(key, options),
+        response -> OwnerResponse.value(response, options));
   }
 
   @Override
@@ -126,17 +138,34 @@ public final class RoutedKeys implements ClusterKeys {
   /** Runs an operation where the client finds the key, which may change between its attempts. */
   private <T> T call(
       Function<KeyOperations, T> locally, KvRequest request, Function<NodeStream, T> result) {
+    Optional<LocalWorker> newOwner =
+        local.ownerOf(request.key()).filter(it -> !isInMap(it, request));
+    if (newOwner.isPresent()) {
+      try {
+        return locally.apply(newOwner.get().keys(request.slot()));
+      } catch (NotOwnerException | NotLeaderException | SlotFrozenException e) {
+        request.body().ifPresent(ReplayableBody::requireReplayable);
+      }
+    }
     AtomicReference<T> localResult = new AtomicReference<>();
     try {
       return client
           .send(
               withId(request),
-              worker -> localResult.set(locally.apply(local.get(worker).keys(request.slot()))))
+              worker -> localResult.set(locally.apply(local.get(worker).keys(request.slot()))),
+              beforeWaiting)
           .map(result)
           .orElseGet(localResult::get);
     } catch (IOException | UncheckedIOException e) {
       throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e);
     }
+  }
+
+  /** The map learns of a slot that has just arrived only from the master, which may be down. */
+  private boolean isInMap(LocalWorker owner, KvRequest request) {
+    MapCache maps = client.maps();
+    return maps.members(maps.group(request.slot())).stream()
+        .anyMatch(member -> owner.hasIndex(member.worker()));
   }
 
   private KvRequest withId(KvRequest request) {
@@ -145,21 +174,26 @@ public final class RoutedKeys implements ClusterKeys {
 
   @Override
   public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
-    Optional<? extends LocalWorker> owner = local.ownerOf(key);
+    Optional<LocalWorker> owner = local.ownerOf(key);
     if (owner.isPresent()) {
       return tryLocally(() -> owner.get().keys(key.slot()).tryGet(key, options, receiver), false);
+    }
+    if (!receiver.canWait()) {
+      return CompletableFuture.completedFuture(false);
     }
     CompletableFuture<OwnerResponse> withoutValue = new CompletableFuture<>();
     return client
         .trySend(
             withId(KvRequests.get(key, options)),
             NO_BODY,
-            (status, fields, body) ->
-                OwnerResponse.hasValue(status)
-                    ? receiver
-                        .found(ValueHeaders.info(fields), ValueHeaders.range(fields), body)
-                        .thenApply(done -> true)
-                    : OwnerResponse.read(status, fields, body).thenApply(withoutValue::complete))
+            (status, fields, body) -> {
+              OwnerResponse.reportCopy(fields, options);
+              return OwnerResponse.hasValue(status)
+                  ? receiver
+                      .found(ValueHeaders.info(fields), ValueHeaders.range(fields), body)
+                      .thenApply(done -> true)
+                  : OwnerResponse.read(status, fields, body).thenApply(withoutValue::complete);
+            })
         .thenCompose(
             isAnswered -> {
               if (!withoutValue.isDone()) {
@@ -171,8 +205,9 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
-  public CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value) {
-    Optional<? extends LocalWorker> owner = local.ownerOf(key);
+  public CompletableFuture<Optional<WriteReceipt>> tryPut(
+      Key key, PutOptions options, byte[] value) {
+    Optional<LocalWorker> owner = local.ownerOf(key);
     if (owner.isPresent()) {
       return tryLocally(
           () -> owner.get().keys(key.slot()).tryPut(key, options, value), Optional.empty());
@@ -185,7 +220,7 @@ public final class RoutedKeys implements ClusterKeys {
             (status, fields, body) ->
                 OwnerResponse.read(status, fields, body).thenApply(response::complete))
         .thenApply(
-            isAnswered -> isAnswered ? Optional.of(response.join().tags()) : Optional.empty());
+            isAnswered -> isAnswered ? Optional.of(response.join().receipt()) : Optional.empty());
   }
 
   /**

@@ -21,4 +21,12 @@ public interface ClusterKeys extends KeyOperations {
    * The same keys for one request of a client, whose id then appears in the logs of other nodes.
    */
   ClusterKeys forRequest(String requestId);
+
+  /**
+   * The same keys, with an action that runs whenever an operation on a key is about to wait for
+   * another node.
+   *
+   * @param action throws to refuse the operation
+   */
+  ClusterKeys beforeWaiting(Runnable action);
 }

@@ -43,7 +43,7 @@ public interface KeyOperations {
    * Stores values of the key's slot, one after the other, as one value.
    *
    * @param options with a content type
-   * @param bytes the size of all parts together
+   * @param bytes the size of all parts together, or -1 if it is unknown
    * @throws KittenException UNAVAILABLE when a part has changed or is gone
    */
   WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes);
@@ -84,11 +84,10 @@ public interface KeyOperations {
   CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver);
 
   /**
-   * As {@link #put}, without blocking. What follows the result must not block either. The result
-   * has only the tags, since parsing the rest of an owner's response costs a tenth of the rate.
+   * As {@link #put}, without blocking. What follows the result must not block either.
    *
    * @return completes empty if nothing happened, and the caller must use {@link #put}. Fails as
    *     that does
    */
-  CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value);
+  CompletableFuture<Optional<WriteReceipt>> tryPut(Key key, PutOptions options, byte[] value);
 }

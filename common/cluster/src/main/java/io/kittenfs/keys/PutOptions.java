@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param fields stored with the value; without a type, the owner guesses one from key and content
  * @param wantsMd5 whether to store the MD5 of the value with it
  * @param ttl the time after which the key expires; empty for never
- * @param digest the SHA-256 that the value must have
+ * @param digests those that the body and the value must have
+ * @param isForm whether the body is a form of the type in the fields, which contains the value
  */
 public record PutOptions(
     ChangeOptions change,
@@ -20,7 +21,8 @@ public record PutOptions(
     boolean wantsMd5,
     Optional<Duration> ttl,
     GivenTimes times,
-    Optional<HashCode> digest) {
+    DigestClaims digests,
+    boolean isForm) {
   /**
    * For a value with these fields. If they have an MD5, it is computed anew.
    *
@@ -33,7 +35,8 @@ public record PutOptions(
         fields.md5().isPresent(),
         Optional.empty(),
         GivenTimes.NONE,
-        Optional.empty());
+        DigestClaims.NONE,
+        false);
   }
 
   /** For a value with only a type. */
@@ -43,33 +46,35 @@ public record PutOptions(
 
   /** These options with a condition and an idempotency key. */
   public PutOptions with(ChangeOptions other) {
-    return new PutOptions(other, fields, wantsMd5, ttl, times, digest);
+    return new PutOptions(other, fields, wantsMd5, ttl, times, digests, isForm);
   }
 
   /** These options, with this type if they have none. */
   public PutOptions withDefaultType(String contentType) {
     return fields.contentType().isPresent()
         ? this
-        : new PutOptions(change, fields.withType(contentType), wantsMd5, ttl, times, digest);
+        : new PutOptions(
+            change, fields.withType(contentType), wantsMd5, ttl, times, digests, isForm);
   }
 
   /** These options, with or without an MD5. */
   public PutOptions withMd5(boolean isWanted) {
-    return new PutOptions(change, fields, isWanted, ttl, times, digest);
+    return new PutOptions(change, fields, isWanted, ttl, times, digests, isForm);
   }
 
   /** These options with a time to live. */
   public PutOptions withTtl(Optional<Duration> other) {
-    return new PutOptions(change, fields, wantsMd5, other, times, digest);
+    return new PutOptions(change, fields, wantsMd5, other, times, digests, isForm);
   }
 
   /** These options with the times that a client gives. */
   public PutOptions withTimes(GivenTimes other) {
-    return new PutOptions(change, fields, wantsMd5, ttl, other, digest);
+    return new PutOptions(change, fields, wantsMd5, ttl, other, digests, isForm);
   }
 
-  /** These options with a digest. */
+  /** These options with the SHA-256 that the value must have. */
   public PutOptions withDigest(Optional<HashCode> other) {
-    return new PutOptions(change, fields, wantsMd5, ttl, times, other);
+    return new PutOptions(
+        change, fields, wantsMd5, ttl, times, DigestClaims.ofSha256(other), isForm);
   }
 }

@@ -1,9 +1,8 @@
 package io.kittenfs.keys;
 
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
-import io.kittenfs.http.Problem;
+import io.kittenfs.error.UnsatisfiableRangeException;
 import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
@@ -25,7 +24,8 @@ public record ReadOptions(
     Optional<Instant> ifUnmodifiedSince,
     Optional<String> range,
     Optional<String> ifRange,
-    boolean wantsContent) {
+    boolean wantsContent,
+    ReadSource source) {
   /** The whole value, whichever it is. */
   public static final ReadOptions NONE = of(name -> List.of());
 
@@ -54,7 +54,8 @@ public record ReadOptions(
         Conditions.date(request, "If-Unmodified-Since"),
         hasRange ? Optional.of(ranges.get(0)) : Optional.empty(),
         hasRange ? request.header("If-Range") : Optional.empty(),
-        true);
+        true,
+        ReadSource.CURRENT);
   }
 
   /** These options, only for a value with one of these tags. */
@@ -66,7 +67,8 @@ public record ReadOptions(
         ifUnmodifiedSince,
         range,
         ifRange,
-        wantsContent);
+        wantsContent,
+        source);
   }
 
   /** These options for a part of the value. */
@@ -79,13 +81,27 @@ public record ReadOptions(
         ifUnmodifiedSince,
         Optional.of(text),
         ifRange,
-        wantsContent);
+        wantsContent,
+        source);
   }
 
   /** These options for a HEAD. */
   public ReadOptions withoutContent() {
     return new ReadOptions(
-        ifMatch, ifNoneMatch, ifModifiedSince, ifUnmodifiedSince, range, ifRange, false);
+        ifMatch, ifNoneMatch, ifModifiedSince, ifUnmodifiedSince, range, ifRange, false, source);
+  }
+
+  /** These options for another value of the key. */
+  public ReadOptions from(ReadSource other) {
+    return new ReadOptions(
+        ifMatch,
+        ifNoneMatch,
+        ifModifiedSince,
+        ifUnmodifiedSince,
+        range,
+        ifRange,
+        wantsContent,
+        other);
   }
 
   /** Checks the conditions, in the order of RFC 9110, section 13.2.2. */
@@ -109,7 +125,7 @@ public record ReadOptions(
    * The range to send. A date in If-Range never allows a part: two values may have been stored
    * within its second, and half of each would be neither.
    */
-  public ByteRange rangeOf(ValueInfo present) {
+  private ByteRange rangeOf(ValueInfo present) {
     return wantsContent && range.isPresent() && ifRange.map(present::isTagged).orElse(true)
         ? ByteRange.of(List.of(range.get()), present.size())
         : new ByteRange.Whole();
@@ -128,8 +144,7 @@ public record ReadOptions(
     }
     ByteRange asked = rangeOf(present);
     if (asked instanceof ByteRange.Unsatisfiable) {
-      throw new KittenException(
-          ErrorCode.RANGE_NOT_SATISFIABLE, Problem.unsatisfiableRange(present.size()).detail());
+      throw new UnsatisfiableRangeException(present.size());
     }
     return asked instanceof ByteRange.Part part ? Optional.of(part) : Optional.empty();
   }

@@ -3,8 +3,10 @@ package io.kittenfs.keys;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -81,6 +83,11 @@ public abstract class ReplayableBody {
    * @throws IOException when the receiver fails
    */
   public abstract void writeTo(OutputStream out) throws IOException;
+
+  /** Opens it for the parser of a form. Only a client's body can be one, and be large. */
+  public InputStream stream() throws IOException {
+    return new ByteArrayInputStream(bytes());
+  }
 
   /** All of it, for one that is small. */
   public final byte[] bytes() {

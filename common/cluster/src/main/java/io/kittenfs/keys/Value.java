@@ -2,6 +2,7 @@ package io.kittenfs.keys;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.ByteRange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,6 +67,31 @@ public record Value(
         throw unreadable.apply(e);
       }
       out.write(buffer.array(), 0, buffer.position());
+    }
+  }
+
+  /**
+   * Sends the content as the body of a response. Closes this, now or when all is sent.
+   *
+   * @param head sets the status and the header fields
+   */
+  public void sendTo(Exchange exchange, Runnable head) throws IOException {
+    boolean isHandedOver = false;
+    try {
+      head.run();
+      if (exchange.method().equals("HEAD")) {
+        return;
+      }
+      if (isRemote || length() <= BUFFER_BYTES) {
+        writeTo(exchange.output());
+      } else {
+        exchange.send(content);
+        isHandedOver = true;
+      }
+    } finally {
+      if (!isHandedOver) {
+        close();
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.http.request.ByteRange;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.io.Content;
@@ -16,6 +17,17 @@ public interface ValueReceiver {
    */
   CompletableFuture<?> found(
       ValueInfo info, Optional<ByteRange.Part> range, Content.Source content);
+
+  /** Takes a value that is in the memory of this process. The bytes must not be changed. */
+  default CompletableFuture<?> foundInMemory(
+      ValueInfo info, Optional<ByteRange.Part> range, ByteBuffer content) {
+    return found(info, range, Content.Source.from(content));
+  }
+
+  /** Whether it takes a result after the read has returned. If not, no other node is asked. */
+  default boolean canWait() {
+    return true;
+  }
 
   /** Learns that the key does not exist. */
   CompletableFuture<?> missing();

@@ -16,7 +16,8 @@ public record WriteResult(
     long size,
     Instant created,
     Instant modified,
-    Optional<Instant> expires) {
+    Optional<Instant> expires)
+    implements WriteReceipt {
   /** That of a stored value. */
   public static WriteResult of(Metadata stored, boolean isNew) {
     return new WriteResult(
@@ -29,8 +30,13 @@ public record WriteResult(
         stored.expires());
   }
 
-  /** What identifies the value. */
+  @Override
   public ValueTags tags() {
     return new ValueTags(etag, md5);
+  }
+
+  @Override
+  public WriteResult written() {
+    return this;
   }
 }

@@ -59,17 +59,17 @@ abstract class ClusterClientFixture {
   final ClusterClient impatient = clientWith(Duration.ofMillis(400));
 
   ClusterClient clientWith(Duration timeout) {
-    return client(new LocalWorkers<>(), timeout);
+    return client(new LocalWorkers(), timeout);
   }
 
   /** The client of a node that is a worker itself. */
   ClusterClient clientOf(LocalWorker worker) {
-    LocalWorkers<LocalWorker> local = new LocalWorkers<>();
+    LocalWorkers local = new LocalWorkers();
     local.add(worker);
     return client(local, GenerousWaits.TIMEOUT);
   }
 
-  private ClusterClient client(LocalWorkers<?> local, Duration timeout) {
+  private ClusterClient client(LocalWorkers local, Duration timeout) {
     return new ClusterClient(
         nodes, maps, List::of, local, down, new Jitter(new Random(1)), timeout);
   }

@@ -23,6 +23,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
@@ -47,6 +48,11 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
   /** The slots of a node that is worker 0, a follower. */
   private static final LocalWorker FIRST =
       new LocalWorker() {
+        @Override
+        public KeyReplica explain(Key key, OptionalInt group) {
+          throw new UnsupportedOperationException();
+        }
+
         @Override
         public FeedPage changes(int group, FeedRequest request) {
           throw new UnsupportedOperationException();

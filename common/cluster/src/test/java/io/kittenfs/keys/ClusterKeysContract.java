@@ -268,7 +268,8 @@ public abstract class ClusterKeysContract {
     ValueTags stored =
         await()
             .until(() -> keys().tryPut(key, create, value).join(), Optional::isPresent)
-            .orElseThrow();
+            .orElseThrow()
+            .tags();
     assertThatThrownBy(keys().tryPut(key, create, value)::join)
         .hasCauseInstanceOf(PreconditionFailedException.class);
 

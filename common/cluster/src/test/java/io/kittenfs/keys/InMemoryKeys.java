@@ -58,6 +58,11 @@ public final class InMemoryKeys implements ClusterKeys {
     return this;
   }
 
+  @Override
+  public ClusterKeys beforeWaiting(Runnable action) {
+    return this;
+  }
+
   private synchronized Optional<Entry> find(Key key) {
     return Optional.ofNullable(live.get(key))
         .filter(entry -> entry.metadata().expires().map(clock.instant()::isBefore).orElse(true));
@@ -102,7 +107,7 @@ public final class InMemoryKeys implements ClusterKeys {
   public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
     byte[] bytes = body.bytes();
     HashCode digest = Hashing.sha256().hashBytes(bytes);
-    if (!options.digest().orElse(digest).equals(digest)) {
+    if (options.digests().ofValue().stream().anyMatch(claim -> !claim.digest().equals(digest))) {
       throw KittenException.invalid("The value has another digest.");
     }
     RepresentationFields typed = options.withDefaultType(MediaTypes.BYTES).fields();
@@ -134,9 +139,10 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value) {
+  public CompletableFuture<Optional<WriteReceipt>> tryPut(
+      Key key, PutOptions options, byte[] value) {
     return CompletableFuture.supplyAsync(
-        () -> Optional.of(put(key, options, ReplayableBody.of(value)).tags()), Runnable::run);
+        () -> Optional.of(put(key, options, ReplayableBody.of(value))), Runnable::run);
   }
 
   @Override

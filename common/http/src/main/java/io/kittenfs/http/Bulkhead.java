@@ -116,13 +116,41 @@ public final class Bulkhead {
    * @throws IOException what the work throws
    */
   public void run(Work work) throws IOException {
-    if (!enter()) {
-      throw new KittenException(ErrorCode.UNAVAILABLE, detail);
-    }
-    try {
+    try (Place place = place()) {
+      place.take();
       work.run();
-    } finally {
-      leave();
+    }
+  }
+
+  /** A place for a request that may turn out not to need one. */
+  public Place place() {
+    return new Place();
+  }
+
+  /** The place of one request. Used by one thread. */
+  public final class Place implements AutoCloseable {
+    private boolean isTaken;
+
+    private Place() {}
+
+    /**
+     * Takes the place, unless the request has it.
+     *
+     * @throws KittenException UNAVAILABLE when none is free
+     */
+    public void take() {
+      if (!isTaken && !enter()) {
+        throw new KittenException(ErrorCode.UNAVAILABLE, detail);
+      }
+      isTaken = true;
+    }
+
+    @Override
+    public void close() {
+      if (isTaken) {
+        isTaken = false;
+        leave();
+      }
     }
   }
 

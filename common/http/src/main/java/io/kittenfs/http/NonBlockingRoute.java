@@ -30,7 +30,7 @@ public interface NonBlockingRoute {
    * @return completes with whether the response is in the exchange; if not, nothing happened. Fails
    *     with what this may throw
    * @throws KittenException for a refusal, after which the {@link KeyRoute} tries as well; the
-   *     client gets only UNAUTHENTICATED, FORBIDDEN and OUTCOME_UNKNOWN at once
+   *     client gets only UNAUTHENTICATED, FORBIDDEN and the unknown outcome of a PUT at once
    * @throws IOException when the connection fails
    */
   CompletableFuture<Boolean> answer(AsyncExchange exchange, Key key, byte[] body)

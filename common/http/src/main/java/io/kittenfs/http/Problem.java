@@ -6,6 +6,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.error.UnsatisfiableRangeException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,9 @@ public record Problem(
       String etag = precondition.currentEtag().get();
       return problem.withHeader("ETag", etag).with("etag", etag);
     }
+    if (failure instanceof UnsatisfiableRangeException range) {
+      return problem.withHeader("Content-Range", "bytes */" + range.size());
+    }
     if (failure instanceof NotOwnerException elsewhere) {
       return problem.with("slot", elsewhere.slot()).with("epoch", elsewhere.epoch());
     }
@@ -83,12 +87,6 @@ public record Problem(
       detail += " Use curl -X " + methods.get(0) + ".";
     }
     return of(ErrorCode.METHOD_NOT_ALLOWED, detail).withHeader("Allow", allowed);
-  }
-
-  /** The problem for a range that contains no byte of a value of this size. */
-  public static Problem unsatisfiableRange(long size) {
-    return of(ErrorCode.RANGE_NOT_SATISFIABLE, "No byte of the value lies in the requested range.")
-        .withHeader("Content-Range", "bytes */" + size);
   }
 
   /** This problem with one more member; the value is what Jackson can write. */

@@ -65,7 +65,7 @@ class RollingRestartIT {
         nodes,
         new MapCache(),
         () -> List.of(NodeAddress.ofMaster(NodeUrl.parse(master.url("")))),
-        new LocalWorkers<>(),
+        new LocalWorkers(),
         new UnreachableWorkers(
             InstantSource.system(), worker -> Optional.empty(), ClusterClient.TIMEOUT),
         new Jitter(new Random(1)));

@@ -24,7 +24,7 @@ class RoutedKeysTest extends ClusterKeysContract {
   RoutedKeysTest(boolean isLocal) {
     keys =
         new RoutedKeys(
-            cluster.client(cluster.map(), isLocal ? cluster.local() : new LocalWorkers<>()));
+            cluster.client(cluster.map(), isLocal ? cluster.local() : new LocalWorkers()));
   }
 
   @BeforeAll

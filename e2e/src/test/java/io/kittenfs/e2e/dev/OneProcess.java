@@ -12,7 +12,6 @@ import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.fixture.GenerousWaits;
-import io.kittenfs.kv.LocalKeys;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.worker.WorkerMachine;
@@ -46,7 +45,7 @@ public final class OneProcess implements Closeable {
   }
 
   /** Has the worker. */
-  public LocalWorkers<LocalKeys> local() {
+  public LocalWorkers local() {
     return machine.local();
   }
 
@@ -56,7 +55,7 @@ public final class OneProcess implements Closeable {
   }
 
   /** A client with this map, which reaches all but these workers over HTTP. */
-  public ClusterClient client(ClusterMap known, LocalWorkers<?> workers) {
+  public ClusterClient client(ClusterMap known, LocalWorkers workers) {
     MapCache maps = new MapCache();
     maps.learn(known);
     return new ClusterClient(

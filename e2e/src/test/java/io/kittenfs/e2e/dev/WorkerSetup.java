@@ -177,7 +177,7 @@ public final class WorkerSetup {
             ConsensusLibrary.RATIS,
             directory -> usableBytes.getAsLong(),
             MoveObserver.NONE,
-            new LocalWorkers<>());
+            new LocalWorkers());
     KittenServer server = new KittenServer(settings, machine, clock, mustStop::accept);
     try {
       server.startNodes();

@@ -178,11 +178,11 @@ final class SimulatedCluster {
                 }),
         data -> disk.usableBytes(),
         MoveObserver.NONE,
-        new LocalWorkers<>());
+        new LocalWorkers());
   }
 
   private Closeable startMaster(Host host, Machine machine) throws IOException {
-    return MasterServer.start(masterSettings(host), host.clock(), machine, new LocalWorkers<>());
+    return MasterServer.start(masterSettings(host), host.clock(), machine, new LocalWorkers());
   }
 
   private Closeable startWorker(Host host, Machine machine, Map<String, String> variables)

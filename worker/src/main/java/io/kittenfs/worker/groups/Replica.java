@@ -17,7 +17,7 @@ import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.ReplicaStorage;
 import io.kittenfs.worker.values.BodyRules;
 import io.kittenfs.worker.values.StoreAccess;
-import io.kittenfs.worker.values.ValueRoutes;
+import io.kittenfs.worker.values.StoreKeys;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class Replica implements StoreAccess {
   private static final Logger LOGGER = LoggerFactory.getLogger(Replica.class);
 
   private final OpenableStore store;
-  private final ValueRoutes values;
+  private final StoreKeys keys;
   private final SlotReporter reporter = new SlotReporter();
   private final CheckedClaims claims = new CheckedClaims();
   private final Scheduler scheduler;
@@ -85,7 +85,7 @@ public final class Replica implements StoreAccess {
     this.scheduler = scheduler;
     this.last = new GroupStatus(group.id(), GroupStatus.CLOSED, 0, null, 0, 0, 0, 0);
     this.store = new OpenableStore(opener, scheduler);
-    this.values = new ValueRoutes(this, bodies);
+    this.keys = new StoreKeys(this, bodies);
   }
 
   /** The group, as last known. */
@@ -143,9 +143,9 @@ public final class Replica implements StoreAccess {
     return cause.hasFailed() ? ReplicaState.FAILED : ReplicaState.CLOSED;
   }
 
-  /** The routes that answer requests for the group's keys, or name the leader. */
-  public ValueRoutes values() {
-    return values;
+  /** The keys in its store. */
+  public StoreKeys keys() {
+    return keys;
   }
 
   @Override

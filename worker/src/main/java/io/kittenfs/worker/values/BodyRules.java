@@ -3,15 +3,13 @@ package io.kittenfs.worker.values;
 import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
-import io.kittenfs.http.request.BodySource;
 import io.kittenfs.http.request.FormField;
 import io.kittenfs.http.request.LimitedOutput;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.http.request.MultipartValue;
+import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReplayableBody;
-import io.kittenfs.kv.PutHead;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
@@ -69,32 +67,30 @@ public final class BodyRules {
   }
 
   /**
-   * Streams the value in a request into a writer, which the caller finishes.
+   * Streams the value in a body into a writer, which the caller finishes.
    *
-   * @param head of the request
-   * @param key the key of the value; its extension gives the type when the client names none
-   * @param body where the body comes from
+   * @param key its extension gives the type when the client names none
    * @return the header fields of the value, with a content type
-   * @throws KittenException INVALID_REQUEST when the body is missing, malformed or breaks off,
+   * @throws KittenException INVALID_REQUEST when the body is malformed or breaks off,
    *     VALUE_TOO_LARGE, FORBIDDEN when it names a file that may not be imported, or what the
    *     writer throws
    */
-  public RepresentationFields read(
-      Exchange exchange, PutHead head, Key key, BodySource body, ValueWriter writer)
+  RepresentationFields write(Key key, PutOptions options, ReplayableBody body, ValueWriter writer)
       throws IOException {
-    RepresentationFields fields = head.options().fields();
+    RepresentationFields fields = options.fields();
     String contentType = fields.contentType().orElse("");
-    try (DigestCheck digests = new DigestCheck(head, writer, Optional.empty(), cores)) {
+    body.checkedSha256().ifPresent(writer::useCheckedDigest);
+    try (DigestCheck digests = new DigestCheck(options, writer, body.checkedMd5(), cores)) {
       GuessedType guess = new GuessedType(writer);
       OutputStream out = digests.value(new LimitedOutput(guess, maximumBytes));
-      BodySource checked = () -> digests.body(body.open());
       Optional<String> type =
-          switch (head.isRaw() ? "" : MediaTypes.of(contentType)) {
-            case MediaTypes.FORM -> readForm(exchange, checked, out, guess, writer);
-            case MediaTypes.MULTIPART -> MultipartValue.read(checked.open(), contentType, out);
+          switch (options.isForm() ? MediaTypes.of(contentType) : "") {
+            case MediaTypes.FORM -> readForm(body, digests, out, guess, writer);
+            case MediaTypes.MULTIPART ->
+                MultipartValue.read(digests.body(body.stream()), contentType, out);
             default -> {
-              refuseTooLarge(exchange.contentLength(), writer);
-              copy(exchange, checked.open(), out);
+              refuseTooLarge(body.contentLength(), writer);
+              body.writeTo(digests.body(out));
               yield fields.contentType();
             }
           };
@@ -102,30 +98,20 @@ public final class BodyRules {
     }
   }
 
-  /** As {@link #read}, for a body that is the value. */
-  RepresentationFields write(Key key, PutHead head, ReplayableBody body, ValueWriter writer)
-      throws IOException {
-    refuseTooLarge(body.contentLength(), writer);
-    RepresentationFields fields = head.options().fields();
-    body.checkedSha256().ifPresent(writer::useCheckedDigest);
-    try (DigestCheck digests = new DigestCheck(head, writer, body.checkedMd5(), cores)) {
-      GuessedType guess = new GuessedType(writer);
-      body.writeTo(digests.value(new LimitedOutput(guess, maximumBytes)));
-      return digests.verify(
-          fields.withType(fields.contentType().orElseGet(() -> guess.of(key.text()))));
-    }
-  }
-
   /** Reads an urlencoded form; returns the type of its value, if known. */
   private Optional<String> readForm(
-      Exchange exchange, BodySource source, OutputStream out, GuessedType guess, ValueWriter writer)
+      ReplayableBody form,
+      DigestCheck digests,
+      OutputStream out,
+      GuessedType guess,
+      ValueWriter writer)
       throws IOException {
     // Percent-encoding at most triples the length of a value.
-    boolean isTooLong = (exchange.contentLength() - VALUE_FIELD.length) / 3 > maximumBytes;
-    if (isTooLong && exchange.contentLength() > FILE_FIELD.length() + MAX_NAME_BYTES) {
+    boolean isTooLong = (form.contentLength() - VALUE_FIELD.length) / 3 > maximumBytes;
+    if (isTooLong && form.contentLength() > FILE_FIELD.length() + MAX_NAME_BYTES) {
       throw LimitedOutput.tooLarge(maximumBytes);
     }
-    InputStream body = source.open();
+    InputStream body = digests.body(form.stream());
     byte[] start = body.readNBytes(VALUE_FIELD.length);
     if (Arrays.equals(start, VALUE_FIELD)) {
       FormField.decode(body, out);
@@ -137,8 +123,8 @@ public final class BodyRules {
       whole.skipNBytes(FILE_FIELD.length());
       return Optional.of(guess.of(importFile(whole, directory, out)));
     }
-    refuseTooLarge(exchange.contentLength(), writer);
-    copy(exchange, whole, out);
+    refuseTooLarge(form.contentLength(), writer);
+    copy(form.contentLength(), whole, out);
     return Optional.empty();
   }
 
@@ -176,8 +162,8 @@ public final class BodyRules {
    * The buffer is no larger than the body: most bodies are small, and clearing a large buffer costs
    * more than they do.
    */
-  private static void copy(Exchange exchange, InputStream in, OutputStream out) throws IOException {
-    long length = exchange.contentLength();
+  private static void copy(long length, InputStream in, OutputStream out) throws IOException {
+
     byte[] buffer =
         new byte[length < 0 ? BUFFER_BYTES : (int) Math.max(1, Math.min(BUFFER_BYTES, length))];
     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

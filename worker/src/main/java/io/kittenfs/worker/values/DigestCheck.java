@@ -4,8 +4,8 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.kv.DigestClaims;
-import io.kittenfs.kv.PutHead;
+import io.kittenfs.keys.DigestClaims;
+import io.kittenfs.keys.PutOptions;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
@@ -42,12 +42,13 @@ final class DigestCheck implements AutoCloseable {
    * @param writer of the value, which computes its SHA-256
    * @param knownMd5 that of the value, if the source of the body checks it
    */
-  DigestCheck(PutHead head, ValueWriter writer, Optional<HashCode> knownMd5, Semaphore cores) {
+  DigestCheck(
+      PutOptions options, ValueWriter writer, Optional<HashCode> knownMd5, Semaphore cores) {
     this.writer = writer;
     this.knownMd5 = knownMd5;
     this.cores = cores;
-    this.claims = head.digests();
-    this.wantsMd5 = head.options().wantsMd5();
+    this.claims = options.digests();
+    this.wantsMd5 = options.wantsMd5();
   }
 
   /** Wraps the body to compute its digests. It must be read to its end. */
@@ -55,6 +56,15 @@ final class DigestCheck implements AutoCloseable {
     InputStream watched = body;
     for (DigestClaims.Claim claim : claims.ofBody()) {
       watched = new DigestInputStream(watched, begin(claim));
+    }
+    return watched;
+  }
+
+  /** The same for the destination of a body that is the value. */
+  OutputStream body(OutputStream value) {
+    OutputStream watched = value;
+    for (DigestClaims.Claim claim : claims.ofBody()) {
+      watched = new DigestOutputStream(watched, begin(claim));
     }
     return watched;
   }

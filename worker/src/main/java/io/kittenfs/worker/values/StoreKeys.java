@@ -6,20 +6,23 @@ import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
-import io.kittenfs.keys.ValueTags;
+import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
-import io.kittenfs.kv.PutHead;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.store.PutRequest;
+import io.kittenfs.store.StaleView;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
@@ -34,32 +37,62 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.eclipse.jetty.io.Content;
+import java.util.function.IntSupplier;
 
 /** The keys of one store. Safe for use by many threads. */
-final class StoreKeys implements KeyOperations {
+public final class StoreKeys implements KeyOperations {
   private final StoreAccess stores;
   private final BodyRules bodies;
-  private final FrozenSlots frozen = new FrozenSlots();
+  private final FrozenSlots frozen;
+  private final IntSupplier worker;
 
-  StoreKeys(StoreAccess stores, BodyRules bodies) {
-    this.stores = stores;
-    this.bodies = bodies;
+  /** The keys of a store that is nobody's copy. */
+  public StoreKeys(StoreAccess stores, BodyRules bodies) {
+    this(stores, bodies, new FrozenSlots(), () -> SlotTable.NOBODY);
   }
 
-  /** Writes a value into a writer of a store, and returns its header fields. */
-  @FunctionalInterface
-  interface ValueSource {
-    RepresentationFields writeTo(Store store, ValueWriter writer) throws IOException;
+  private StoreKeys(StoreAccess stores, BodyRules bodies, FrozenSlots frozen, IntSupplier worker) {
+    this.stores = stores;
+    this.bodies = bodies;
+    this.frozen = frozen;
+    this.worker = worker;
+  }
+
+  /** The same keys as the copy of a worker, whose index stale reads report. */
+  public StoreKeys onWorker(IntSupplier index) {
+    return new StoreKeys(stores, bodies, frozen, index);
   }
 
   @Override
   public Optional<Value> get(Key key, ReadOptions options) {
     return call(
-        store ->
-            options.wantsContent()
-                ? store.get(key).map(found -> open(found, options))
-                : store.metadata(key).map(found -> describe(found, options)));
+        store -> {
+          if (options.source() instanceof ReadSource.Stale stale) {
+            return getStale(store.staleView(stale.maxAge()), key, options, stale.listener());
+          }
+          if (options.source() instanceof ReadSource.Held) {
+            return store.getHeld(key).map(found -> open(found, options));
+          }
+          return options.wantsContent()
+              ? store.get(key).map(found -> open(found, options))
+              : store.metadata(key).map(found -> describe(found, options));
+        });
+  }
+
+  /** The age is taken after the read, which may have waited for the file of the value. */
+  private Optional<Value> getStale(
+      StaleView view, Key key, ReadOptions options, ReadSource.Listener listener) {
+    Optional<OpenValue> value = options.wantsContent() ? view.get(key) : Optional.empty();
+    Optional<Metadata> metadata = options.wantsContent() ? Optional.empty() : view.metadata(key);
+    try {
+      listener.answeredBy(worker.getAsInt(), view.age());
+    } catch (RuntimeException e) {
+      value.ifPresent(OpenValue::close);
+      throw e;
+    }
+    return value
+        .map(found -> open(found, options))
+        .or(() -> metadata.map(found -> describe(found, options)));
   }
 
   private static Value describe(Metadata found, ReadOptions options) {
@@ -87,34 +120,35 @@ final class StoreKeys implements KeyOperations {
 
   @Override
   public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
-    if (!(call(store -> store.tryGet(key)).orElse(null) instanceof OpenInlineValue found)) {
+    if (!(options.source() instanceof ReadSource.Current)
+        || !(call(store -> store.tryGet(key)).orElse(null) instanceof OpenInlineValue found)) {
       return CompletableFuture.completedFuture(false);
     }
     ValueInfo info = ValueInfo.of(found.metadata());
-    Optional<ByteRange.Part> range = options.select(info);
+    Optional<ByteRange.Part> range;
+    try {
+      range = options.select(info);
+    } catch (KittenException | NotModifiedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
     ByteBuffer bytes =
         range
             .map(part -> found.buffer(part.first(), part.length()))
             .orElseGet(() -> found.buffer(0, options.wantsContent() ? info.size() : 0));
-    return receiver.found(info, range, Content.Source.from(bytes)).thenApply(done -> true);
+    return receiver.foundInMemory(info, range, bytes).thenApply(done -> true);
   }
 
   @Override
   public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
-    return store(
-        key, options, (store, writer) -> bodies.write(key, PutHead.of(options), body, writer));
+    return call(store -> result(store(store, key, options, body)));
   }
 
   @Override
   public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
-    return join(key, PutHead.of(options), parts);
-  }
 
-  WriteResult join(Key key, PutHead head, List<ValuePart> parts) {
-    PutOptions options = head.options();
     boolean needsBytes =
         options.wantsMd5()
-            || !head.digests().ofValue().isEmpty()
+            || !options.digests().ofValue().isEmpty()
             || options.fields().contentType().isEmpty();
     Optional<Stored> linked =
         needsBytes
@@ -129,26 +163,16 @@ final class StoreKeys implements KeyOperations {
     return linked
         .map(StoreKeys::result)
         .orElseGet(
-            () ->
-                store(
-                    key,
-                    options,
-                    (store, writer) ->
-                        bodies.write(key, head, new JoinedParts(store, parts), writer)));
+            () -> call(store -> result(store(store, key, options, new JoinedParts(store, parts)))));
   }
 
-  /** As {@link #put}, from any source. */
-  WriteResult store(Key key, PutOptions options, ValueSource source) {
-    return call(store -> result(store(store, key, options, source)));
-  }
-
-  private Stored store(Store store, Key key, PutOptions options, ValueSource source)
+  private Stored store(Store store, Key key, PutOptions options, ReplayableBody body)
       throws IOException {
     // Before the body is requested: it may be large, and after a refusal it can go to another
     // worker.
     checkPut(store, key, options.change());
     try (ValueWriter writer = store.newValue()) {
-      RepresentationFields fields = source.writeTo(store, writer);
+      RepresentationFields fields = bodies.write(key, options, body, writer);
       return commit(store, key, request(writer.finish(), fields, options));
     }
   }
@@ -169,26 +193,16 @@ final class StoreKeys implements KeyOperations {
   }
 
   @Override
-  public CompletableFuture<Optional<ValueTags>> tryPut(Key key, PutOptions options, byte[] value) {
-    return tryStore(
-            key,
-            options,
-            value.length,
-            (store, writer) ->
-                bodies.write(key, PutHead.of(options), ReplayableBody.of(value), writer))
-        .thenApply(result -> result.map(WriteResult::tags));
-  }
-
-  /** As {@link #tryPut}, from a source of this size that does not block. */
-  CompletableFuture<Optional<WriteResult>> tryStore(
-      Key key, PutOptions options, int size, ValueSource source) {
+  public CompletableFuture<Optional<WriteReceipt>> tryPut(
+      Key key, PutOptions options, byte[] value) {
     return call(
         store -> {
-          if (size > store.inlineMax() || options.change().holds()) {
+          if (value.length > store.inlineMax() || options.isForm() || options.change().holds()) {
             return CompletableFuture.completedFuture(Optional.empty());
           }
           try (ValueWriter writer = store.newValue()) {
-            RepresentationFields fields = source.writeTo(store, writer);
+            RepresentationFields fields =
+                bodies.write(key, options, ReplayableBody.of(value), writer);
             return store
                 .tryPut(key, request(writer.finish(), fields, options))
                 .thenApply(stored -> Optional.of(result(stored)));

@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.client.NodeClient;
 import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;
+import io.kittenfs.cluster.Explanation;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorker;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.StandInWorker;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
@@ -18,15 +21,17 @@ import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.http.Bulkheads;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
+import io.kittenfs.keys.InMemoryKeys;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.kv.KvRoutes;
-import io.kittenfs.kv.LocalKeys;
+import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -44,7 +49,6 @@ import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -86,8 +90,8 @@ class KeysOfReplicatedGroupsTest {
     return worker;
   }
 
-  private RawClient nodeWith(LocalKeys... workers) {
-    LocalWorkers<LocalKeys> local = new LocalWorkers<>();
+  private RawClient nodeWith(LocalWorker... workers) {
+    LocalWorkers local = new LocalWorkers();
     List.of(workers).forEach(local::add);
     UnreachableWorkers down =
         new UnreachableWorkers(
@@ -102,14 +106,33 @@ class KeysOfReplicatedGroupsTest {
             () -> NodeIdentity.ofMaster(Optional.empty()),
             routes ->
                 new KvRoutes(
-                        client,
-                        local,
+                        new RoutedKeys(client),
+                        client.feeds(),
+                        new Explanation(client)::document,
                         Bulkheads.forHeap(1 << 30, new SystemScheduler()),
                         InstantSource.system(),
                         new SystemScheduler())
                     .addTo(routes));
     running.add(0, service);
     return new RawClient(service.port());
+  }
+
+  /** Answers as the leader of a group that has the keys mood and moved. */
+  private static StandInWorker.Way owner() {
+    InMemoryKeys keys = new InMemoryKeys(InstantSource.system());
+    for (String key : List.of("mood", "moved")) {
+      keys.put(Key.of(key), PutOptions.ofType("text/plain"), ReplayableBody.of(new byte[1]));
+    }
+    ValueHandler values = new ValueHandler(keys);
+    return exchange -> {
+      exchange.header(NodeIdentity.CLUSTER, "any");
+      Key key = Key.of(exchange.query().get("key").orElseThrow());
+      if (exchange.method().equals("PUT")) {
+        values.put(exchange, key);
+      } else {
+        values.get(exchange, key);
+      }
+    };
   }
 
   private RawClient nodeWithoutCopy() {
@@ -193,7 +216,7 @@ class KeysOfReplicatedGroupsTest {
 
   @Test
   void anOutdatedMapCostsOneRequestMore() {
-    StandInWorker now = worker(StandInWorker.owner());
+    StandInWorker now = worker(owner());
     StandInWorker before =
         worker(
             StandInWorker.successor(1, now.address(), 4),
@@ -203,13 +226,14 @@ class KeysOfReplicatedGroupsTest {
     learn(0, before.address(), now.address(), NOBODY);
     assertThat(client.send("GET", "/kv/moved").status()).isEqualTo(200);
     assertThat(before.requests).as("refusals").hasSize(1);
-    assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
+    assertThat(client.sendText("PUT", "/kv/mood", "happy").json().path("size").asInt())
+        .isEqualTo(5);
     assertThat(before.requests).as("refusals").hasSize(2);
     assertThat(now.requests).hasSize(2);
   }
 
-  /** Worker 0 with this copy of every slot, which serves no stale reads and explains nothing. */
-  private record OneCopy(boolean answers, ValueRoutes copy) implements LocalKeys {
+  /** Worker 0 with this copy of every slot, which explains nothing. */
+  private record OneCopy(boolean answers, StoreKeys copy) implements LocalWorker {
     @Override
     public FeedPage changes(int group, FeedRequest request) {
       throw new UnsupportedOperationException();
@@ -226,11 +250,6 @@ class KeysOfReplicatedGroupsTest {
     }
 
     @Override
-    public KeyOperations keys(int slot) {
-      return values(slot).keys();
-    }
-
-    @Override
     public ListingPage page(
         int group, ListScope scope, Optional<Key> after, int limit, long bytes) {
       throw new NotLeaderException(group, 8, OptionalInt.of(1));
@@ -242,21 +261,11 @@ class KeysOfReplicatedGroupsTest {
     }
 
     @Override
-    public boolean hasReplicaOf(int slot) {
-      return false;
-    }
-
-    @Override
-    public ValueRoutes values(int slot) {
+    public KeyOperations keys(int slot) {
       if (copy == null) {
         throw new NotOwnerException(slot, 0, OptionalInt.empty());
       }
       return copy;
-    }
-
-    @Override
-    public void readStale(Exchange exchange, Key key, Duration maxStale) {
-      throw new UnsupportedOperationException();
     }
 
     @Override
@@ -267,38 +276,40 @@ class KeysOfReplicatedGroupsTest {
 
   @Test
   void aFollowerForwardsToTheLeaderThatItsCopyNames() {
-    StandInWorker leader = worker(StandInWorker.owner());
+    StandInWorker leader = worker(owner());
     learn(0, NOBODY, leader.address(), NOBODY);
-    ValueRoutes following =
-        new ValueRoutes(
+    StoreKeys following =
+        new StoreKeys(
             use -> {
               throw new NotLeaderException(GROUP, 8, OptionalInt.of(1));
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
-    LocalKeys here = new OneCopy(true, following);
+    LocalWorker here = new OneCopy(true, following);
     RawClient client = nodeWith(here);
 
-    assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
+    assertThat(client.sendText("PUT", "/kv/mood", "happy").json().path("size").asInt())
+        .isEqualTo(5);
     assertThat(client.send("GET", "/kv/mood").status()).isEqualTo(200);
     assertThat(leader.requests).hasSize(2);
   }
 
   @Test
   void aNodeWhoseCopyTakesNoRequestsForwardsToAnotherMember() {
-    StandInWorker leader = worker(StandInWorker.owner());
+    StandInWorker leader = worker(owner());
     learn(0, NOBODY, leader.address(), NOBODY);
     AtomicInteger refusals = new AtomicInteger();
-    ValueRoutes stopped =
-        new ValueRoutes(
+    StoreKeys stopped =
+        new StoreKeys(
             use -> {
               refusals.incrementAndGet();
               throw new KittenException(ErrorCode.UNAVAILABLE, "The log stopped.");
             },
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
-    LocalKeys here = new OneCopy(true, stopped);
+    LocalWorker here = new OneCopy(true, stopped);
     RawClient client = nodeWith(here);
 
-    assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
+    assertThat(client.sendText("PUT", "/kv/mood", "happy").json().path("size").asInt())
+        .isEqualTo(5);
     assertThat(client.send("GET", "/kv/mood").status()).isEqualTo(200);
     assertThat(leader.requests).hasSize(2);
     // Each was tried here without waiting, and then once more, though the map names this node as
@@ -308,11 +319,12 @@ class KeysOfReplicatedGroupsTest {
 
   @Test
   void aNodeWhoseCopyIsClosedForwardsToAnotherMember() {
-    StandInWorker leader = worker(StandInWorker.owner());
+    StandInWorker leader = worker(owner());
     learn(0, NOBODY, leader.address(), NOBODY);
-    LocalKeys here = new OneCopy(false, null);
+    LocalWorker here = new OneCopy(false, null);
     RawClient client = nodeWith(here);
 
-    assertThat(client.sendText("PUT", "/kv/mood", "happy").text()).isEqualTo("happy");
+    assertThat(client.sendText("PUT", "/kv/mood", "happy").json().path("size").asInt())
+        .isEqualTo(5);
   }
 }

@@ -6,7 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.RequestInMemory;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
@@ -130,14 +131,15 @@ class StaleViewTest {
     copies.loseFiles(FOLLOWER);
     copies.leaderAnswers = true;
     copies.whileFetched = () -> pass(Duration.ofSeconds(11));
-    ValueRoutes routes =
-        new ValueRoutes(
+    StoreKeys keys =
+        new StoreKeys(
             use -> use.use(copies.store(FOLLOWER)),
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()));
     ThrowingCallable read =
         () ->
-            routes.getStale(
-                RequestInMemory.of("/kv/large"), Key.of("large"), FOLLOWER, TEN_SECONDS);
+            keys.get(
+                Key.of("large"),
+                ReadOptions.NONE.from(new ReadSource.Stale(TEN_SECONDS, (worker, age) -> {})));
     assertThatThrownBy(read).isInstanceOf(KittenException.class);
 
     String file = copies.files(FOLLOWER).get(0).toRealPath().toString();

@@ -1,10 +1,11 @@
 package io.kittenfs.worker.values;
 
-import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
@@ -51,7 +52,7 @@ public final class TestNode implements AutoCloseable {
   private static TestNode start(
       Path directory, BodyRules bodies, TlsFiles tls, Consumer<Routes> more) {
     Store store = TestStores.open(directory.resolve("store"));
-    ValueRoutes values = new ValueRoutes(use -> use.use(store), bodies);
+    ValueHandler values = new ValueHandler(new StoreKeys(use -> use.use(store), bodies));
     HttpService service =
         HttpService.start(
             LoopbackSettings.anyPort("kitten.example", "cluster-worker-*").withTls(tls),
@@ -61,8 +62,7 @@ public final class TestNode implements AutoCloseable {
                   .putKey("/put", values::tryPut, values::put, "ttl")
                   .getValue(
                       "/get",
-                      (exchange, key, none) ->
-                          NonBlockingRoute.result(values.tryGet(exchange, key)),
+                      (exchange, key, none) -> values.tryGet(exchange, key, ReadSource.CURRENT),
                       values::get)
                   .deleteKey("/delete", values::delete)
                   .putKey("/waiting/put", values::put, "ttl")

@@ -213,7 +213,7 @@ final class KeyRouter {
   private void refused(ServedExchange exchange, String prefix, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof KittenException refusal
-        && refusal.code() != ErrorCode.OUTCOME_UNKNOWN
+        && !(refusal.code().mayHaveWritten() && exchange.method().equals("PUT"))
         && refusal.code() != ErrorCode.UNAUTHENTICATED
         && refusal.code() != ErrorCode.FORBIDDEN
         && !exchange.committed()) {

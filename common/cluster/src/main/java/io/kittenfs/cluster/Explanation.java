@@ -1,14 +1,7 @@
-package io.kittenfs.kv;
+package io.kittenfs.cluster;
 
 import io.kittenfs.client.NodeStream;
-import io.kittenfs.cluster.ClusterClient;
-import io.kittenfs.cluster.KvRequest;
-import io.kittenfs.cluster.LocalWorkers;
-import io.kittenfs.cluster.SlotRoute;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Bulkhead;
-import io.kittenfs.http.Exchange;
-import io.kittenfs.http.Json;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.KeyReplica;
@@ -29,22 +22,17 @@ import java.util.concurrent.CompletionException;
 /**
  * Reports where a key is stored and why: {@code GET /explain/{key}}. Safe for use by many threads.
  */
-final class Explanation {
+public final class Explanation {
   private final ClusterClient client;
-  private final LocalWorkers<LocalKeys> local;
-  private final Bulkhead bulkhead;
+  private final LocalWorkers local;
 
-  Explanation(ClusterClient client, LocalWorkers<LocalKeys> local, Bulkhead bulkhead) {
+  public Explanation(ClusterClient client) {
     this.client = client;
-    this.local = local;
-    this.bulkhead = bulkhead;
+    this.local = client.localWorkers();
   }
 
-  void explain(Exchange exchange, Key key) throws IOException {
-    bulkhead.run(() -> Json.write(exchange, 200, document(key)));
-  }
-
-  private Map<String, Object> document(Key key) {
+  /** The answer for a key. Waits for the workers that have it. */
+  public Map<String, Object> document(Key key) {
     int slot = key.slot();
     List<Object> copies = new ArrayList<>();
     String problem = null;

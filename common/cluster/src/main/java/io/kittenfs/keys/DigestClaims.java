@@ -1,14 +1,15 @@
-package io.kittenfs.kv;
+package io.kittenfs.keys;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.StructuredDictionary;
-import io.kittenfs.keys.ValueHeaders;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +19,10 @@ import java.util.Optional;
  * The digests that a PUT claims for its body (Content-Digest, RFC 9530, and Content-MD5) and for
  * the value in it (Repr-Digest). Unknown algorithms are ignored. Immutable.
  */
-public final class DigestClaims {
+public record DigestClaims(List<Claim> ofBody, List<Claim> ofValue) {
+  /** No claim. */
+  public static final DigestClaims NONE = new DigestClaims(List.of(), List.of());
+
   /** The header fields that hold such claims. */
   public static final List<String> NAMES = List.of("Content-Digest", "Repr-Digest", "Content-MD5");
 
@@ -31,20 +35,12 @@ public final class DigestClaims {
    */
   public record Claim(String field, String algorithm, HashCode digest) {}
 
-  private final List<Claim> ofBody;
-  private final List<Claim> ofValue;
-
-  private DigestClaims(List<Claim> ofBody, List<Claim> ofValue) {
-    this.ofBody = ofBody;
-    this.ofValue = ofValue;
-  }
-
   /**
    * The claims of a request.
    *
    * @throws KittenException INVALID_REQUEST when one is malformed
    */
-  static DigestClaims of(Exchange exchange) {
+  public static DigestClaims of(Exchange exchange) {
     for (String trailer : exchange.headers("Trailer")) {
       if (NAMES.stream().anyMatch(it -> contains(trailer, it))) {
         throw invalid(
@@ -113,11 +109,18 @@ public final class DigestClaims {
     return invalid("The " + field + " is not " + form + ". Nothing was stored.");
   }
 
-  public List<Claim> ofBody() {
-    return ofBody;
-  }
-
-  public List<Claim> ofValue() {
-    return ofValue;
+  /** The header fields that make these claims. */
+  public Map<String, String> headers() {
+    Map<String, String> headers = new LinkedHashMap<>();
+    for (Claim claim : Iterables.concat(ofBody, ofValue)) {
+      String digest = Base64.getEncoder().encodeToString(claim.digest().asBytes());
+      headers.merge(
+          claim.field(),
+          claim.algorithm().equals("MD5")
+              ? digest
+              : claim.algorithm().toLowerCase(Locale.ROOT) + "=:" + digest + ":",
+          (first, second) -> first + ", " + second);
+    }
+    return headers;
   }
 }

@@ -1,0 +1,18 @@
+package io.kittenfs.error;
+
+/** A read asks for a range that contains no byte of the value. */
+public final class UnsatisfiableRangeException extends KittenException {
+  private static final long serialVersionUID = 1L;
+
+  private final long size;
+
+  public UnsatisfiableRangeException(long size) {
+    super(ErrorCode.RANGE_NOT_SATISFIABLE, "No byte of the value lies in the requested range.");
+    this.size = size;
+  }
+
+  /** The size of the value in bytes. */
+  public long size() {
+    return size;
+  }
+}

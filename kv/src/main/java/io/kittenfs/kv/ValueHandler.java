@@ -1,0 +1,180 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.Problem;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Translates requests about a value into {@link KeyOperations}, and their results into responses:
+ * for {@code /kv}, {@code /local/kv} and node-local keys. Safe for use by many threads.
+ */
+public record ValueHandler(KeyOperations keys) {
+  /** The longest list of parts, in bytes: ten thousand of the longest keys that S3 gives them. */
+  private static final int MAX_LIST_BYTES = 4 << 20;
+
+  /** Answers GET and HEAD with the current value or a part of it. */
+  public void get(Exchange exchange, Key key) throws IOException {
+    get(exchange, key, ReadSource.CURRENT);
+  }
+
+  /** The same with any value of the key. */
+  public void get(Exchange exchange, Key key, ReadSource source) throws IOException {
+    ValueResponse response = new ValueResponse(exchange, source);
+    try {
+      Optional<Value> value = open(exchange, key, source);
+      if (value.isPresent()) {
+        response.send(value.get());
+      } else {
+        response.sendMissing();
+      }
+    } catch (NotModifiedException | KittenException e) {
+      if (!response.sendUnmet(e)) {
+        throw e;
+      }
+    }
+  }
+
+  private Optional<Value> open(Exchange exchange, Key key, ReadSource source) {
+    ReadOptions options;
+    try {
+      options = readOptions(exchange, source);
+    } catch (KittenException e) {
+      // The conditions of a missing key are ignored, also malformed ones (RFC 9110, 13.2.1).
+      if (keys.head(key, ReadOptions.NONE.from(source)).isPresent()) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+    return keys.get(key, options);
+  }
+
+  private static ReadOptions readOptions(Exchange exchange, ReadSource source) {
+    ReadOptions options = ReadOptions.of(exchange).from(source);
+    return exchange.method().equals("HEAD") ? options.withoutContent() : options;
+  }
+
+  /**
+   * As {@link #get}, without waiting; see {@link NonBlockingRoute}. Unless the exchange is an
+   * {@link io.kittenfs.http.AsyncExchange}, the result is complete at once.
+   */
+  public CompletableFuture<Boolean> tryGet(Exchange exchange, Key key, ReadSource source) {
+    ValueResponse response = new ValueResponse(exchange, source);
+    return keys.tryGet(key, readOptions(exchange, source), response)
+        .exceptionally(
+            failure -> {
+              try {
+                if (response.sendUnmet(cause(failure))) {
+                  return true;
+                }
+              } catch (IOException e) {
+                throw new CompletionException(e);
+              }
+              throw new CompletionException(cause(failure));
+            });
+  }
+
+  /** Stores the body of the request: 201 when the key is new, 200 when it replaces a value. */
+  public void put(Exchange exchange, Key key) throws IOException {
+    KvResponses.written(
+        exchange, key, keys.put(key, PutHead.of(exchange), new ClientBody(exchange)));
+  }
+
+  /** As {@link #put}, for a small body that has arrived; see {@link NonBlockingRoute}. */
+  public CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
+    return keys.tryPut(key, PutHead.of(exchange), body)
+        .handle(
+            (receipt, failure) -> {
+              try {
+                if (cause(failure) instanceof PreconditionFailedException failed) {
+                  Problem.of(failed).write(exchange);
+                  return true;
+                }
+                if (failure != null) {
+                  throw new CompletionException(cause(failure));
+                }
+                if (receipt.isPresent()) {
+                  KvResponses.written(exchange, key, receipt.get().written());
+                }
+                return receipt.isPresent();
+              } catch (IOException e) {
+                throw new CompletionException(e);
+              }
+            });
+  }
+
+  private static Throwable cause(Throwable failure) {
+    return failure instanceof CompletionException ? failure.getCause() : failure;
+  }
+
+  /** Joins values of the same slot, which the body lists, under a key. */
+  public void putJoined(Exchange exchange, Key key) throws IOException {
+    PutOptions options = PutHead.ofRaw(exchange);
+    ValuePart[] parts =
+        JsonBodies.read(
+            exchange, ValuePart[].class, MAX_LIST_BYTES, "Send a list of parts with ETags.");
+    KvResponses.written(exchange, key, keys.join(key, options, List.of(parts), -1));
+  }
+
+  /** Deletes a key: 204, or 404 when there is no value. */
+  public void delete(Exchange exchange, Key key) {
+    if (!keys.delete(
+        key, WriteHeaders.ofChange(exchange), exchange.query().flag(KvProtocol.FOREVER))) {
+      throw KvResponses.missing();
+    }
+    exchange.status(204);
+  }
+
+  /**
+   * Changes the time to live of a key: 200 with the metadata of its value, or 404 when there is
+   * none.
+   */
+  public void touch(Exchange exchange, Key key) throws IOException {
+    Optional<Duration> ttl = TimeToLive.ofExisting(exchange);
+    Optional<WriteResult> touched = keys.touch(key, WriteHeaders.ofChange(exchange), ttl);
+    KvResponses.written(exchange, key, touched.orElseThrow(KvResponses::missing));
+  }
+
+  /**
+   * Brings back the value that a key had before it was last deleted or replaced: 200 with its
+   * metadata, or 404 when none is kept.
+   */
+  public void undo(Exchange exchange, Key key) throws IOException {
+    Optional<WriteResult> restored = keys.undo(key, WriteHeaders.ofPut(exchange));
+    KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
+  }
+
+  /** Replaces the tags of a value: 204, or 404 when there is none. */
+  public void tag(Exchange exchange, Key key) {
+    if (!keys.tag(key, exchange.header(RepresentationFields.TAGS).orElse(""))) {
+      throw KvResponses.missing();
+    }
+    exchange.status(204);
+  }
+
+  /** Removes the held value of a key: 204, or 404 when there is none. */
+  public void forgetHeld(Exchange exchange, Key key) {
+    if (!keys.forgetHeld(key)) {
+      throw KvResponses.nothingKept();
+    }
+    exchange.status(204);
+  }
+}

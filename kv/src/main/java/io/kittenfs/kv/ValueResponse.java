@@ -1,0 +1,105 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.error.UnsatisfiableRangeException;
+import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.NonBlockingRoute;
+import io.kittenfs.http.Problem;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueReceiver;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.Content;
+
+/** Writes the result of a read as the response to a GET or HEAD. */
+record ValueResponse(Exchange exchange, ReadSource source) implements ValueReceiver {
+  /** Up to this size a value is sent at once, and no thread waits until the client has it. */
+  private static final int SMALL_BYTES = 32 << 10;
+
+  /** Closes the value, now or when all of it is sent. */
+  void send(Value value) throws IOException {
+    value.sendTo(exchange, () -> begin(value.info(), value.range()));
+  }
+
+  private void begin(ValueInfo info, Optional<ByteRange.Part> range) {
+    exchange.status(range.isPresent() ? 206 : 200);
+    ValueHeaders.write(info, range, exchange::header);
+  }
+
+  @Override
+  public boolean canWait() {
+    return exchange instanceof AsyncExchange;
+  }
+
+  @Override
+  public CompletableFuture<?> found(
+      ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
+    begin(info, range);
+    return ((AsyncExchange) exchange).send(content);
+  }
+
+  @Override
+  public CompletableFuture<?> foundInMemory(
+      ValueInfo info, Optional<ByteRange.Part> range, ByteBuffer content) {
+    begin(info, range);
+    int offset = content.arrayOffset() + content.position();
+    try {
+      if (content.remaining() > SMALL_BYTES) {
+        exchange.send(
+            Channels.newChannel(
+                new ByteArrayInputStream(content.array(), offset, content.remaining())));
+      } else if (content.hasRemaining()) {
+        exchange.output().write(content.array(), offset, content.remaining());
+      }
+      return NonBlockingRoute.ANSWERED;
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public CompletableFuture<?> missing() {
+    try {
+      sendMissing();
+      return NonBlockingRoute.ANSWERED;
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  void sendMissing() throws IOException {
+    Problem.of(
+            source instanceof ReadSource.Held ? KvResponses.nothingKept() : KvResponses.missing())
+        .write(exchange);
+  }
+
+  /** Answers with 304, 412 or 416 if that is what a read has thrown. Returns whether it is. */
+  boolean sendUnmet(Throwable failure) throws IOException {
+    if (failure instanceof NotModifiedException known) {
+      exchange.status(304);
+      ValueHeaders.write(known.validators(), exchange::header);
+    } else if (failure instanceof PreconditionFailedException failed
+        && failed.currentEtag().isPresent()) {
+      String detail =
+          "The key's ETag is now "
+              + failed.currentEtag().get()
+              + ". Read it again without the condition.";
+      Problem.of(new PreconditionFailedException(failed.currentEtag(), detail)).write(exchange);
+    } else if (failure instanceof UnsatisfiableRangeException range) {
+      Problem.of(range).write(exchange);
+    } else {
+      return false;
+    }
+    return true;
+  }
+}
