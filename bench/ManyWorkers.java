@@ -1,4 +1,4 @@
-import io.kittenfs.client.NodeClient;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.model.NodeUrl;

@@ -118,11 +118,20 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("client", "tls", "tasks", "wire", "model", "error")
+        .from("transport", "tls", "tasks", "wire", "model", "error")
         .from("keys", "http.request", "http", "wire", "model", "error")
-        .from("cluster", "keys", "client", "http.request", "tls", "tasks", "wire", "model", "error")
+        .from(
+            "cluster",
+            "keys",
+            "transport",
+            "http.request",
+            "tls",
+            "tasks",
+            "wire",
+            "model",
+            "error")
         .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error")
-        .from("machine", "client", "http.server", "leveldb", "tls", "tasks", "model")
+        .from("machine", "transport", "http.server", "leveldb", "tls", "tasks", "model")
         .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
         .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
         .from(
@@ -162,7 +171,14 @@ class PackageArrowsTest {
             "error")
         .from("launch")
         .from(
-            "worker.registration", "cluster", "client", "files", "tasks", "wire", "model", "error")
+            "worker.registration",
+            "cluster",
+            "transport",
+            "files",
+            "tasks",
+            "wire",
+            "model",
+            "error")
         .from(
             "worker.values",
             "keys",
@@ -229,7 +245,7 @@ class PackageArrowsTest {
             "worker.links",
             "worker.groups.lifecycle",
             "worker.registration",
-            "client",
+            "transport",
             "http",
             "http.server",
             "tasks",
@@ -241,7 +257,7 @@ class PackageArrowsTest {
             "worker.groups.lifecycle",
             "worker.groups",
             "worker.registration",
-            "client",
+            "transport",
             "store",
             "store.record",
             "tasks",
@@ -253,7 +269,7 @@ class PackageArrowsTest {
             "worker.values",
             "kv",
             "cluster",
-            "client",
+            "transport",
             "http.server",
             "http",
             "store",
@@ -282,7 +298,7 @@ class PackageArrowsTest {
             "cli",
             "cluster",
             "keys",
-            "client",
+            "transport",
             "http.server",
             "http.access",
             "http.request",
@@ -311,13 +327,14 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("master.membership", "master.registry", "client", "tasks", "wire", "model", "error")
+        .from(
+            "master.membership", "master.registry", "transport", "tasks", "wire", "model", "error")
         .from(
             "master.rebalance",
             "master.membership",
             "master.registry",
             "master.plan",
-            "client",
+            "transport",
             "tasks",
             "wire",
             "model",
@@ -327,7 +344,7 @@ class PackageArrowsTest {
             "master.membership",
             "master.registry",
             "machine",
-            "client",
+            "transport",
             "log",
             "tasks",
             "wire",
@@ -347,7 +364,7 @@ class PackageArrowsTest {
             "cli",
             "cluster",
             "keys",
-            "client",
+            "transport",
             "http.server",
             "metrics",
             "http.access",
@@ -432,7 +449,7 @@ class PackageArrowsTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "io.kittenfs.client", "io.kittenfs.cluster", "org.eclipse.jetty.client..")
+            "io.kittenfs.transport", "io.kittenfs.cluster", "org.eclipse.jetty.client..")
         .check(CLASSES);
   }
 

@@ -1,6 +1,5 @@
 package io.kittenfs.master;
 
-import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -8,6 +7,7 @@ import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
 import java.time.Instant;

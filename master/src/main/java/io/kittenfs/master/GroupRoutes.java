@@ -2,9 +2,6 @@ package io.kittenfs.master;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -20,6 +17,9 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.ReplicaContents;
 import java.io.IOException;
 import java.time.Duration;

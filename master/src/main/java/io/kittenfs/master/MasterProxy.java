@@ -1,9 +1,5 @@
 package io.kittenfs.master;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.RequestTarget;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -18,6 +14,10 @@ import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.RequestId;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.transport.Timeouts;
 import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;

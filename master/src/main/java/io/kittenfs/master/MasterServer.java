@@ -2,7 +2,6 @@ package io.kittenfs.master;
 
 import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.LocalWorkers;
@@ -36,6 +35,7 @@ import io.kittenfs.s3.S3Routes;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Traffic;
 import java.io.Closeable;

@@ -2,7 +2,6 @@ package io.kittenfs.master;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -14,6 +13,7 @@ import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.master.rebalance.Rebalancer;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Member;
+import io.kittenfs.transport.NodeClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.kittenfs.master;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MasterTimes;
@@ -10,6 +9,7 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.Member;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.NodeClient;
 import java.time.Duration;
 import java.util.concurrent.Future;
 

@@ -1,9 +1,9 @@
 package io.kittenfs.master;
 
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.WorkerEntries;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.kittenfs.master;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
@@ -16,6 +15,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.WorkerStatus;

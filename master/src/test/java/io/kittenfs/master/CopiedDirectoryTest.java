@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.master.membership.Liveness;
+import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.wire.RejectionReason;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.client.NodeRefusedException;
+import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.wire.RejectionReason;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.client.NodeRefusedException;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.wire.RejectionReason;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.client.CancellableCalls;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.Signal;
+import io.kittenfs.transport.CancellableCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

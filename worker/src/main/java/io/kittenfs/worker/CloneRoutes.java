@@ -1,8 +1,5 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -12,6 +9,9 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.NodeStream;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

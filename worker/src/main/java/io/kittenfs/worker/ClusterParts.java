@@ -1,8 +1,6 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cli.NodeVersion;
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.LocalWorker;
@@ -28,6 +26,8 @@ import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.HeartbeatReply;

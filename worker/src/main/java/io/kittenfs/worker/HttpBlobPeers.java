@@ -1,11 +1,5 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.RequestTarget;
-import io.kittenfs.client.StreamedBody;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogPosition;
@@ -13,6 +7,12 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.record.BlobId;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.transport.StreamedBody;
+import io.kittenfs.transport.Timeouts;
 import io.kittenfs.wire.CommandCount;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NodeHttp;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;

@@ -2,12 +2,12 @@ package io.kittenfs.worker;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.WorkerStatus;
 import io.kittenfs.worker.registration.WorkerIdentity;

@@ -1,7 +1,6 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cli.NodeVersion;
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -15,6 +14,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.Store;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.Starts;

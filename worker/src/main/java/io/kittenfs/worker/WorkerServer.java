@@ -2,7 +2,6 @@ package io.kittenfs.worker;
 
 import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
@@ -13,6 +12,7 @@ import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.LogMetrics;

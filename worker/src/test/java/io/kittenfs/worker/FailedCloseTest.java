@@ -2,7 +2,6 @@ package io.kittenfs.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.Connections;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.server.HttpSettings;
@@ -15,6 +14,7 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.Connections;
 import io.kittenfs.worker.groups.storage.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Group;
@@ -14,6 +12,8 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.ClusterView;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

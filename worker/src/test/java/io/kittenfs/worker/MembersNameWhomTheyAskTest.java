@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.MoreExecutors;
-import io.kittenfs.client.NamedRecipients;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.transport.NamedRecipients;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Method;

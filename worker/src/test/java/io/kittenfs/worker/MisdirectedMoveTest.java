@@ -3,14 +3,14 @@ package io.kittenfs.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotArrival;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import io.kittenfs.worker.moves.Destination;
 import io.kittenfs.worker.moves.HttpDestination;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.kittenfs.machine;
 
-import io.kittenfs.client.Connections;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
@@ -8,6 +7,7 @@ import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.Connections;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -1,7 +1,5 @@
 package io.kittenfs.machine;
 
-import io.kittenfs.client.Connections;
-import io.kittenfs.client.JettyConnections;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
@@ -10,6 +8,8 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.Connections;
+import io.kittenfs.transport.JettyConnections;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

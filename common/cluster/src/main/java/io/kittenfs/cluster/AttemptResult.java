@@ -1,7 +1,5 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.model.Group;
@@ -9,6 +7,8 @@ import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.ProblemDocument;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KeyReplica;
 import java.io.IOException;
 import java.time.Duration;

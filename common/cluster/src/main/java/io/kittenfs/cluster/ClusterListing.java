@@ -1,12 +1,12 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.KeyListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
 import java.util.BitSet;

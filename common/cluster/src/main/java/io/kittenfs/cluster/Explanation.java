@@ -1,9 +1,9 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Member;
+import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;

@@ -1,10 +1,10 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.Timeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

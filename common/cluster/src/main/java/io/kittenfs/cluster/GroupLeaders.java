@@ -1,12 +1,12 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.NodeUnreachableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

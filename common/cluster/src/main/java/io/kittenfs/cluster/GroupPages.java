@@ -1,11 +1,11 @@
 package io.kittenfs.cluster;
 
 import com.google.common.base.Ascii;
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterMap;
 import java.time.Duration;
 import java.time.Instant;

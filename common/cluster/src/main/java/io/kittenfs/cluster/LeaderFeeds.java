@@ -1,12 +1,12 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.RequestTarget;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;

@@ -1,17 +1,17 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.NodeUnreachableException;
-import io.kittenfs.client.RequestTarget;
-import io.kittenfs.client.StreamedBody;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tls.CertificateDates;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.transport.StreamedBody;
+import io.kittenfs.transport.Timeouts;
 import io.kittenfs.wire.ProblemDocument;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -13,6 +12,7 @@ import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;

@@ -1,15 +1,15 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.NodeUnreachableException;
-import io.kittenfs.client.RequestTarget;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.transport.RequestTarget;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;

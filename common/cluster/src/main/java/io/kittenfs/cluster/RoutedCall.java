@@ -1,13 +1,13 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeHttp.Sent;
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.transport.NodeHttp.Sent;
+import io.kittenfs.transport.NodeStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.client.NodeStream;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
@@ -21,6 +20,7 @@ import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.io.UncheckedIOException;

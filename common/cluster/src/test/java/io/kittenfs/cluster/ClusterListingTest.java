@@ -3,7 +3,6 @@ package io.kittenfs.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Choices;
@@ -13,6 +12,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.tasks.VirtualScheduler;
+import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
 import java.time.Duration;

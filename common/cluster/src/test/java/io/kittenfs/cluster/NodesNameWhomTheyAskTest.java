@@ -2,13 +2,13 @@ package io.kittenfs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NamedRecipients;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NamedRecipients;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -5,14 +5,14 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.transport.TestClients;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.kittenfs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.AdjustableClock;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.AdjustableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.app.serve.KittenServer;
 import io.kittenfs.app.serve.ServerSettings;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.LocalWorkers;
@@ -13,6 +11,8 @@ import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.fixture.GenerousWaits;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.worker.WorkerMachine;
 import java.io.Closeable;

@@ -2,8 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.Connections;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.ExchangeInMemory;
 import io.kittenfs.http.server.HttpSettings;
@@ -17,6 +15,8 @@ import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.Connections;
+import io.kittenfs.transport.Timeouts;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.simulation;
 
-import io.kittenfs.client.Connections;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
@@ -8,6 +7,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.Connections;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,11 +2,6 @@ package io.kittenfs.e2e.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeStream;
-import io.kittenfs.client.RequestTarget;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.e2e.checks.Reply;
 import io.kittenfs.e2e.cluster.KeyProtocol;
 import io.kittenfs.e2e.cluster.KeySender;
@@ -17,6 +12,11 @@ import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.transport.Timeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.kittenfs.e2e.simulation;
 
 import com.google.common.base.Strings;
-import io.kittenfs.client.StreamedBody;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.http.server.ExchangeInMemory;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.StreamedBody;
+import io.kittenfs.transport.Timeouts;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,10 +1,10 @@
 package io.kittenfs.master.membership;
 
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.NodeHealth;
 import java.time.Duration;
 import java.util.UUID;

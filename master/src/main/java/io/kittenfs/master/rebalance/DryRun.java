@@ -1,9 +1,9 @@
 package io.kittenfs.master.rebalance;
 
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.SlotFigures;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.kittenfs.master.standby;
 
-import io.kittenfs.client.NodeHttp;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -11,6 +10,7 @@ import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.wire.Masters;
 import java.time.Duration;
 import java.util.Comparator;

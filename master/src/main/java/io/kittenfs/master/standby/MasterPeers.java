@@ -1,8 +1,5 @@
 package io.kittenfs.master.standby;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.RequestTarget;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistryCodec;
@@ -11,6 +8,9 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.RequestTarget;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

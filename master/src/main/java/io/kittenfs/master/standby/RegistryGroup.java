@@ -1,7 +1,5 @@
 package io.kittenfs.master.standby;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.RequestTarget;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.CommandLog;
@@ -10,6 +8,8 @@ import io.kittenfs.master.registry.SharedRegistry;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.RegistryLease;
 import io.kittenfs.wire.SavedRegistry;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package io.kittenfs.worker.links;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeUnreachableException;
-import io.kittenfs.client.RequestTarget;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -11,6 +8,9 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Reach;
 import io.kittenfs.worker.registration.WorkerIdentity;

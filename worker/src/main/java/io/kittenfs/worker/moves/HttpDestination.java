@@ -1,16 +1,16 @@
 package io.kittenfs.worker.moves;
 
 import com.google.common.collect.ImmutableMap;
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.RequestTarget;
-import io.kittenfs.client.StreamedBody;
-import io.kittenfs.client.Timeouts;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.transport.StreamedBody;
+import io.kittenfs.transport.Timeouts;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
 import java.time.Duration;

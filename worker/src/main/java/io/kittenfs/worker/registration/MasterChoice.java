@@ -1,8 +1,8 @@
 package io.kittenfs.worker.registration;
 
-import io.kittenfs.client.NodeClient;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.Masters;
 import java.time.Duration;

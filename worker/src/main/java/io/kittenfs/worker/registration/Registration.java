@@ -1,9 +1,5 @@
 package io.kittenfs.worker.registration;
 
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.NodeRefusedException;
-import io.kittenfs.client.NodeUnreachableException;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
@@ -11,6 +7,10 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.RejectionReason;

@@ -3,12 +3,12 @@ package io.kittenfs.worker.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NamedRecipients;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NamedRecipients;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package io.kittenfs.worker.moves;
 
-import io.kittenfs.client.CancellableCalls;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.HttpService;
@@ -15,6 +12,9 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.Openable;
+import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,8 +3,6 @@ package io.kittenfs.worker.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -13,6 +11,8 @@ import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.Heartbeat;

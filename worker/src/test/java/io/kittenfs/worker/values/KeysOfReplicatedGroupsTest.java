@@ -3,8 +3,6 @@ package io.kittenfs.worker.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Explanation;
 import io.kittenfs.cluster.Jitter;
@@ -42,6 +40,8 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;

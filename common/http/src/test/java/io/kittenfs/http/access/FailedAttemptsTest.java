@@ -2,8 +2,8 @@ package io.kittenfs.http.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.AdjustableClock;
 import io.kittenfs.fixture.LogOutput;
+import io.kittenfs.transport.AdjustableClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

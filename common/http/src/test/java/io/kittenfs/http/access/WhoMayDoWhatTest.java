@@ -4,7 +4,6 @@ import static io.kittenfs.http.access.GuardedRoutes.SECRET;
 import static io.kittenfs.http.access.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.AdjustableClock;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -21,6 +20,7 @@ import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
+import io.kittenfs.transport.AdjustableClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

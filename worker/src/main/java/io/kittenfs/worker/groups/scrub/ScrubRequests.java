@@ -1,8 +1,8 @@
 package io.kittenfs.worker.groups.scrub;
 
-import io.kittenfs.client.NodeHttp;
-import io.kittenfs.client.RequestTarget;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ReplicaDigest;
 import java.time.Duration;
 

@@ -1,6 +1,5 @@
 package io.kittenfs.worker.groups.scrub;
 
-import io.kittenfs.client.NodeHttp;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Member;
@@ -8,6 +7,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.wire.ReplicaDigest;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.ReplicaReports;

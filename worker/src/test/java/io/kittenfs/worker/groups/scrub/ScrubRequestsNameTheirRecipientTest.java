@@ -2,11 +2,11 @@ package io.kittenfs.worker.groups.scrub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.client.NamedRecipients;
-import io.kittenfs.client.NodeClient;
-import io.kittenfs.client.TestClients;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NamedRecipients;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.TestClients;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

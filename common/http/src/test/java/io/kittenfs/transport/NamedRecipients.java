@@ -1,4 +1,4 @@
-package io.kittenfs.client;
+package io.kittenfs.transport;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.error.KittenException;

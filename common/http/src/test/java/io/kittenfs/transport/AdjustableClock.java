@@ -1,4 +1,4 @@
-package io.kittenfs.client;
+package io.kittenfs.transport;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.kittenfs.client;
+package io.kittenfs.transport;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;

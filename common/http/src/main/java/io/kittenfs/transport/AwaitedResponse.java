@@ -1,4 +1,4 @@
-package io.kittenfs.client;
+package io.kittenfs.transport;
 
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.kittenfs.client;
+package io.kittenfs.transport;
 
 import com.google.common.base.Suppliers;
 import io.kittenfs.model.NodeUrl;

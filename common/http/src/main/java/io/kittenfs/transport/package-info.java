@@ -1,2 +1,2 @@
 /** Requests to one node, by its address. Knows no store. */
-package io.kittenfs.client;
+package io.kittenfs.transport;

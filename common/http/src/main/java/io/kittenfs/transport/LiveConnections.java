@@ -1,4 +1,4 @@
-package io.kittenfs.client;
+package io.kittenfs.transport;
 
 import java.io.IOException;
 import org.eclipse.jetty.client.Connection;
