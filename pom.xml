@@ -16,6 +16,8 @@
   </scm>
 
   <modules>
+    <module>api</module>
+    <module>client</module>
     <module>common/base</module>
     <module>common/log</module>
     <module>common/store</module>
@@ -76,6 +78,16 @@
         <version>6.1.3</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-client</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.kittenfs</groupId>

@@ -20,6 +20,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
       <version>1.28.0</version>

@@ -21,6 +21,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

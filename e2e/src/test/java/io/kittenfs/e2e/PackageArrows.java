@@ -21,7 +21,7 @@ final class PackageArrows {
 
   private final Map<String, String[]> used = new TreeMap<>();
 
-  /** Allows this package to use only these others of KittenFS. */
+  /** Allows this package to use only these others of KittenFS, and the records of the API. */
   PackageArrows from(String user, String... others) {
     used.put(user, others);
     return this;
@@ -47,7 +47,7 @@ final class PackageArrows {
 
   private static void check(String user, String[] others, JavaClasses classes) {
     String[] allowed =
-        Stream.concat(Stream.of(user), Arrays.stream(others))
+        Stream.concat(Stream.of(user, "api", "api.internal"), Arrays.stream(others))
             .map(ROOT::concat)
             .toArray(String[]::new);
     ArchRuleDefinition.classes()

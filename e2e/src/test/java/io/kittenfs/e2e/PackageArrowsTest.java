@@ -23,6 +23,10 @@ class PackageArrowsTest {
   @Test
   void arrowsPointDownwards() {
     new PackageArrows()
+        .from("api")
+        .from("api.internal")
+        .from("client", "client.internal")
+        .from("client.internal", "client")
         .from("error")
         .from("model", "error")
         .from("wire", "model", "error")

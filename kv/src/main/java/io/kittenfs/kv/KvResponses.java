@@ -1,5 +1,6 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.api.PutResult;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -8,8 +9,6 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** The responses that several routes of {@code /kv} share. */
 public final class KvResponses {
@@ -19,14 +18,15 @@ public final class KvResponses {
   public static void written(Exchange exchange, Key key, WriteResult result) throws IOException {
     exchange.header("ETag", result.etag());
     result.md5().ifPresent(md5 -> exchange.header(RepresentationFields.nameOfMd5(md5), md5));
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("key", key.text());
-    document.put("hash", key.hash().toString());
-    document.put("size", result.size());
-    document.put("etag", result.etag());
-    document.put("created_at", result.created().toString());
-    document.put("modified_at", result.modified().toString());
-    result.expires().ifPresent(end -> document.put("expires_at", end.toString()));
+    PutResult document =
+        new PutResult(
+            key.text(),
+            key.hash().toString(),
+            result.size(),
+            result.etag(),
+            result.created(),
+            result.modified(),
+            result.expires().orElse(null));
     Json.write(exchange, status(result), document);
   }
 

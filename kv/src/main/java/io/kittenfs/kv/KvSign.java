@@ -1,5 +1,6 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.api.SignedUrl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -11,7 +12,6 @@ import io.kittenfs.model.DurationText;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,8 +37,6 @@ final class KvSign {
 
   private record Wanted(String key, String method, String ttl) {}
 
-  private record Signed(String url, Instant expiresAt) {}
-
   /** Answers with the URL that the body describes, and with the time at which it expires. */
   void answer(Exchange exchange) throws IOException {
     byte[] body = JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION);
@@ -50,7 +48,7 @@ final class KvSign {
     Duration ttl =
         Optional.ofNullable(wanted.ttl()).flatMap(DurationText::parse).orElseThrow(KvSign::invalid);
     UrlSignature signature = control.sign(exchange, wanted.method(), key.text(), ttl);
-    Json.write(exchange, 200, new Signed(url(key.text(), signature), signature.end()));
+    Json.write(exchange, 200, new SignedUrl(url(key.text(), signature), signature.end()));
   }
 
   private static KittenException invalid() {

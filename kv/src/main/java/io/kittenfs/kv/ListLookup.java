@@ -1,11 +1,11 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.wire.ListedKey;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.util.Optional;
 

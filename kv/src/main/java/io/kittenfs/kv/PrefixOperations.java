@@ -1,5 +1,6 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -17,10 +18,10 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
+import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListedKey;
-import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Instant;
@@ -29,9 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -107,7 +106,7 @@ final class PrefixOperations {
           exchange,
           new Change("deleted", Beside.NOTHING, found -> cluster.forgetHeld(found.key())),
           List.of(scope.ofKept()),
-          isNew.and(ListingEntry::mayBeHeld));
+          isNew.and(FolderUndo::mayBeHeld));
       return;
     }
     // A held value from before that time stays; the present one is then not kept either.
@@ -262,7 +261,7 @@ final class PrefixOperations {
           return Optional.empty();
         }
       } else if (change.beside() == Beside.HELD && entry.deletedAt() == null) {
-        beside = others.orElseThrow().of(key).filter(ListingEntry::mayBeHeld);
+        beside = others.orElseThrow().of(key).filter(FolderUndo::mayBeHeld);
         notKept += beside.isPresent() ? 1 : 0;
       }
       bytes += entry.size();
@@ -294,17 +293,8 @@ final class PrefixOperations {
       }
     }
 
-    Map<String, Object> tally() {
-      Map<String, Object> tally = new LinkedHashMap<>();
-      tally.put("keys", found);
-      tally.put("bytes", bytes);
-      if (notKept > 0) {
-        tally.put("not_kept", notKept);
-      }
-      if (notOlder > 0) {
-        tally.put(FolderUndo.NOT_OLDER, notOlder);
-      }
-      return tally;
+    FolderTotals tally() {
+      return new FolderTotals(found, bytes, notKept, notOlder, null, null);
     }
 
     /** Changes the keys, and writes a line after each step. */
@@ -358,12 +348,14 @@ final class PrefixOperations {
       if (!exchange.committed()) {
         exchange.begin(200, KvList.LINES);
       }
-      Map<String, Object> tally = tally();
-      tally.put(change.done(), changed);
-      line(exchange, tally);
+      boolean deletes = change.done().equals("deleted");
+      line(
+          exchange,
+          new FolderTotals(
+              found, bytes, notKept, notOlder, deletes ? changed : null, deletes ? null : changed));
     }
 
-    private void line(Exchange exchange, Map<String, Object> document) throws IOException {
+    private void line(Exchange exchange, Object document) throws IOException {
       exchange.output().write(WireJson.write(document));
       exchange.output().write('\n');
       exchange.output().flush();

@@ -2,6 +2,7 @@ package io.kittenfs.master;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -123,7 +124,7 @@ final class AdminRoutes {
     proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
   }
 
-  private MasterStatus statusNow() {
+  private ClusterStatus statusNow() {
     return node.find(MasterStore::status).orElse(MasterStatus.CLOSED);
   }
 
@@ -167,7 +168,7 @@ final class AdminRoutes {
    * @param space what takes the space on all their disks
    */
   record Stats(
-      MasterStatus status,
+      ClusterStatus status,
       String engine,
       String fsync,
       long uptimeSeconds,

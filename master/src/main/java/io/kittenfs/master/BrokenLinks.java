@@ -1,6 +1,6 @@
 package io.kittenfs.master;
 
-import io.kittenfs.master.ClusterProblems.Found;
+import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.Group;
@@ -36,14 +36,14 @@ record BrokenLinks(ClusterFacts facts) {
   }
 
   /** The problem that other workers cannot call this one; empty if all can. */
-  Optional<Found> to(MemberFacts worker) {
+  Optional<ClusterProblem> to(MemberFacts worker) {
     List<MemberFacts> callers = failingCallers(worker);
     if (callers.isEmpty()) {
       return Optional.empty();
     }
     NodeUrl url = worker.member().address().url();
     return Optional.of(
-        new Found(
+        new ClusterProblem(
             "link-down",
             "Worker %d runs at %s, but %s cannot connect to it."
                 .formatted(worker.index(), url, names(callers)),

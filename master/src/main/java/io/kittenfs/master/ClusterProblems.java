@@ -1,7 +1,7 @@
 package io.kittenfs.master;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Joiner;
+import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
@@ -30,15 +30,15 @@ final class ClusterProblems {
           + " Otherwise a firewall may keep them from its port; their logs name the cause.";
 
   /** The only problem that a master knows while its store is closed. */
-  static final List<Found> CLOSED_MASTER_PROBLEMS =
+  static final List<ClusterProblem> CLOSED_MASTER_PROBLEMS =
       List.of(
-          new Found(
+          new ClusterProblem(
               "master-closed", "The master's store is closed.", "Restart the master to open it."));
 
   private final ClusterFacts facts;
   private final ConnectionFaults connections;
   private final BrokenLinks links;
-  private final List<Found> found = new ArrayList<>();
+  private final List<ClusterProblem> found = new ArrayList<>();
 
   private ClusterProblems(ClusterFacts facts, ConnectionFaults connections) {
     this.facts = facts;
@@ -46,26 +46,8 @@ final class ClusterProblems {
     this.links = new BrokenLinks(facts);
   }
 
-  /**
-   * A problem.
-   *
-   * @param type machine-readable, such as {@code worker-down}
-   * @param text what is wrong
-   * @param remedy what to do, with commands in backticks
-   * @param planned whether it is work that an operator has started; not written when false
-   */
-  record Found(
-      String type,
-      String text,
-      String remedy,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean planned) {
-    Found(String type, String text, String remedy) {
-      this(type, text, remedy, false);
-    }
-  }
-
   /** All current problems, the worst first; empty when there are none. */
-  static List<Found> of(ClusterFacts facts, ConnectionFaults connections) {
+  static List<ClusterProblem> of(ClusterFacts facts, ConnectionFaults connections) {
     ClusterProblems problems = new ClusterProblems(facts, connections);
     connections
         .foreigner()
@@ -93,7 +75,7 @@ final class ClusterProblems {
   }
 
   private void add(String type, String text, String remedy) {
-    found.add(new Found(type, text, remedy));
+    found.add(new ClusterProblem(type, text, remedy));
   }
 
   private void addMissingCopies(String text) {
@@ -105,7 +87,7 @@ final class ClusterProblems {
             && facts.replicatedGroups().stream()
                 .allMatch(group -> group.members().size() >= group.copies());
     found.add(
-        new Found(
+        new ClusterProblem(
             "copies-missing",
             text,
             isAnyDown

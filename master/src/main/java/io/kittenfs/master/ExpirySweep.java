@@ -1,5 +1,6 @@
 package io.kittenfs.master;
 
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.LogText;
@@ -14,7 +15,6 @@ import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.wire.ListedKey;
-import io.kittenfs.wire.ListingEntry;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.kittenfs.master;
 
-import io.kittenfs.master.ClusterProblems.Found;
+import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
@@ -19,12 +19,12 @@ final class MasterProblems {
    *
    * @param flags those of this master that all must share
    */
-  static List<Found> of(Election election, ClusterFacts facts, String flags) {
-    List<Found> found = new ArrayList<>();
+  static List<ClusterProblem> of(Election election, ClusterFacts facts, String flags) {
+    List<ClusterProblem> found = new ArrayList<>();
     RegistrySnapshot now = facts.snapshot();
     if (!election.isActing()) {
       found.add(
-          new Found(
+          new ClusterProblem(
               "no-master",
               "No master acts, so tokens, workers and groups cannot change. "
                   + Objects.requireNonNullElse(election.role().reason(), "One is taking over."),
@@ -42,7 +42,7 @@ final class MasterProblems {
                   || (now.masters().filter(it -> it.urls().contains(url)).isPresent()
                       && !hasSilentWorker(facts, url))) {
                 found.add(
-                    new Found(
+                    new ClusterProblem(
                         "standby-down",
                         "A standby master does not answer at " + url + ". " + reason,
                         "If it runs, open its port in the firewall. If it is gone, it is forgotten"
@@ -55,7 +55,7 @@ final class MasterProblems {
         .ifPresent(
             peer ->
                 found.add(
-                    new Found(
+                    new ClusterProblem(
                         "flags-differ",
                         "The acting master has %s, but the one at %s has %s."
                             .formatted(flags, peer.url(), peer.report().details().flags()),

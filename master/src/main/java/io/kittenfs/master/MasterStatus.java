@@ -1,6 +1,8 @@
 package io.kittenfs.master;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.api.ClusterStatus.Reservation;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.MemberRecord;
 import io.kittenfs.master.registry.RegistrySnapshot;
@@ -14,39 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 
-/**
- * A short status of the master: the answer to {@code GET /}.
- *
- * @param node the text "master"
- * @param state {@code open} or {@code closed}; the following fields are null while it is closed
- * @param cluster the id of the cluster; null while it has none
- * @param nextIndex the index that the next new worker gets
- * @param replicas how many copies of each value the cluster keeps when it is complete
- * @param workers how many workers are up, suspect and down
- * @param reserved the reserved indices
- * @param problems what is wrong in the cluster, the worst first
- * @param masters the role of each master, or {@code down}, by URL; omitted for a single master
- * @param takeover whether another master takes over when the acting one fails; likewise
- * @param usableBytes see {@link UsableSpace}; omitted while it is unknown
- * @param keepDeletedSeconds for how long deletions can be undone
- */
-record MasterStatus(
-    String node,
-    String state,
-    UUID cluster,
-    Integer nextIndex,
-    Integer replicas,
-    Map<String, Long> workers,
-    List<Reservation> reserved,
-    List<ClusterProblems.Found> problems,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, String> masters,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean takeover,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long usableBytes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedSeconds) {
-  static final MasterStatus CLOSED =
-      new MasterStatus(
+/** Makes the answer of a master to {@code GET /}. */
+final class MasterStatus {
+  static final ClusterStatus CLOSED =
+      new ClusterStatus(
           "master",
           "closed",
           null,
@@ -60,17 +34,13 @@ record MasterStatus(
           null,
           null);
 
-  /** An index that is reserved for the worker at an address. */
-  record Reservation(int index, String url) {}
+  private MasterStatus() {}
 
   /** The status of an open store. */
-  static MasterStatus of(
-      ClusterFacts facts,
-      List<ClusterProblems.Found> problems,
-      Election election,
-      Duration keepDeleted) {
+  static ClusterStatus of(
+      ClusterFacts facts, List<ClusterProblem> problems, Election election, Duration keepDeleted) {
     RegistrySnapshot snapshot = facts.snapshot();
-    return new MasterStatus(
+    return new ClusterStatus(
         "master",
         "open",
         snapshot.view().cluster(),

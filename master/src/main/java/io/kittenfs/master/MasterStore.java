@@ -1,5 +1,7 @@
 package io.kittenfs.master;
 
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
@@ -354,11 +356,11 @@ final class MasterStore implements Closeable {
   }
 
   /** The current problems of the cluster, the worst first. */
-  List<ClusterProblems.Found> problems() {
+  List<ClusterProblem> problems() {
     return problems(directory.consistentFacts());
   }
 
-  private List<ClusterProblems.Found> problems(ClusterFacts now) {
+  private List<ClusterProblem> problems(ClusterFacts now) {
     return Stream.concat(
             ClusterProblems.of(now, connections).stream(),
             MasterProblems.of(election, now, flags).stream())
@@ -366,7 +368,7 @@ final class MasterStore implements Closeable {
   }
 
   /** A short status of the open store. */
-  MasterStatus status() {
+  ClusterStatus status() {
     ClusterFacts now = directory.consistentFacts();
     return MasterStatus.of(now, problems(now), election, keepDeleted);
   }

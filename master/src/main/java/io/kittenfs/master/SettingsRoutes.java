@@ -1,6 +1,5 @@
 package io.kittenfs.master;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -16,15 +15,14 @@ import io.kittenfs.master.registry.RestoreSettings.SavedTokens;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -46,25 +44,6 @@ record SettingsRoutes(
   /** Enough for the most tokens and tombstones that a cluster can have. */
   private static final int MAX_BODY_BYTES = 12 << 20;
 
-  /**
-   * Backups contain this, so every later release must read it.
-   *
-   * @param sealedTokens {@link SavedTokens} as JSON, sealed by the secret; omitted without tokens
-   */
-  record Saved(
-      @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,
-      PublicPrefixes publicFolders,
-      List<PrefixRules.Expiry> lifecycleRules) {
-    Saved {
-      Objects.requireNonNull(publicFolders, "public_folders");
-      for (PrefixRules.Expiry rule : lifecycleRules) {
-        if (rule.prefix() == null || !rule.prefix().contains("/") || rule.days() < 1) {
-          throw KittenException.invalid("A lifecycle rule needs a folder, and at least one day.");
-        }
-      }
-    }
-  }
-
   void addTo(Routes routes) {
     routes
         .get("/settings:backup", this::save)
@@ -82,7 +61,7 @@ record SettingsRoutes(
     Json.write(
         exchange,
         200,
-        new Saved(
+        new SavedSettings(
             secret.map(it -> it.seal(tokens, random)).orElse(null),
             view.prefixRules().open(),
             view.prefixRules().expiries()));
@@ -91,9 +70,12 @@ record SettingsRoutes(
   private void restore(Exchange exchange) throws IOException {
     boolean isForced = exchange.query().flag("force");
     boolean isDryRun = exchange.query().flag("dry_run");
-    Saved saved =
+    SavedSettings saved =
         JsonBodies.read(
-            exchange, Saved.class, MAX_BODY_BYTES, "Send the answer of GET /settings:backup.");
+            exchange,
+            SavedSettings.class,
+            MAX_BODY_BYTES,
+            "Send the answer of GET /settings:backup.");
     if (!saved.publicFolders().equals(PublicPrefixes.NONE)) {
       node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
     }
@@ -125,7 +107,7 @@ record SettingsRoutes(
         .isEmpty();
   }
 
-  private SavedTokens usableTokens(Saved saved, List<Failure> failures) throws IOException {
+  private SavedTokens usableTokens(SavedSettings saved, List<Failure> failures) throws IOException {
     SavedTokens none = new SavedTokens(null, node.now(), List.of());
     if (saved.sealedTokens() == null || master.http().secret().isEmpty()) {
       return none;

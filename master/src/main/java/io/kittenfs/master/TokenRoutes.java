@@ -1,7 +1,7 @@
 package io.kittenfs.master;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.Maps;
+import io.kittenfs.api.Token;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -14,8 +14,6 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 
 /** The routes with which admins list, create and delete access tokens. */
@@ -45,40 +43,19 @@ final class TokenRoutes {
     routes.delete("/tokens/{id}", this::delete);
   }
 
-  /**
-   * A token as the routes return it.
-   *
-   * @param prefixes omitted when the token is for all keys
-   * @param expiresAt omitted when it never expires
-   * @param token the secret text; only in the answer that creates the token, as the next two
-   * @param accessKey with {@code secretKey} for S3 clients; a chosen one is also listed
-   * @param configurations by program, if the request names an endpoint
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record TokenDocument(
-      String id,
-      String name,
-      List<AccessToken.Right> rights,
-      List<String> prefixes,
-      Instant createdAt,
-      Instant expiresAt,
-      String token,
-      String accessKey,
-      String secretKey,
-      Map<String, String> configurations) {
-    static TokenDocument of(AccessToken known, String token, Map<String, String> configurations) {
-      return new TokenDocument(
-          known.id(),
-          known.name(),
-          known.rights(),
-          known.prefixes().isEmpty() ? null : known.prefixes(),
-          known.createdAt(),
-          known.expiresAt(),
-          token,
-          token == null && known.keys() == null ? null : known.accessKey(),
-          token == null ? null : known.secretKey(),
-          configurations);
-    }
+  private static Token document(
+      AccessToken known, String token, Map<String, String> configurations) {
+    return new Token(
+        known.id(),
+        known.name(),
+        known.rights().stream().map(AccessToken.Right::wireName).toList(),
+        known.prefixes().isEmpty() ? null : known.prefixes(),
+        known.createdAt(),
+        known.expiresAt(),
+        token,
+        token == null && known.keys() == null ? null : known.accessKey(),
+        token == null ? null : known.secretKey(),
+        configurations);
   }
 
   private void list(Exchange exchange) throws IOException {
@@ -88,7 +65,7 @@ final class TokenRoutes {
         200,
         now.view().tokens().stream()
             .filter(token -> !token.wasDeleted())
-            .map(token -> TokenDocument.of(token, null, null))
+            .map(token -> document(token, null, null))
             .toList());
   }
 
@@ -105,7 +82,7 @@ final class TokenRoutes {
     Json.write(
         exchange,
         201,
-        TokenDocument.of(made.known(), made.token(), configurations(exchange.query(), made)));
+        document(made.known(), made.token(), configurations(exchange.query(), made)));
   }
 
   private static Map<String, String> configurations(Query query, NewTokens.Made made) {

@@ -1,6 +1,7 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
@@ -8,7 +9,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.wire.ListedKey;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.kittenfs.s3;
 
 import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.ByteRange;
@@ -24,7 +25,6 @@ import io.kittenfs.model.PartKey;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ListedKey;
-import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

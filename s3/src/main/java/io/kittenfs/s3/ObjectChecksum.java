@@ -1,8 +1,8 @@
 package io.kittenfs.s3;
 
 import com.google.common.io.BaseEncoding;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.kittenfs.s3;
 
 import com.google.common.base.Splitter;
 import com.google.common.hash.HashCode;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
 import io.kittenfs.model.Key;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

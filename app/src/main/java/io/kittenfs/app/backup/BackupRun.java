@@ -10,7 +10,7 @@ import io.kittenfs.app.client.Selection;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
-import io.kittenfs.wire.ListingEntry;
+import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -242,7 +242,7 @@ final class BackupRun {
       if (!Settings.isNotOffered(e)) {
         failures.add("The held value of kv:" + key, e);
       } else if (!e.is(ErrorCode.NOT_FOUND)
-          || new KeyVersions(keys).keptFor(key).filter(ListingEntry::mayBeHeld).isPresent()) {
+          || new KeyVersions(keys).keptFor(key).filter(FolderUndo::mayBeHeld).isPresent()) {
         heldLeftOut++;
       }
       return false;

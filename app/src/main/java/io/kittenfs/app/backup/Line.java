@@ -3,10 +3,10 @@ package io.kittenfs.app.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
-import io.kittenfs.wire.ListingEntry;
 import java.util.Optional;
 
 /**

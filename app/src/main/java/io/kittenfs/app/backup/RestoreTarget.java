@@ -1,10 +1,11 @@
 package io.kittenfs.app.backup;
 
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.wire.ListingEntry;
+import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
@@ -128,7 +129,7 @@ final class RestoreTarget {
   private Optional<String> lossByRepair(String key) throws IOException {
     return versions
         .keptFor(key)
-        .filter(former -> !former.mayBeHeld())
+        .filter(former -> !FolderUndo.mayBeHeld(former))
         .map(former -> "it cannot be read, and would displace the earlier value that undo keeps");
   }
 
@@ -139,7 +140,7 @@ final class RestoreTarget {
     }
     return versions
         .keptFor(key)
-        .filter(former -> former.mayBeHeld() && !SavedValue.isDigestOf(digest, former))
+        .filter(former -> FolderUndo.mayBeHeld(former) && !SavedValue.isDigestOf(digest, former))
         .map(former -> "undo holds an earlier value, and would not keep the present one");
   }
 

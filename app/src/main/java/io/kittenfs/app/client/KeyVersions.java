@@ -1,8 +1,8 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.wire.ListingEntry;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.KvProtocol;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

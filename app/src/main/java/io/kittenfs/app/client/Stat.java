@@ -1,9 +1,9 @@
 package io.kittenfs.app.client;
 
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.util.Optional;
 import okhttp3.Headers;

@@ -1,9 +1,9 @@
 package io.kittenfs.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.FolderUndo;
-import io.kittenfs.wire.ListingEntry;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -121,7 +121,7 @@ public final class Undo extends ClientCommand {
       url.addQueryParameter("replaced", "true");
     }
     JsonNode totals = keys.changeMany("POST", url, "restored");
-    return new Totals(totals.path("restored").asLong(), totals.path(FolderUndo.NOT_OLDER).asLong());
+    return new Totals(totals.path("restored").asLong(), totals.path("not_older").asLong());
   }
 
   private Totals oneByOne(RemoteKeys keys, String folder) throws IOException {

@@ -1,5 +1,6 @@
 package io.kittenfs.wire;
 
+import io.kittenfs.api.ListingEntry;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,8 +11,6 @@ import java.util.Optional;
  * @param withReplaced whether keys that exist get their former value, too
  */
 public record FolderUndo(Optional<Instant> since, boolean withReplaced) {
-  /** The member of the totals that counts keys whose kept value is not {@link #isOlder}. */
-  public static final String NOT_OLDER = "not_older";
 
   /** Whether the times of a kept value are those that were asked for. */
   public boolean covers(ListingEntry kept) {
@@ -29,5 +28,10 @@ public record FolderUndo(Optional<Instant> since, boolean withReplaced) {
     return kept.modifiedAt().equals(present.modifiedAt())
         ? kept.deletedAt().equals(present.modifiedAt())
         : kept.modifiedAt().isBefore(present.modifiedAt());
+  }
+
+  /** Whether a former value is held. Earlier releases do not tell, so theirs may be. */
+  public static boolean mayBeHeld(ListingEntry former) {
+    return former.held() == null || former.held();
   }
 }

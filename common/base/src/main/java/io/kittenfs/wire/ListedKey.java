@@ -2,13 +2,15 @@ package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.google.common.collect.ImmutableMap;
+import io.kittenfs.api.Change;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A key in a page, or a prefix that stands for several keys. A node that merges pages compares only
@@ -71,11 +73,7 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
 
   /** A key without a value, in the feed of changes. */
   public static ListedKey ofRemoved(Key key, boolean hasExpired) {
-    byte[] json =
-        WireJson.write(
-            hasExpired
-                ? ImmutableMap.of("key", key.text(), "deleted", true, "expired", true)
-                : ImmutableMap.of("key", key.text(), "deleted", true));
+    byte[] json = WireJson.write(new Change(key.text(), Optional.empty(), hasExpired));
     return new ListedKey(key, new String(json, StandardCharsets.UTF_8));
   }
 

@@ -10,20 +10,16 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.google.common.base.Utf8;
+import io.kittenfs.api.internal.ApiJson;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.Instant;
 
 /**
  * The JSON format between nodes, and between nodes and users: names in snake_case, timestamps as
@@ -33,17 +29,10 @@ import java.time.Instant;
 public final class WireJson {
   /** Shared, because a mapper learns each type by reflection. */
   private static final ObjectMapper MAPPER =
-      JsonMapper.builder()
-          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+      ApiJson.builder()
           // A generator writes many records to one stream.
           .disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
-          .addModule(
-              new SimpleModule()
-                  .addSerializer(Instant.class, ToStringSerializer.instance)
-                  .addDeserializer(Instant.class, new InstantReader())
-                  .addDeserializer(ListedKey.class, new ListedKeyReader()))
+          .addModule(new SimpleModule().addDeserializer(ListedKey.class, new ListedKeyReader()))
           .build();
 
   private WireJson() {}
@@ -141,24 +130,6 @@ public final class WireJson {
   private static DefaultPrettyPrinter printer() {
     DefaultIndenter lines = new DefaultIndenter("  ", "\n");
     return new DefaultPrettyPrinter().withObjectIndenter(lines).withArrayIndenter(lines);
-  }
-
-  private static final class InstantReader extends StdDeserializer<Instant> {
-    private static final long serialVersionUID = 1L;
-
-    InstantReader() {
-      super(Instant.class);
-    }
-
-    @Override
-    public Instant deserialize(JsonParser in, DeserializationContext context) throws IOException {
-      String text = in.getValueAsString();
-      try {
-        return Instant.parse(text == null ? "" : text);
-      } catch (DateTimeException e) {
-        throw context.weirdStringException(text, Instant.class, "not an ISO-8601 timestamp");
-      }
-    }
   }
 
   /** Reads only the key, and copies the whole entry unchanged from the source. */

@@ -1,5 +1,6 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.api.PutResult;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -18,7 +19,6 @@ import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpFields;
@@ -32,8 +32,6 @@ import org.eclipse.jetty.util.Promise;
  * result or an exception.
  */
 record OwnerResponse(int status, HttpFields fields, byte[] body) implements WriteReceipt {
-  /** The members of a write's response. */
-  record Written(long size, Instant createdAt, Instant modifiedAt, Instant expiresAt) {}
 
   /** Reads and closes a response. If its body breaks off, its status still holds. */
   static OwnerResponse read(NodeStream response) {
@@ -132,7 +130,7 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
   public WriteResult written() {
     ValueTags tags = receipt().tags();
     try {
-      Written written = WireJson.read(body, Written.class);
+      PutResult written = WireJson.read(body, PutResult.class);
       return new WriteResult(
           status == HttpStatus.CREATED_201,
           tags.etag(),

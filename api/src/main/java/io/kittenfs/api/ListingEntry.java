@@ -1,11 +1,12 @@
-package io.kittenfs.wire;
+package io.kittenfs.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 
 /**
- * A cluster key in a list. Written by the worker that has the key, and read only by users, see
- * {@link ListedKey}.
+ * A key in a list.
  *
  * @param key the key as text
  * @param size the size of its value in bytes
@@ -21,7 +22,7 @@ import java.time.Instant;
  */
 public record ListingEntry(
     String key,
-    long size,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) long size,
     @JsonInclude(JsonInclude.Include.NON_NULL) String etag,
     String contentType,
     String digest,
@@ -30,9 +31,4 @@ public record ListingEntry(
     Instant modifiedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held) {
-  /** Whether this former value is held. Earlier releases do not tell, so theirs may be. */
-  public boolean mayBeHeld() {
-    return held == null || held;
-  }
-}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held) {}

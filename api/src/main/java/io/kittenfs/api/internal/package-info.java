@@ -1,0 +1,2 @@
+/** Shared by server and client. Not for other programs: any release may change it. */
+package io.kittenfs.api.internal;

@@ -1,0 +1,82 @@
+package io.kittenfs.client;
+
+import io.kittenfs.client.internal.Sha256;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.Optional;
+
+/** The kinds of {@link Body}. */
+final class Bodies {
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  private Bodies() {}
+
+  private interface Writer {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  private record Repeatable(long length, Optional<byte[]> sha256, Writer writer) implements Body {
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      writer.writeTo(out);
+    }
+
+    @Override
+    public boolean canSend() {
+      return true;
+    }
+  }
+
+  static Body ofBytes(byte[] bytes) {
+    return new Repeatable(
+        bytes.length, Optional.of(Sha256.begin().digest(bytes)), out -> out.write(bytes));
+  }
+
+  static Body ofFile(Path file) throws IOException {
+    MessageDigest digest = Sha256.begin();
+    long length = Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    return new Repeatable(length, Optional.of(digest.digest()), out -> copy(file, length, out));
+  }
+
+  private static void copy(Path file, long length, OutputStream out) throws IOException {
+    byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, length)];
+    try (InputStream in = Files.newInputStream(file)) {
+      for (long left = length; left > 0; ) {
+        int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
+        if (count < 0) {
+          throw new EOFException(file + " became shorter while it was read.");
+        }
+        out.write(buffer, 0, count);
+        left -= count;
+      }
+    }
+  }
+
+  static Body ofStream(InputStream stream) {
+    return new Body() {
+      private volatile boolean isSpent;
+
+      @Override
+      public long length() {
+        return -1;
+      }
+
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        isSpent = true;
+        stream.transferTo(out);
+      }
+
+      @Override
+      public boolean canSend() {
+        return !isSpent;
+      }
+    };
+  }
+}

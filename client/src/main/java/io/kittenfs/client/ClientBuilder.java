@@ -1,0 +1,117 @@
+package io.kittenfs.client;
+
+import io.kittenfs.client.internal.Addresses;
+import io.kittenfs.client.internal.SettingNames;
+import io.kittenfs.client.internal.Transport;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import okhttp3.OkHttpClient;
+
+/** The settings of a {@link KittenClient}. */
+public final class ClientBuilder {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final SettingNames NAMES =
+      new SettingNames(
+          "KittenClient.at()",
+          "ClientBuilder.token()",
+          failure ->
+              "its certificate is not accepted ("
+                  + failure.getMessage()
+                  + "). Give ClientBuilder.trust() the ca.pem of the cluster.");
+
+  private final String urls;
+  private Optional<String> token = Optional.empty();
+  private Optional<Path> authorities = Optional.empty();
+  private int attempts = 10;
+
+  ClientBuilder(String urls) {
+    this.urls = urls;
+  }
+
+  /** Sends this token with each request. */
+  public ClientBuilder token(String text) {
+    token = Optional.of(text.strip());
+    return this;
+  }
+
+  /** Trusts only the CAs in this PEM file, instead of those of Java. */
+  public ClientBuilder trust(Path caFile) {
+    authorities = Optional.of(caFile);
+    return this;
+  }
+
+  /** How often all nodes are asked, a second apart, while none can serve a key; 10 by default. */
+  public ClientBuilder attempts(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("At least one attempt is needed.");
+    }
+    attempts = count;
+    return this;
+  }
+
+  /**
+   * Creates the client. It connects with its first request.
+   *
+   * @throws IllegalArgumentException if a URL, the token or the file of CAs cannot be used
+   */
+  public KittenClient build() {
+    OkHttpClient.Builder http = new OkHttpClient.Builder();
+    authorities.ifPresent(file -> trustOnly(file, http));
+    int max = attempts;
+    return new KittenClient(
+        new Transport(
+            Addresses.parse(urls, token, authorities.isPresent(), NAMES),
+            http,
+            failed -> failed < max && pause(),
+            NAMES));
+  }
+
+  private static boolean pause() {
+    try {
+      Thread.sleep(PAUSE.toMillis());
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private static void trustOnly(Path file, OkHttpClient.Builder http) {
+    try {
+      // Without the byte order mark that some editors write.
+      byte[] pem = Files.readString(file).replace("\uFEFF", "").getBytes(StandardCharsets.UTF_8);
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      for (Certificate each :
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(pem))) {
+        trusted.setCertificateEntry("ca-" + trusted.size(), each);
+      }
+      if (trusted.size() == 0) {
+        throw new IOException("it is empty");
+      }
+      TrustManagerFactory factory =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      factory.init(trusted);
+      SSLContext tls = SSLContext.getInstance("TLS");
+      tls.init(null, factory.getTrustManagers(), null);
+      http.sslSocketFactory(
+          tls.getSocketFactory(), (X509TrustManager) factory.getTrustManagers()[0]);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalArgumentException(
+          file + " is not a readable PEM file with certificates, in UTF-8: " + e, e);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.kittenfs.client.internal;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import okhttp3.Credentials;
+import okhttp3.HttpUrl;
+
+/**
+ * The nodes that a user has named, and the credentials for them.
+ *
+ * @param nodes each ends in a slash, and has no password
+ * @param authorization the value of that header
+ */
+public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
+  /** Paths of a node itself that users paste with its URL. Any other is that of a proxy. */
+  private static final Pattern OWN_PATHS = Pattern.compile("(/kv|/ui)?/*$");
+
+  /**
+   * Reads URLs or hosts, separated by commas.
+   *
+   * @param prefersTls whether a host without a scheme has TLS
+   * @throws IllegalArgumentException with a message for the user
+   */
+  public static Addresses parse(
+      String text, Optional<String> token, boolean prefersTls, SettingNames names) {
+    String scheme =
+        text.startsWith("https://") || (prefersTls && !text.startsWith("http://"))
+            ? "https://"
+            : "http://";
+    List<HttpUrl> urls = new ArrayList<>();
+    // A password may contain commas.
+    for (String padded : text.split(text.contains("@") ? ",(?= *https?://)" : ",", -1)) {
+      String entry = padded.strip();
+      boolean isHost = !entry.contains("/");
+      HttpUrl url =
+          HttpUrl.parse(
+              isHost ? scheme + entry + (entry.matches(".*:[0-9]+") ? "" : ":3000") : entry);
+      if (url == null) {
+        throw new IllegalArgumentException(
+            names.url() + " is not a URL such as http://localhost:3000: " + text);
+      }
+      urls.add(url);
+    }
+    return new Addresses(
+        urls.stream().map(Addresses::base).toList(),
+        token.map(it -> bearer(it, names)).or(() -> basic(urls.get(0))));
+  }
+
+  private static HttpUrl base(HttpUrl url) {
+    return url.newBuilder()
+        .username("")
+        .password("")
+        .query(null)
+        .fragment(null)
+        .encodedPath(OWN_PATHS.matcher(url.encodedPath()).replaceFirst("/"))
+        .build();
+  }
+
+  private static Optional<String> basic(HttpUrl url) {
+    return url.password().isEmpty()
+        ? Optional.empty()
+        : Optional.of(Credentials.basic(url.username(), url.password(), StandardCharsets.UTF_8));
+  }
+
+  private static String bearer(String token, SettingNames names) {
+    OptionalInt odd = token.codePoints().filter(it -> it < ' ' || it > '~').findFirst();
+    if (odd.isPresent()) {
+      throw new IllegalArgumentException(
+          "%s has the character U+%04X, which no token has. Copy the token again."
+              .formatted(names.token(), odd.getAsInt()));
+    }
+    return "Bearer " + token;
+  }
+}

@@ -1,0 +1,81 @@
+package io.kittenfs.client.internal;
+
+import io.kittenfs.client.KittenClientException;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The failure of one request, with what decides whether it may be sent again. */
+public final class RequestFailure extends KittenClientException {
+  private static final long serialVersionUID = 1L;
+
+  private static final String MAY_BE_MADE = " The change may or may not have been made.";
+
+  /** How a node tells that a request about many keys has failed after some. */
+  private static final Pattern SOME_KEYS_CHANGED =
+      Pattern.compile("Before that, [1-9][0-9]* keys were");
+
+  /** How far a request got. */
+  public enum Kind {
+    /** No connection was made. */
+    UNREACHABLE,
+    /** The answer is missing, or broke off. */
+    UNANSWERED,
+    /** A node has refused it. */
+    REFUSED,
+    /** Something that is no node has answered, such as a proxy. */
+    FOREIGN
+  }
+
+  private final Kind kind;
+
+  private RequestFailure(Kind kind, String message, int code, boolean mayHaveWritten) {
+    super(mayHaveWritten ? message + MAY_BE_MADE : message, code, mayHaveWritten);
+    this.kind = kind;
+  }
+
+  /** A failure without a status. */
+  static RequestFailure of(Kind kind, String message, boolean isWrite) {
+    return new RequestFailure(kind, message, NO_ANSWER, isWrite && kind != Kind.UNREACHABLE);
+  }
+
+  /** A failure with a status. A proxy may have passed a write on before it failed. */
+  public static RequestFailure ofStatus(Kind kind, String message, int status, boolean isWrite) {
+    boolean isUnknown =
+        status == 500
+            || status == 504
+            || (kind == Kind.FOREIGN && status > 501 && status != 503 && status != 507);
+    return new RequestFailure(kind, message, status, isWrite && isUnknown);
+  }
+
+  /** The failure of a request that each node refused or did not answer. A refusal says the most. */
+  static RequestFailure ofAll(List<RequestFailure> failures) {
+    return failures.stream()
+        .filter(failure -> failure.kind != Kind.UNREACHABLE)
+        .findFirst()
+        .orElseGet(
+            () ->
+                of(
+                    Kind.UNREACHABLE,
+                    failures.stream()
+                        .map(RequestFailure::getMessage)
+                        .collect(Collectors.joining(System.lineSeparator())),
+                    false));
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Whether a request about many keys has changed some of them. */
+  public boolean isPartial() {
+    return SOME_KEYS_CHANGED.matcher(getMessage()).find();
+  }
+
+  /** Whether nothing was changed, and the same request may succeed soon, or on another node. */
+  public boolean isTransient() {
+    return !mayHaveWritten()
+        && !isPartial()
+        && (kind == Kind.UNREACHABLE || kind == Kind.UNANSWERED || code() == 503 || code() == 504);
+  }
+}

@@ -1,0 +1,93 @@
+package io.kittenfs.client.internal;
+
+import io.kittenfs.client.Value;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Optional;
+import okhttp3.Response;
+
+/** The value in the answer to a GET or HEAD. */
+final class ResponseValue implements Value {
+  private final Response response;
+  private final InputStream content;
+
+  ResponseValue(Response response) {
+    this.response = response;
+    this.content =
+        new CheckedStream(
+            response.body().byteStream(),
+            response.body().contentLength(),
+            response.header(Sha256.HEADER));
+  }
+
+  @Override
+  public long size() {
+    return Long.parseLong(required("Content-Length"));
+  }
+
+  @Override
+  public String etag() {
+    return required("ETag");
+  }
+
+  @Override
+  public String contentType() {
+    return required("Content-Type");
+  }
+
+  @Override
+  public Instant modifiedAt() {
+    return time("Last-Modified").orElseThrow(() -> lacks("Last-Modified"));
+  }
+
+  @Override
+  public Optional<Instant> expiresAt() {
+    return time("Expires");
+  }
+
+  @Override
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(response.header(name));
+  }
+
+  private Optional<Instant> time(String name) {
+    return Optional.ofNullable(response.headers().getInstant(name));
+  }
+
+  private String required(String name) {
+    return header(name).orElseThrow(() -> lacks(name));
+  }
+
+  private static RequestFailure lacks(String name) {
+    return RequestFailure.of(
+        RequestFailure.Kind.FOREIGN,
+        "The answer lacks the header " + name + ". Has a proxy removed it?",
+        false);
+  }
+
+  @Override
+  public InputStream stream() {
+    if (response.request().method().equals("HEAD")) {
+      throw new IllegalStateException("head() fetches no bytes. Use get().");
+    }
+    return content;
+  }
+
+  @Override
+  public byte[] bytes() {
+    try (response) {
+      return stream().readAllBytes();
+    } catch (IOException e) {
+      throw RequestFailure.of(
+          RequestFailure.Kind.UNANSWERED,
+          "The value did not arrive whole: " + e.getMessage(),
+          false);
+    }
+  }
+
+  @Override
+  public void close() {
+    response.close();
+  }
+}
