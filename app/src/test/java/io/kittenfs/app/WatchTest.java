@@ -39,7 +39,7 @@ class WatchTest {
         chain -> {
           Request request = chain.request();
           return chain.proceed(
-              "0s".equals(request.url().queryParameter("wait"))
+              "0ms".equals(request.url().queryParameter("wait"))
                   ? request
                   : request
                       .newBuilder()

@@ -3,10 +3,12 @@ package io.kittenfs.e2e;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.kittenfs.error.KittenException;
@@ -385,6 +387,11 @@ class PackageArrowsTest {
         .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
             "app.client",
+            "client",
+            "client.internal",
+            "master.registry",
+            "master.rebalance",
+            "master.membership",
             "keys",
             "master",
             "app.home",
@@ -397,6 +404,11 @@ class PackageArrowsTest {
             "error")
         .from(
             "app.background",
+            "client",
+            "client.internal",
+            "master.rebalance",
+            "worker.registration",
+            "wire",
             "app.client",
             "app.home",
             "cli",
@@ -406,11 +418,32 @@ class PackageArrowsTest {
             "files",
             "model",
             "error")
-        .from("app.backup", "app.client", "files", "wire", "model", "error")
-        .from("app.cp", "app.client", "model", "error")
-        .from("app.mirror", "app.cp", "app.client", "keys", "files", "wire", "model", "error")
+        .from(
+            "app.backup",
+            "client",
+            "client.internal",
+            "master.registry",
+            "app.client",
+            "files",
+            "wire",
+            "model",
+            "error")
+        .from("app.cp", "client", "client.internal", "app.client", "model", "error")
+        .from(
+            "app.mirror",
+            "client",
+            "client.internal",
+            "app.cp",
+            "app.client",
+            "keys",
+            "files",
+            "wire",
+            "model",
+            "error")
         .from(
             "app.serve",
+            "client",
+            "client.internal",
             "app.client",
             "app.home",
             "master",
@@ -459,7 +492,25 @@ class PackageArrowsTest {
 
   @Test
   void thereAreNoCycles() {
-    slices().matching("io.kittenfs.(**)").should().beFreeOfCycles().check(CLASSES);
+    slices()
+        .matching("io.kittenfs.(**)")
+        .should()
+        .beFreeOfCycles()
+        // The public and the hidden half of one library.
+        .ignoreDependency(
+            resideInAPackage("io.kittenfs.client.internal"), resideInAPackage("io.kittenfs.client"))
+        .check(CLASSES);
+  }
+
+  @Test
+  void commandsReadAnswersAsRecords() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.kittenfs.app..")
+        .should()
+        .dependOnClassesThat()
+        .areAssignableTo(JsonNode.class)
+        .check(CLASSES);
   }
 
   @Test

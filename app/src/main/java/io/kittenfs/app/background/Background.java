@@ -1,6 +1,5 @@
 package io.kittenfs.app.background;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -12,7 +11,9 @@ import io.kittenfs.app.home.Protection;
 import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.NodeProtection.Fact;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.files.TextFile;
+import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -86,12 +87,10 @@ public final class Background {
 
   /** URL of the master in this home, if the worker has joined a cluster before. */
   public Optional<String> earlierMaster(BackgroundNode worker) throws IOException {
-    Path identity = worker.data().resolve("identity.json");
+
     List<Home.Node> masters = home.masters(0);
     boolean hasMaster = masters.size() == 1 && masters.get(0).port() > 0;
-    return hasMaster
-            && Files.exists(identity)
-            && new ObjectMapper().readTree(identity.toFile()).path("index").isInt()
+    return hasMaster && WorkerIdentity.hasJoined(worker.data())
         ? Optional.of(url(masters.get(0).port()))
         : Optional.empty();
   }
@@ -251,8 +250,9 @@ public final class Background {
   /** Whether a node answers and, if it joins a cluster, has its index. */
   private static boolean isReady(RemoteKeys client, boolean joins) throws IOException {
     try {
-      client.ask("/health");
-      return !joins || client.ask("/getindex").isInt();
+      client.ask(Call.of("GET", "/health"));
+      // Without an index the answer is null, which fails.
+      return !joins || client.ask("/getindex", Integer.class) >= 0;
     } catch (CommandFailure e) {
       return false;
     }
@@ -347,7 +347,7 @@ public final class Background {
   private void close(BackgroundNode node) throws IOException {
     RemoteKeys client = client(url(node.port()));
     try {
-      client.ask("POST", client.url("/close"));
+      client.ask(Call.of("POST", "/close"));
     } catch (CommandFailure e) {
       out.printf("The %s could not close its store: %s%n", node, e.getMessage());
     }

@@ -1,20 +1,24 @@
 package io.kittenfs.app.background;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.client.KittenClient;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.master.rebalance.RebalanceStatus;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import okhttp3.HttpUrl;
+import java.util.stream.Collectors;
 
 /** The workers that run in the background on this machine, and their master. */
 final class LocalCluster {
@@ -39,8 +43,8 @@ final class LocalCluster {
   /** Ports of the cluster's workers on this machine, except those that run in the foreground. */
   List<Integer> ports() throws IOException {
     List<Integer> ports = new ArrayList<>();
-    for (JsonNode worker : cluster.ask("/workers")) {
-      HttpUrl url = HttpUrl.get(worker.path("url").asText());
+    for (WorkerStatus worker : cluster.workers()) {
+      NodeUrl url = NodeUrl.parse(worker.url());
       BackgroundNode node = background.node("worker", url.port());
       if (url.host().equals("127.0.0.1")
           && Files.exists(node.data())
@@ -54,7 +58,8 @@ final class LocalCluster {
 
   /** Starts workers, several at a time. New ones get their indices in the order of their ports. */
   void start(List<Integer> ports) throws IOException {
-    Set<String> known = new HashSet<>(cluster.ask("/workers").findValuesAsText("url"));
+    Set<String> known =
+        cluster.workers().stream().map(WorkerStatus::url).collect(Collectors.toSet());
     String flag = "--master=" + master;
     List<BackgroundNode> nodes =
         ports.stream().map(port -> background.node("worker", port)).toList();
@@ -67,7 +72,7 @@ final class LocalCluster {
         // It may have an index, which it must register before new workers get theirs.
         background.start(node, flag);
       } else {
-        cluster.ask("GET", cluster.url("/add_worker").addQueryParameter("url", url));
+        cluster.ask(Call.of("GET", "/add_worker").with("url", url));
       }
     }
     for (int number = 0; number < nodes.size() + PARALLELISM; number++) {
@@ -120,7 +125,7 @@ final class LocalCluster {
 
   private Optional<String> problem() throws IOException {
     try {
-      cluster.ask("/ready");
+      cluster.ask(Call.of("GET", "/ready"));
       return Optional.empty();
     } catch (CommandFailure e) {
       return Optional.of(e.getMessage());
@@ -128,15 +133,15 @@ final class LocalCluster {
   }
 
   private boolean lacksWorkers() throws IOException {
-    return cluster.ask("/workers").findValuesAsText("state").contains("down");
+    return cluster.workers().stream().anyMatch(worker -> worker.state() == MemberState.DOWN);
   }
 
   /** Describes how many copies of each value the cluster keeps. */
   String copies() throws IOException {
-    String missing = cluster.ask("/rebalance").path("short").asText("");
-    return missing.isEmpty()
+    String missing = cluster.ask("/rebalance", RebalanceStatus.class).missing();
+    return missing == null
         ? "each value has "
-            + cluster.ask("/").path("replicas").asInt()
+            + cluster.use(KittenClient::status).replicas()
             + " copies, on as many workers"
         : missing;
   }

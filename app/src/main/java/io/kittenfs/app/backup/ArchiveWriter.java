@@ -6,12 +6,14 @@ import com.google.common.io.CountingOutputStream;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StoredFields;
+import io.kittenfs.client.Value;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.attribute.FileTime;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import okhttp3.Response;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
@@ -37,12 +39,14 @@ final class ArchiveWriter {
    *
    * @throws CommandFailure when it does not arrive whole; further values can be added
    */
-  void add(String run, Line line, Response value) throws IOException {
-    long size = value.body().contentLength();
-    if (size < 0 || value.header("ETag") == null || value.header("Repr-Digest") == null) {
+  void add(String run, Line line, Value value) throws IOException {
+    if (Stream.of("Content-Length", "ETag", "Repr-Digest")
+        .map(value::header)
+        .anyMatch(Optional::isEmpty)) {
       throw new CommandFailure(
           "a proxy has removed its length, ETag or digest. Set KITTEN_URL to a node.");
     }
+    long size = value.size();
     String key = line.key().text();
     // Otherwise tar would unpack a held value over the present one.
     TarArchiveEntry entry =
@@ -52,14 +56,10 @@ final class ArchiveWriter {
     }
     entry.addPaxHeader(Archive.KEY, key);
     entry.addPaxHeader(Archive.ETAG, line.etag());
-    entry.addPaxHeader(Archive.DIGEST, value.header("Repr-Digest"));
-    if (value.header("Expires") != null) {
-      entry.addPaxHeader(Archive.EXPIRES, value.header("Expires"));
-    }
+    entry.addPaxHeader(Archive.DIGEST, value.header("Repr-Digest").orElseThrow());
+    value.header("Expires").ifPresent(end -> entry.addPaxHeader(Archive.EXPIRES, end));
     for (String name : StoredFields.NAMES) {
-      if (value.header(name) != null) {
-        entry.addPaxHeader(Archive.FIELD + name, value.header(name));
-      }
+      value.header(name).ifPresent(text -> entry.addPaxHeader(Archive.FIELD + name, text));
     }
     tar.putArchiveEntry(entry);
     CountingOutputStream written = new CountingOutputStream(tar);

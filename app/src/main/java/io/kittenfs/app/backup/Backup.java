@@ -71,7 +71,7 @@ public final class Backup extends ClientCommand {
         Manifest manifest =
             file.isPresent() ? create(run, file.get()) : write(run, new StandardOutput());
         messages().println(run.summary());
-        if (manifest.settings().filter(Settings::hasTokens).isPresent()) {
+        if (manifest.settings().filter(SettingsDocument::hasTokens).isPresent()) {
           messages()
               .println("Keep a copy of the cluster's secret: only it opens the saved tokens.");
         }

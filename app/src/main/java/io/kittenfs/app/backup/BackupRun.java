@@ -1,12 +1,14 @@
 package io.kittenfs.app.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Strings;
 import com.google.common.io.Closer;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
+import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
@@ -16,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import okhttp3.Response;
 
 /**
  * Reads a cluster for one backup. A key that is renamed may move to where the list has been
@@ -173,12 +174,13 @@ final class BackupRun {
       throws IOException {
     Key key = listed.key();
     requests++;
-    try (Response value = keys.send("GET", key.text())) {
+    try (Value value = keys.send("GET", key.text())) {
       // The list has milliseconds, but the key may have changed since.
-      Line line = listed.etag().equals(value.header("ETag")) ? listed : line(key, value);
+      Line line =
+          listed.etag().equals(value.header("ETag").orElse(null)) ? listed : line(key, value);
       archive.add(Integer.toString(run), line, value);
       saved += former.isEmpty() ? 1 : 0;
-      bytes += value.body().contentLength();
+      bytes += value.size();
       return Optional.of(run == 1 ? line : line.replacing(former));
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
@@ -193,13 +195,13 @@ final class BackupRun {
     }
   }
 
-  private static Line line(Key key, Response value) {
+  private static Line line(Key key, Value value) {
     return new Line(
         key,
-        value.header("ETag"),
+        value.header("ETag").orElse(null),
         new GivenTimes(
-            Archive.httpDate(value.header("Last-Modified")),
-            Archive.httpDate(value.header("Expires"))));
+            Archive.httpDate(value.header("Last-Modified").orElse(null)),
+            Archive.httpDate(value.header("Expires").orElse(null))));
   }
 
   private void saveHeld(ArchiveWriter archive, KeyList list) throws IOException {
@@ -230,10 +232,9 @@ final class BackupRun {
 
   private boolean saveHeld(ArchiveWriter archive, Line line) throws IOException {
     String key = line.key().text();
-    try (Response value =
-        keys.send("GET", keys.url(SavedValue.HELD_ROUTE).addQueryParameter("key", key))) {
+    try (Value value = keys.send(Call.of("GET", SavedValue.HELD_ROUTE).with("key", key))) {
       archive.add(Archive.HELD_RUN, line, value);
-      bytes += value.body().contentLength();
+      bytes += value.size();
       return true;
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
@@ -253,7 +254,7 @@ final class BackupRun {
     if (selection.excludesAny()) {
       omissions.add("keys that the backup's --exclude matches");
     }
-    Optional<JsonNode> settings = Optional.empty();
+    Optional<SettingsDocument> settings = Optional.empty();
     if (folder.isEmpty()) {
       settings = new Settings(keys, failures, omissions).save();
     } else {
@@ -265,7 +266,7 @@ final class BackupRun {
 
   private String cluster() {
     try {
-      return keys.ask("/").path("cluster").asText("");
+      return Strings.nullToEmpty(keys.about().cluster());
     } catch (IOException e) {
       // A proxy may hide the route. The id only helps to notice a wrong file.
       return "";

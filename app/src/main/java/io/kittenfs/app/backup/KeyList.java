@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
+import io.kittenfs.api.internal.ApiJson;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.error.KittenException;
@@ -19,12 +20,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /** Keys in ascending order, as lines of JSON in a temporary file. Not thread-safe. */
 final class KeyList implements Closeable {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = ApiJson.builder().build();
 
   private final String backup;
 
@@ -96,11 +96,11 @@ final class KeyList implements Closeable {
     private Optional<Line> parse() throws IOException {
       try {
         String line = lines.readLine();
-        return line == null ? Optional.empty() : Optional.of(Line.of(JSON.readTree(line)));
-      } catch (CharacterCodingException
-          | JsonProcessingException
-          | DateTimeParseException
-          | KittenException e) {
+        return line == null
+            ? Optional.empty()
+            : Optional.of(Line.of(JSON.readValue(line, Line.Json.class)));
+      } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
+
         throw new CommandFailure("The list of keys in " + backup + " is damaged.");
       }
     }

@@ -1,12 +1,11 @@
 package io.kittenfs.app.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.base.Strings;
 import io.kittenfs.api.ListingEntry;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -18,7 +17,9 @@ import java.util.Optional;
  * @param ofFirstRun what earlier releases read instead, if the value is in a later run
  */
 record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
-  private static final String LATER = "later";
+  /** A line as it is stored. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Json(String key, String etag, Instant modifiedAt, Instant expiresAt, Json later) {}
 
   Line(Key key, String etag, GivenTimes times) {
     this(key, etag, times, Optional.empty());
@@ -46,18 +47,22 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
     return new Line(key, etag, times, Optional.of(first));
   }
 
-  ObjectNode json() {
-    ObjectNode line = JsonNodeFactory.instance.objectNode();
-    line.put("key", key.text()).put("etag", etag);
-    times.modified().ifPresent(time -> line.put("modified_at", time.toString()));
-    times.expires().ifPresent(time -> line.put("expires_at", time.toString()));
-    return ofFirstRun.isPresent() ? ofFirstRun.get().json().set(LATER, line) : line;
+  Json json() {
+    return ofFirstRun.isPresent() ? ofFirstRun.get().json(json(null)) : json(null);
   }
 
-  static Line of(JsonNode json) {
+  private Json json(Json later) {
+    return new Json(
+        key.text(), etag, times.modified().orElse(null), times.expires().orElse(null), later);
+  }
+
+  static Line of(Json json) {
     Line line =
         new Line(
-            Key.of(json.path("key").asText()), json.path("etag").asText(), RemoteKeys.times(json));
-    return json.has(LATER) ? of(json.get(LATER)).replacing(Optional.of(line)) : line;
+            Key.of(Strings.nullToEmpty(json.key())),
+            Strings.nullToEmpty(json.etag()),
+            new GivenTimes(
+                Optional.ofNullable(json.modifiedAt()), Optional.ofNullable(json.expiresAt())));
+    return json.later() == null ? line : of(json.later()).replacing(Optional.of(line));
   }
 }

@@ -1,10 +1,9 @@
 package io.kittenfs.app.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.hash.Hashing;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ record Manifest(
     String cluster,
     String folder,
     boolean continues,
-    Optional<JsonNode> settings,
+    Optional<SettingsDocument> settings,
     List<String> omissions) {
   static final Manifest OF_EARLIER_RELEASE =
       new Manifest(
@@ -37,33 +36,36 @@ record Manifest(
   static final Manifest DAMAGED =
       new Manifest("", "", false, Optional.empty(), List.of(Settings.NAME));
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** A manifest as it is stored. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Json(
+      String cluster,
+      String folder,
+      boolean continues,
+      SettingsDocument settings,
+      List<String> omissions) {}
 
   /** Empty if the bytes do not have this digest. */
   static Optional<Manifest> read(byte[] bytes, String digest) throws IOException {
     if (!digest(bytes).equals(digest)) {
       return Optional.empty();
     }
-    JsonNode json = JSON.readTree(bytes);
+    Json json = WireJson.read(bytes, Json.class);
     return Optional.of(
         new Manifest(
-            json.path("cluster").asText(),
-            json.path("folder").asText(),
-            json.path("continues").asBoolean(),
-            Optional.ofNullable(json.get("settings")),
-            json.path("omissions").valueStream().map(JsonNode::asText).toList()));
+            json.cluster(),
+            json.folder(),
+            json.continues(),
+            Optional.ofNullable(json.settings()),
+            json.omissions()));
   }
 
   static String digest(byte[] bytes) {
     return Metadata.reprDigestOf(Hashing.sha256().hashBytes(bytes));
   }
 
-  byte[] json() throws IOException {
-    ObjectNode json = JSON.createObjectNode();
-    json.put("cluster", cluster).put("folder", folder).put("continues", continues);
-    settings.ifPresent(document -> json.set("settings", document));
-    json.set("omissions", JSON.valueToTree(omissions));
-    return JSON.writeValueAsBytes(json);
+  byte[] json() {
+    return WireJson.write(new Json(cluster, folder, continues, settings.orElse(null), omissions));
   }
 
   /** Whether it is known to be of other keys than an earlier backup. */

@@ -1,6 +1,5 @@
 package io.kittenfs.app.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
 import io.kittenfs.app.backup.RestoreTarget.Outcome;
@@ -159,7 +158,7 @@ public final class Restore extends ClientCommand {
 
   private void restoreSettings(RemoteKeys keys, Archive backup, FailureLog failures)
       throws IOException {
-    Optional<JsonNode> saved = backup.manifest().flatMap(Manifest::settings);
+    Optional<SettingsDocument> saved = backup.manifest().flatMap(Manifest::settings);
     boolean isForced = wantsSettings != null && wantsSettings;
     if (saved.isEmpty()) {
       if (isForced) {

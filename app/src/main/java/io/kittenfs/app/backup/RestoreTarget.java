@@ -4,6 +4,7 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.client.Value;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.io.OutputStream;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import okhttp3.Response;
 
 /** Stores saved values in a cluster, and loses nothing there without consent. Thread-safe. */
 final class RestoreTarget {
@@ -84,16 +84,19 @@ final class RestoreTarget {
   private Optional<Outcome> replace(SavedValue value) throws IOException {
     Map<String, String> condition;
     Optional<String> loss;
-    try (Response present = keys.send("HEAD", value.key())) {
+    try (Value present = keys.send("HEAD", value.key())) {
       boolean isSame = value.isShownBy(present);
       if (isSame && isReadable(value.key(), READ_ATTEMPTS)) {
         return Optional.of(Outcome.THERE);
       }
-      if (present.header("ETag") == null) {
+      if (present.header("ETag").isEmpty()) {
         throw new CommandFailure("a proxy has removed its ETag. Set KITTEN_URL to a node.");
       }
-      condition = Map.of("If-Match", present.header("ETag"));
-      loss = isSame ? lossByRepair(value.key()) : loss(value.key(), present.header("Repr-Digest"));
+      condition = Map.of("If-Match", present.etag());
+      loss =
+          isSame
+              ? lossByRepair(value.key())
+              : loss(value.key(), present.header("Repr-Digest").orElse(null));
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.NOT_FOUND)) {
         return Optional.empty();
@@ -114,7 +117,7 @@ final class RestoreTarget {
 
   /** A damaged value still has the right fields. */
   private boolean isReadable(String key, int attempts) throws IOException {
-    try (Response present = keys.send("GET", key)) {
+    try (Value present = keys.send("GET", key)) {
       RemoteKeys.copy(present, OutputStream.nullOutputStream());
       return true;
     } catch (CommandFailure e) {

@@ -9,6 +9,9 @@ import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.app.client.StoredFields;
+import io.kittenfs.client.Body;
+import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
 import java.io.Closeable;
@@ -19,8 +22,6 @@ import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
-import okhttp3.RequestBody;
-import okhttp3.Response;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**
@@ -30,11 +31,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  * @param spool the temporary file with a large value
  */
 record SavedValue(
-    String key,
-    Map<String, String> fields,
-    GivenTimes times,
-    RequestBody body,
-    Optional<Path> spool)
+    String key, Map<String, String> fields, GivenTimes times, Body body, Optional<Path> spool)
     implements Closeable {
   /** The route for the values that keys hold. */
   static final String HELD_ROUTE = "/kv:held";
@@ -60,10 +57,7 @@ record SavedValue(
     HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
     Optional<Path> spool =
         entry.getSize() > SMALL_BYTES ? Optional.of(Spool.of(bytes)) : Optional.empty();
-    RequestBody body =
-        spool.isPresent()
-            ? RequestBody.create(spool.get().toFile(), null)
-            : RequestBody.create(bytes.readAllBytes());
+    Body body = spool.isPresent() ? Body.of(spool.get()) : Body.of(bytes.readAllBytes());
     fields.put(DIGEST, Metadata.reprDigestOf(bytes.hash()));
     SavedValue value = new SavedValue(line.key().text(), fields, times, body, spool);
     if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
@@ -97,20 +91,20 @@ record SavedValue(
   }
 
   /** Whether the header of a response shows this value, with its fields and its expiry. */
-  boolean isShownBy(Response present) {
-    Map<String, String> shown = StoredFields.read(present::header);
-    shown.put(DIGEST, present.header(DIGEST));
+  boolean isShownBy(Value present) {
+    Map<String, String> shown = StoredFields.of(present);
+    shown.put(DIGEST, present.header(DIGEST).orElse(null));
     return shown.equals(fields)
-        && Archive.httpDate(present.header("Expires"))
+        && present
+            .expiresAt()
             .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));
   }
 
   /** Sends it to a route, if a condition holds. */
   void put(RemoteKeys keys, String route, Map<String, String> condition) throws IOException {
-    Map<String, String> headers = StoredFields.ofPut(fields, body.contentLength());
+    Map<String, String> headers = StoredFields.ofPut(fields, body.length());
     headers.putAll(condition);
-    keys.put(
-        keys.url(route).addQueryParameter("key", key), body, headers, RemoteKeys.parameters(times));
+    keys.put(Call.of("PUT", route).with("key", key).withHeaders(headers), body, times);
   }
 
   @Override

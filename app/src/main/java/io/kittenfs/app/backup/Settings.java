@@ -1,17 +1,18 @@
 package io.kittenfs.app.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.master.registry.RestoreSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import okhttp3.HttpUrl;
 
 /**
  * Saves and restores the tokens, public folders and lifecycle rules of a cluster.
@@ -33,19 +34,15 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
         .anyMatch(refusal::is);
   }
 
-  static boolean hasTokens(JsonNode saved) {
-    return saved.has("sealed_tokens");
-  }
-
   private static String remedy(CommandFailure refusal) {
     return refusal.is(ErrorCode.UNAUTHENTICATED) || refusal.is(ErrorCode.FORBIDDEN)
         ? "they need a token with the admin right"
         : "KITTEN_URL must name a master of this release";
   }
 
-  Optional<JsonNode> save() throws IOException {
+  Optional<SettingsDocument> save() throws IOException {
     try {
-      return Optional.of(keys.read(keys.url("/settings:backup")));
+      return Optional.of(keys.read(Call.of("GET", "/settings:backup"), SettingsDocument.class));
     } catch (CommandFailure e) {
       if (isNotOffered(e)) {
         omissions.add(NAME + " (" + remedy(e) + ")");
@@ -61,18 +58,17 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
    * @param isForced whether the cluster may be in use
    * @throws CommandFailure if a repetition may succeed; with keys, the cluster would be in use then
    */
-  void restore(JsonNode saved, boolean isForced, boolean isDryRun, PrintWriter messages)
+  void restore(SettingsDocument saved, boolean isForced, boolean isDryRun, PrintWriter messages)
       throws IOException {
-    if (!hasTokens(saved)
-        && Stream.of("/public_folders/read", "/public_folders/list", "/lifecycle_rules")
-            .allMatch(list -> saved.at(list).isEmpty())) {
+    if (saved.isEmpty()) {
       return;
     }
-    HttpUrl.Builder url =
-        keys.url("/settings:restore").addQueryParameter("force", Boolean.toString(isForced));
-    JsonNode report;
+    Call call =
+        Transport.post("/settings:restore", saved).with("force", Boolean.toString(isForced));
+    RestoreSettings.Report report;
     try {
-      report = keys.read(isDryRun ? url.addQueryParameter("dry_run", "true") : url, saved);
+      report =
+          keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreSettings.Report.class);
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
         throw e;
@@ -85,26 +81,20 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
       omissions.add(NAME + " (" + remedy(e) + "; then add --settings)");
       return;
     }
-    List<String> restored = texts(report, "restored");
+    List<String> restored = report.restored();
     if (!restored.isEmpty()) {
       messages.println(
           ClientCommand.printable(
               (isDryRun ? "Would restore " : "Restored ") + String.join(", ", restored) + "."));
     }
-    List<String> waiting = texts(report, "needs_force");
+    List<String> waiting = report.needsForce();
     if (!waiting.isEmpty()) {
       omissions.add(String.join(", ", waiting) + " (the cluster is in use; --settings adds them)");
     }
-    omissions.addAll(texts(report, "left_out"));
-    for (JsonNode failure : report.path("failed")) {
-      failures.add(
-          failure.path("name").asText(),
-          failure.path("detail").asText() + " Then repeat this with --settings.");
-      omissions.add(failure.path("name").asText());
+    omissions.addAll(report.leftOut());
+    for (RestoreSettings.Failure failure : report.failed()) {
+      failures.add(failure.name(), failure.detail() + " Then repeat this with --settings.");
+      omissions.add(failure.name());
     }
-  }
-
-  private static List<String> texts(JsonNode report, String field) {
-    return report.path(field).valueStream().map(JsonNode::asText).toList();
   }
 }

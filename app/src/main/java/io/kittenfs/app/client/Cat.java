@@ -1,8 +1,8 @@
 package io.kittenfs.app.client;
 
+import io.kittenfs.client.Value;
 import java.io.IOException;
 import java.util.List;
-import okhttp3.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,7 +20,7 @@ public final class Cat extends ClientCommand {
   protected int run(RemoteKeys keys) throws IOException {
     FailureLog failures = new FailureLog(messages());
     for (String key : places.stream().map(this::keyOrFolder).toList()) {
-      try (Response value = keys.send("GET", key)) {
+      try (Value value = keys.send("GET", key)) {
         RemoteKeys.copy(value, new StandardOutput());
       } catch (CommandFailure e) {
         failures.add("kv:" + key, e);

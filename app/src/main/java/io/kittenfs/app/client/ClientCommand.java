@@ -2,6 +2,7 @@ package io.kittenfs.app.client;
 
 import com.google.common.base.CharMatcher;
 import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.client.KittenClientException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -70,7 +71,7 @@ public abstract class ClientCommand implements Callable<Integer> {
       exitCode = run(keys);
       out().flush();
       StandardOutput.check();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException | KittenClientException e) {
       exitCode = report(e);
     }
     return keys.hasWritten() ? CommandFailure.afterChanges(exitCode) : exitCode;

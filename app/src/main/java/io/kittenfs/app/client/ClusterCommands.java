@@ -1,7 +1,12 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.master.rebalance.GroupRecovery;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -39,7 +44,7 @@ public final class ClusterCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Status.printWorkers(out(), keys.ask("/workers"));
+      Status.printWorkers(out(), keys.workers());
       return ExitCode.OK;
     }
   }
@@ -60,10 +65,10 @@ public final class ClusterCommands {
     protected int run(RemoteKeys keys) throws IOException {
 
       if (isCancelled) {
-        keys.ask("DELETE", keys.url("/workers/" + index + "/drain"));
+        keys.ask(Call.of("DELETE", "/workers/" + index + "/drain"));
       } else {
         ClusterWork work = new ClusterWork(keys, messages());
-        long local = work.worker(index).path("keys").asLong();
+        long local = work.worker(index).keys();
         work.drain(index, false);
         messages()
             .println(
@@ -99,14 +104,14 @@ public final class ClusterCommands {
     protected int run(RemoteKeys keys) throws IOException {
 
       ClusterWork work = new ClusterWork(keys, messages());
-      JsonNode worker = work.worker(index);
-      if (!discards && worker.path("keys").asLong() > 0) {
+      WorkerStatus worker = work.worker(index);
+      if (!discards && worker.keys() > 0) {
         throw new CommandFailure(
             "Worker "
                 + index
                 + " has node-local keys. Adopt them in the console, or give them up with --discard. Nothing was changed.");
       }
-      if (!discards && worker.path("state").asText().equals("down")) {
+      if (!discards && worker.state() == MemberState.DOWN) {
         throw new CommandFailure(
             "Worker "
                 + index
@@ -118,7 +123,7 @@ public final class ClusterCommands {
               "Remove worker "
                   + index
                   + " at "
-                  + worker.path("url").asText()
+                  + worker.url()
                   + "? "
                   + work.describeLoss(worker))) {
         throw new CommandFailure("Nothing was changed.");
@@ -189,14 +194,16 @@ public final class ClusterCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
 
-      JsonNode recovery =
+      GroupRecovery recovery =
           keys.ask(
-              "POST",
-              keys.url(
-                  "/groups/" + group + "/recover?worker=" + index + "&accept_loss=" + acceptsLoss));
-      out().println(recovery.toPrettyString());
+              Call.of("POST", "/groups/" + group + "/recover")
+                  .with("worker", index)
+                  .with("accept_loss", acceptsLoss),
+              GroupRecovery.class);
+      out()
+          .println(new String(WireJson.indented(WireJson.write(recovery)), StandardCharsets.UTF_8));
       out().flush();
-      messages().println(describe(recovery.path("copy")));
+      messages().println(describe(recovery.copy()));
       messages()
           .println(
               acceptsLoss
@@ -205,8 +212,8 @@ public final class ClusterCommands {
       return ExitCode.OK;
     }
 
-    private String describe(JsonNode copy) {
-      if (!copy.isObject()) {
+    private String describe(GroupRecovery.Replica copy) {
+      if (copy == null) {
         return "The copy on worker "
             + index
             + " is from a backup, or from before an earlier recovery. It lacks all later changes.";
@@ -214,13 +221,11 @@ public final class ClusterCommands {
       return "The copy on worker %d has %d keys with %s, and lacks %d large values. It last changed at %s, and is %s changes behind."
           .formatted(
               index,
-              copy.path("keys").asLong(),
-              Status.size(copy.path("bytes").asLong()),
-              copy.path("missing_blobs").asLong(),
-              copy.path("last_change").asText(),
-              copy.hasNonNull("behind")
-                  ? "at least " + copy.path("behind")
-                  : "an unknown number of");
+              copy.keys(),
+              Status.size(copy.bytes()),
+              copy.missingBlobs(),
+              copy.lastChange(),
+              copy.behind() != null ? "at least " + copy.behind() : "an unknown number of");
     }
   }
 
@@ -240,7 +245,7 @@ public final class ClusterCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      keys.ask("POST", keys.url("/takeover?accept_loss=" + acceptsLoss));
+      keys.ask(Call.of("POST", "/takeover").with("accept_loss", acceptsLoss));
       messages().println("This master acts now.");
       return ExitCode.OK;
     }

@@ -1,14 +1,21 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.master.membership.GroupSummary;
+import io.kittenfs.master.rebalance.RebalanceStatus;
+import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Starts work that moves data, and shows its progress until it is done. It goes on without this
@@ -21,64 +28,65 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
   private static final int REMOVAL_ATTEMPTS = 15;
 
   private interface Goal {
-    boolean isReached(JsonNode rebalance) throws IOException;
+    boolean isReached(RebalanceStatus rebalance) throws IOException;
   }
 
   /** What a rebalance does and waits for; empty text if nothing. */
-  static String describe(JsonNode rebalance) {
+  static String describe(RebalanceStatus rebalance) {
     List<String> sentences = new ArrayList<>();
     if (isRunning(rebalance)) {
       sentences.add(
           "%d of %d slots have moved%s."
               .formatted(
-                  rebalance.path("slots_done").asInt(),
-                  rebalance.path("slots_total").asInt(),
-                  rebalance.hasNonNull("eta_seconds")
-                      ? ", about " + rebalance.path("eta_seconds").asLong() + " s left"
+                  rebalance.slotsDone(),
+                  rebalance.slotsTotal(),
+                  rebalance.etaSeconds() != null
+                      ? ", about " + rebalance.etaSeconds() + " s left"
                       : ""));
     }
-    for (JsonNode change : rebalance.path("members")) {
+    for (RebalanceStatus.MemberChange change : rebalance.members()) {
       sentences.add(
-          change.has("add")
+          change.add() != null
               ? "Worker %s is getting a copy of group %s%s."
                   .formatted(
-                      change.path("add"),
-                      change.path("group"),
-                      change.path("missing_blobs").asLong() > 1
-                          ? ", and lacks " + change.path("missing_blobs") + " large values"
+                      change.add(),
+                      change.group(),
+                      change.missingBlobs() != null && change.missingBlobs() > 1
+                          ? ", and lacks " + change.missingBlobs() + " large values"
                           : "")
-              : "Worker %s is leaving group %s."
-                  .formatted(change.path("remove"), change.path("group")));
+              : "Worker %s is leaving group %s.".formatted(change.remove(), change.group()));
     }
-    if (rebalance.hasNonNull("waiting_for")) {
-      sentences.add(rebalance.path("waiting_for").asText());
+    if (rebalance.waitingFor() != null) {
+      sentences.add(rebalance.waitingFor());
     }
     return String.join(" ", sentences);
   }
 
-  private static boolean isRunning(JsonNode rebalance) {
-    return rebalance.path("state").asText().equals("running");
+  private static boolean isRunning(RebalanceStatus rebalance) {
+    return rebalance.state() == Rebalance.State.RUNNING;
   }
 
-  private JsonNode read(String path) throws IOException {
-    return cluster.read(cluster.url(path));
+  private <T> T read(String path, Class<T> type) throws IOException {
+    return cluster.read(Call.of("GET", path), type);
+  }
+
+  private List<GroupSummary> groups() throws IOException {
+    return List.of(read("/groups", GroupSummary[].class));
   }
 
   /** The state of a worker. */
-  JsonNode worker(int index) throws IOException {
-    return cluster.ask("/workers/" + index);
+  WorkerStatus worker(int index) throws IOException {
+    return cluster.ask("/workers/" + index, WorkerStatus.class);
   }
 
   /** How many keys only this worker has, as of its last report. */
-  String describeLoss(JsonNode worker) throws IOException {
+  String describeLoss(WorkerStatus worker) throws IOException {
     boolean hasOnlyCopy =
-        read("/groups")
-            .valueStream()
-            .filter(group -> group.path("members").size() == 1)
-            .anyMatch(group -> group.at("/members/0/worker").equals(worker.path("index")));
-    long keys =
-        worker.path("keys").asLong() + (hasOnlyCopy ? worker.path("cluster_keys").asLong() : 0);
-    if (!worker.hasNonNull("last_seen")) {
+        groups().stream()
+            .filter(group -> group.members().size() == 1)
+            .anyMatch(group -> group.members().get(0).worker() == worker.index());
+    long keys = worker.keys() + (hasOnlyCopy ? worker.clusterKeys() : 0);
+    if (worker.lastSeen() == null) {
       return "Its keys that have no other copy are lost; their number is unknown.";
     }
     return keys == 0 && !hasOnlyCopy
@@ -88,16 +96,16 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
 
   private void await(Goal goal) throws IOException {
     String shown = "";
-    for (JsonNode rebalance = read("/rebalance");
+    for (RebalanceStatus rebalance = read("/rebalance", RebalanceStatus.class);
         !goal.isReached(rebalance);
-        rebalance = read("/rebalance")) {
-      if (rebalance.path("state").asText().equals("stopped")) {
+        rebalance = read("/rebalance", RebalanceStatus.class)) {
+      if (rebalance.state() == Rebalance.State.STOPPED) {
         throw new CommandFailure(
             "Somebody has stopped the moves. kittenfs cluster rebalance continues them.");
       }
       String now = describe(rebalance);
       if (now.isEmpty()) {
-        now = rebalance.path("short").asText();
+        now = Objects.requireNonNullElse(rebalance.missing(), "");
       }
       if (!now.isEmpty() && !now.equals(shown)) {
         messages.println(now);
@@ -109,26 +117,25 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
 
   /** Whether a worker has a copy of any group, or of a replicated one. */
   private boolean isMember(int index, boolean ofReplicated) throws IOException {
-    return read("/groups")
-        .valueStream()
-        .filter(group -> !ofReplicated || group.path("kind").asText().equals("replicated"))
-        .flatMap(group -> group.path("members").valueStream())
-        .anyMatch(member -> member.path("worker").asInt() == index);
+    return groups().stream()
+        .filter(group -> !ofReplicated || group.kind() == Group.Kind.REPLICATED)
+        .flatMap(group -> group.members().stream())
+        .anyMatch(member -> member.worker() == index);
   }
 
   /**
    * Moves the slots and copies of a worker to the others, or only its copies of replicated groups.
    */
   void drain(int index, boolean isOnlyReplicated) throws IOException {
-    cluster.ask("POST", cluster.url("/workers/" + index + "/drain"));
+    cluster.ask(Call.of("POST", "/workers/" + index + "/drain"));
     await(
         rebalance -> {
           if (!isMember(index, isOnlyReplicated)
-              && !rebalance.has("members")
+              && rebalance.members().isEmpty()
               && (isOnlyReplicated || !isRunning(rebalance))) {
             return true;
           }
-          if (!read("/workers/" + index).path("draining").asBoolean()) {
+          if (!read("/workers/" + index, WorkerStatus.class).draining()) {
             throw new CommandFailure(
                 "Somebody has cancelled the draining of worker " + index + ".");
           }
@@ -143,7 +150,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
     }
     for (int attempt = 1; ; attempt++) {
       try {
-        cluster.ask("DELETE", cluster.url("/workers/" + index + "?discard=" + discards));
+        cluster.ask(Call.of("DELETE", "/workers/" + index).with("discard", discards));
         return;
       } catch (CommandFailure e) {
         if (e.is(ErrorCode.NOT_FOUND)) {
@@ -160,18 +167,17 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
 
   /** Gives every slot this number of copies. */
   void setCopies(int copies) throws IOException {
-    cluster.ask("PUT", cluster.url("/replicas?n=" + copies));
+    cluster.ask(Call.of("PUT", "/replicas").with("n", copies));
     await(
         rebalance -> {
-          if (read("/").path("replicas").asInt() != copies) {
+          if (!Objects.equals(read("/", ClusterStatus.class).replicas(), copies)) {
             throw new CommandFailure("Somebody has set another number of copies.");
           }
           return !isRunning(rebalance)
-              && !rebalance.has("short")
-              && read("/groups")
-                      .valueStream()
-                      .filter(group -> group.path("members").size() == copies)
-                      .mapToInt(group -> group.path("slots").asInt())
+              && rebalance.missing() == null
+              && groups().stream()
+                      .filter(group -> group.members().size() == copies)
+                      .mapToInt(group -> group.slots())
                       .sum()
                   == SlotTable.SLOTS;
         });
@@ -179,8 +185,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
 
   /** Spreads the slots evenly. */
   void rebalance() throws IOException {
-    cluster.ask("POST", cluster.url("/rebalance"));
-    await(
-        rebalance -> rebalance.path("state").asText().equals("idle") && !rebalance.has("members"));
+    cluster.ask(Call.of("POST", "/rebalance"));
+    await(rebalance -> rebalance.state() == Rebalance.State.IDLE && rebalance.members().isEmpty());
   }
 }

@@ -1,15 +1,13 @@
 package io.kittenfs.app.client;
 
+import io.kittenfs.client.KittenClientException;
+import io.kittenfs.client.internal.RequestFailure;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The failure of a command, with its exit code. */
 public final class CommandFailure extends IOException {
@@ -23,12 +21,6 @@ public final class CommandFailure extends IOException {
 
   /** The value may have been stored. */
   public static final int UNKNOWN = 6;
-
-  static final String MAY_BE_MADE = "The change may or may not have been made.";
-
-  /** How a node tells that a request about many keys has failed after some. */
-  private static final Pattern SOME_KEYS_CHANGED =
-      Pattern.compile("Before that, [1-9][0-9]* keys were");
 
   private static final long serialVersionUID = 1L;
 
@@ -52,32 +44,20 @@ public final class CommandFailure extends IOException {
     this.status = status;
   }
 
-  /** The refusal of a request that changes nothing. */
-  static CommandFailure ofRead(String message, int status) {
-    return new CommandFailure(message, exitCode(status), status);
-  }
-
-  /**
-   * The refusal of a request that changes something.
-   *
-   * @param isOfNode whether a node has refused it; a proxy may have passed it on before it failed
-   */
-  static CommandFailure ofWrite(String message, int status, boolean isOfNode) {
-    boolean mayHaveWritten =
-        Stream.of(ErrorCode.values())
-                .anyMatch(code -> code.status() == status && code.mayHaveWritten())
-            || (!isOfNode
-                && status > ErrorCode.NOT_IMPLEMENTED.status()
-                && exitCode(status) == FAILED);
-    if (mayHaveWritten) {
-      return new CommandFailure(message + " " + MAY_BE_MADE, UNKNOWN, status);
+  private static CommandFailure ofRequest(KittenClientException failure) {
+    int exitCode = failure.mayHaveWritten() ? UNKNOWN : exitCode(failure.code());
+    int status = failure.code();
+    if (failure instanceof RequestFailure request) {
+      if (request.isTransient()) {
+        exitCode = UNAVAILABLE;
+      } else if (request.isPartial()) {
+        exitCode = afterChanges(exitCode);
+      }
+      if (request.kind() == RequestFailure.Kind.UNREACHABLE) {
+        status = UNREACHABLE;
+      }
     }
-    return new CommandFailure(
-        message,
-        SOME_KEYS_CHANGED.matcher(message).find()
-            ? afterChanges(exitCode(status))
-            : exitCode(status),
-        status);
+    return new CommandFailure(failure.getMessage(), exitCode, status);
   }
 
   /** The exit code for a failure of a command that has stored something before. */
@@ -100,33 +80,13 @@ public final class CommandFailure extends IOException {
     return new CommandFailure(message, UNAVAILABLE);
   }
 
-  /** The failure to connect to a node. */
-  static CommandFailure unreachable(String message) {
-    return new CommandFailure(message, UNAVAILABLE, UNREACHABLE);
-  }
-
-  /** The failure of a request that each node refused or did not answer. A refusal says the most. */
-  static CommandFailure ofAll(List<CommandFailure> failures) {
-    return failures.stream()
-        .filter(failure -> failure.status != UNREACHABLE)
-        .findFirst()
-        .orElseGet(
-            () ->
-                unreachable(
-                    failures.stream()
-                        .map(CommandFailure::getMessage)
-                        .collect(Collectors.joining(System.lineSeparator()))));
-  }
-
-  /** Whether nothing was changed, and the same request may succeed soon, or on another node. */
-  boolean isTemporary() {
-    return exitCode == UNAVAILABLE && !is(ErrorCode.DISK_FULL);
-  }
-
   /** Any failure, in words for users. */
   public static CommandFailure of(Throwable failure) {
     if (failure instanceof CommandFailure refusal) {
       return refusal;
+    }
+    if (failure instanceof KittenClientException request) {
+      return ofRequest(request);
     }
     if (failure instanceof UncheckedIOException wrapper) {
       return of(wrapper.getCause());
@@ -149,7 +109,7 @@ public final class CommandFailure extends IOException {
    * Whether the cause is a node, a disk or the network, and may end by itself. A proxy answers 502
    * then.
    */
-  public boolean mayPass() {
+  public boolean isTransient() {
     return exitCode == UNAVAILABLE
         || (exitCode == UNKNOWN && !is(ErrorCode.INTERNAL))
         || is(ErrorCode.BAD_GATEWAY);

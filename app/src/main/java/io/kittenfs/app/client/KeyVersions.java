@@ -1,14 +1,12 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The present values of keys, and those that undo keeps. Each map is in the order of its keys. */
@@ -54,9 +52,9 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** The value that undo would bring back for one key. */
   public Optional<ListingEntry> keptFor(String key) throws IOException {
-    JsonNode first =
-        keys.page(key, Optional.empty(), Map.of(DELETED, "all", "limit", "1")).path("keys").path(0);
-    return first.path("key").asText().equals(key) ? Optional.of(entry(first)) : Optional.empty();
+    return keys.page(key, Optional.empty(), Map.of(DELETED, "all", "limit", "1")).keys().stream()
+        .filter(first -> first.key().equals(key))
+        .findAny();
   }
 
   /**
@@ -65,16 +63,16 @@ public record KeyVersions(RemoteKeys keys) {
    */
   public Optional<Boolean> isUndoOff() throws IOException {
     try {
-      return Optional.of(keys.ask("/").path("keep_deleted_seconds").asLong(-1) == 0);
+      return Optional.of(Objects.equals(keys.about().keepDeletedSeconds(), 0L));
     } catch (CommandFailure e) {
-      return e.mayPass() || e.is(ErrorCode.INTERNAL) ? Optional.empty() : Optional.of(false);
+      return e.isTransient() || e.is(ErrorCode.INTERNAL) ? Optional.empty() : Optional.of(false);
     }
   }
 
   private Map<String, ListingEntry> list(String prefix, Map<String, String> parameters)
       throws IOException {
     Map<String, ListingEntry> found = new LinkedHashMap<>();
-    list(prefix, parameters, entry -> found.put(entry.key(), entry));
+    keys.list(prefix, parameters, entry -> found.put(entry.key(), entry));
     return found;
   }
 
@@ -85,7 +83,7 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** As {@link #held}, with constant memory. */
   public void readHeld(String prefix, Reader reader) throws IOException {
-    list(
+    keys.list(
         prefix,
         Map.of(DELETED, "all"),
         value -> {
@@ -93,21 +91,5 @@ public record KeyVersions(RemoteKeys keys) {
             reader.read(value);
           }
         });
-  }
-
-  private void list(String prefix, Map<String, String> parameters, Reader reader)
-      throws IOException {
-    Optional<String> after = Optional.empty();
-    do {
-      JsonNode page = keys.page(prefix, after, parameters);
-      for (JsonNode listed : page.path("keys")) {
-        reader.read(entry(listed));
-      }
-      after = Optional.ofNullable(page.path("next").asText(null));
-    } while (after.isPresent());
-  }
-
-  private static ListingEntry entry(JsonNode listed) throws IOException {
-    return WireJson.read(listed.toString().getBytes(StandardCharsets.UTF_8), ListingEntry.class);
   }
 }

@@ -1,8 +1,9 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -62,50 +63,48 @@ public final class Ls extends ClientCommand {
     String wanted = prefix(place);
     Optional<String> after = Optional.empty();
     do {
-      JsonNode page = keys.page(wanted, after, parameters);
+      KeyPage page = keys.page(wanted, after, parameters);
       if (isFolder(page, wanted)) {
         wanted += "/";
         page = keys.page(wanted, after, parameters);
       }
       if (wanted.equals("/")
           && after.isEmpty()
-          && page.path("keys").isEmpty()
-          && page.path("prefixes").isEmpty()) {
+          && page.keys().isEmpty()
+          && page.prefixes().isEmpty()) {
         throw namesNothing(place);
       }
-      page.path("prefixes").forEach(this::printFolder);
-      page.path("keys").forEach(this::printKey);
-      after = Optional.ofNullable(page.path("next").asText(null));
+      page.prefixes().forEach(this::printFolder);
+      page.keys().forEach(this::printKey);
+      after = Optional.ofNullable(page.next());
     } while (after.isPresent());
     return ExitCode.OK;
   }
 
   /** Whether a folder without its slash is all that was found. */
-  private static boolean isFolder(JsonNode page, String wanted) {
-    return page.path("keys").isEmpty()
-        && page.path("prefixes").size() == 1
-        && page.path("prefixes").path(0).asText().equals(wanted + "/");
+  private static boolean isFolder(KeyPage page, String wanted) {
+    return page.keys().isEmpty()
+        && page.prefixes().size() == 1
+        && page.prefixes().get(0).equals(wanted + "/");
   }
 
-  private void printFolder(JsonNode prefix) {
+  private void printFolder(String prefix) {
     if (isJson) {
-      out().println(JsonNodeFactory.instance.objectNode().put("prefix", prefix.asText()));
+      out().println(WireJson.text(Map.of("prefix", prefix)));
     } else {
-      print("", GivenTimes.NONE, prefix.asText());
+      print("", GivenTimes.NONE, prefix);
     }
   }
 
-  private void printKey(JsonNode listed) {
+  private void printKey(ListingEntry listed) {
     if (isJson) {
-      out().println(listed);
+      out().println(WireJson.text(listed));
       return;
     }
     RemoteKeys.Entry entry = RemoteKeys.entry(listed);
     GivenTimes times =
-        listed.has("deleted_at")
-            ? new GivenTimes(
-                Optional.of(Instant.parse(listed.path("deleted_at").asText())),
-                entry.times().expires())
+        listed.deletedAt() != null
+            ? new GivenTimes(Optional.of(listed.deletedAt()), entry.times().expires())
             : entry.times();
     print(sizes.of(entry.size()), times, entry.key());
   }

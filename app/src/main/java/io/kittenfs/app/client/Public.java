@@ -1,12 +1,11 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.MultimapBuilder;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.model.PublicPrefixes;
 import java.io.IOException;
-import java.util.List;
-import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -48,16 +47,16 @@ public final class Public extends ClientCommand {
       return ExitCode.OK;
     }
     String folder = keyOrFolder(place);
-    HttpUrl.Builder url = keys.url(PATH).addQueryParameter("prefix", folder);
+    Call call = Call.of(isOff ? "DELETE" : "PUT", PATH).with("prefix", folder);
     if (isOff) {
       boolean wasOpen = open(keys).keySet().stream().anyMatch(prefix -> prefix.startsWith(folder));
-      keys.ask("DELETE", url);
+      keys.ask(call);
       if (!wasOpen) {
         throw new CommandFailure(
             "Nothing below kv:" + folder + " is public.", CommandFailure.NOT_FOUND);
       }
     } else {
-      keys.ask("PUT", url.addQueryParameter("list", Boolean.toString(isListed)));
+      keys.ask(call.with("list", isListed));
       messages().println("Anyone can read the keys below " + keys.liveUrl(KeyPath.target(folder)));
     }
     return ExitCode.OK;
@@ -65,11 +64,10 @@ public final class Public extends ClientCommand {
 
   /** What anyone may do, by prefix. */
   private static Multimap<String, String> open(RemoteKeys keys) throws IOException {
-    JsonNode open = keys.ask(PATH);
+    PublicPrefixes open = keys.ask(PATH, PublicPrefixes.class);
     Multimap<String, String> rights = MultimapBuilder.treeKeys().arrayListValues().build();
-    for (String right : List.of("read", "list")) {
-      open.path(right).forEach(prefix -> rights.put(prefix.asText(), right));
-    }
+    open.read().forEach(prefix -> rights.put(prefix, "read"));
+    open.list().forEach(prefix -> rights.put(prefix, "list"));
     return rights;
   }
 }

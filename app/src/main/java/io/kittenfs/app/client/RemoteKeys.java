@@ -1,18 +1,24 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.common.hash.Hashing;
-import com.google.common.hash.HashingOutputStream;
+import com.google.common.base.Strings;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.internal.KeyPage;
+import io.kittenfs.api.internal.NodeInfo;
 import io.kittenfs.app.home.Home;
+import io.kittenfs.client.Body;
+import io.kittenfs.client.KittenClient;
+import io.kittenfs.client.KittenClientException;
+import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.client.internal.CheckedStream;
+import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.GivenTimes;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PercentEncoding;
-import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,35 +27,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Consumer;
-import okhttp3.Headers;
-import okhttp3.HttpUrl;
-import okhttp3.MediaType;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** A client for the keys of a cluster, which works with any of its nodes. Thread-safe. */
+/** The client as commands use it: each failure is a {@link CommandFailure}. Thread-safe. */
 public final class RemoteKeys {
-
-  /** Attempts for a request that is refused as unavailable, and so has no effect. */
-  private static final int ATTEMPTS = 10;
 
   private static final int PAGE = 1_000;
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Endpoint node;
-  private final Consumer<Duration> pause;
+  /** A copy is answered when all of it is stored. */
+  private static final Duration MAX_COPYING = Duration.ofHours(6);
 
-  /**
-   * Set once a request has used all its attempts. The command has failed then, and waits no more.
-   */
-  private volatile boolean hasGivenUp;
+  private final ClusterVariables variables;
+  private final Transport node;
+  private final KittenClient client;
 
   /**
    * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
@@ -61,8 +56,9 @@ public final class RemoteKeys {
 
   /** The same for the variables of a command. */
   RemoteKeys(CommandContext context) throws IOException {
-    node = new Endpoint(context.environment(), context.network());
-    pause = context.pause();
+    variables = ClusterVariables.read(context.environment());
+    node = variables.connect(context);
+    client = new KittenClient(node);
   }
 
   /**
@@ -94,13 +90,13 @@ public final class RemoteKeys {
   }
 
   /** The URL of a percent-encoded path on the node that answered last. */
-  HttpUrl liveUrl(String target) {
-    return HttpUrl.get(node.node() + target.substring(1));
+  String liveUrl(String target) {
+    return node.url(target);
   }
 
   /** The file of the authorities that the user has named. */
   Optional<Path> authorities() {
-    return node.authorities();
+    return variables.authorities();
   }
 
   boolean hasWritten() {
@@ -108,12 +104,20 @@ public final class RemoteKeys {
   }
 
   boolean hasToken() {
-    return node.hasCredentials();
+    return variables.addresses().authorization().isPresent();
   }
 
-  /** The URL of a route, to which parameters can be added. */
-  public HttpUrl.Builder url(String path) {
-    return node.url(path).newBuilder();
+  /** Runs an operation of the public client. */
+  public <T> T use(Function<KittenClient, T> operation) throws CommandFailure {
+    return checked(() -> operation.apply(client));
+  }
+
+  private static <T> T checked(Supplier<T> request) throws CommandFailure {
+    try {
+      return request.get();
+    } catch (KittenClientException e) {
+      throw CommandFailure.of(e);
+    }
   }
 
   /**
@@ -121,23 +125,23 @@ public final class RemoteKeys {
    * be slow.
    */
   public void list(String prefix, Reader reader) throws IOException {
-    list(prefix, Map.of(), reader);
+    list(prefix, Map.of(), listed -> reader.read(entry(listed)));
   }
 
   /** As {@link #list}, also keys beside a damaged record. Of these only the name is known. */
   public void salvage(String prefix, Reader reader) throws IOException {
-    list(prefix, Map.of("salvage", "true"), reader);
+    list(prefix, Map.of("salvage", "true"), listed -> reader.read(entry(listed)));
   }
 
-  private void list(String prefix, Map<String, String> parameters, Reader reader)
+  void list(String prefix, Map<String, String> parameters, KeyVersions.Reader reader)
       throws IOException {
     Optional<String> after = Optional.empty();
     do {
-      JsonNode page = page(prefix, after, parameters);
-      for (JsonNode entry : page.path("keys")) {
-        reader.read(entry(entry));
+      KeyPage page = page(prefix, after, parameters);
+      for (ListingEntry entry : page.keys()) {
+        reader.read(entry);
       }
-      after = Optional.ofNullable(page.path("next").asText(null));
+      after = Optional.ofNullable(page.next());
     } while (after.isPresent());
   }
 
@@ -147,75 +151,22 @@ public final class RemoteKeys {
    * @param after the {@code next} of the previous page
    * @param parameters further query parameters
    */
-  JsonNode page(String prefix, Optional<String> after, Map<String, String> parameters)
+  KeyPage page(String prefix, Optional<String> after, Map<String, String> parameters)
       throws IOException {
-    HttpUrl.Builder url =
-        url("/kv")
-            .addQueryParameter("prefix", prefix)
-            .addQueryParameter("limit", Integer.toString(PAGE));
-    after.ifPresent(key -> url.addQueryParameter("after", key));
-    parameters.forEach(url::setQueryParameter);
-    JsonNode page = read(url);
-    if (!page.path("keys").isArray()) {
-      throw new CommandFailure(
-          node.url("/") + " does not answer with a list of keys. Check KITTEN_URL.");
-    }
-    return page;
+    Call first =
+        Call.of("GET", "/kv").with("prefix", prefix).with("limit", PAGE).withAll(parameters);
+    return read(after.map(key -> first.with("after", key)).orElse(first), KeyPage.class);
   }
 
-  /**
-   * Stores a value.
-   *
-   * @param parameters further query parameters, such as {@code ttl}
-   */
-  public void put(
-      String key, RequestBody body, Map<String, String> headers, Map<String, String> parameters)
+  /** Stores a value with these headers. */
+  public void put(String key, Body body, Map<String, String> headers, GivenTimes times)
       throws IOException {
-    put(url("/kv").addQueryParameter("key", key), body, headers, parameters);
+    put(Call.ofKey("PUT", key).withHeaders(headers), body, times);
   }
 
-  /** The same with its URL. */
-  public void put(
-      HttpUrl.Builder url,
-      RequestBody body,
-      Map<String, String> headers,
-      Map<String, String> parameters)
-      throws IOException {
-    parameters.forEach(url::addQueryParameter);
-    Headers.Builder fields = new Headers.Builder();
-    headers.forEach(
-        (name, value) -> {
-          if (name.equals(RepresentationFields.DISPOSITION)) {
-            fields.addUnsafeNonAscii(name, value);
-          } else {
-            fields.set(name, value);
-          }
-        });
-    Request.Builder request =
-        new Request.Builder().url(url.build()).headers(fields.build()).put(body);
-    if (node.hasSeveral()) {
-      request.header("Idempotency-Key", UUID.randomUUID().toString());
-    }
-    try {
-      sendWithRetries(request.build()).close();
-    } catch (CommandFailure e) {
-      if (e.exitCode() != CommandFailure.UNKNOWN || !node.hasSeveral() || body.isOneShot()) {
-        throw e;
-      }
-      repeat(request.build(), e);
-    }
-  }
-
-  /**
-   * Repeats a write that takes effect only once. Unless that succeeds, its outcome stays unknown.
-   */
-  private void repeat(Request request, CommandFailure unknown) throws IOException {
-    try {
-      sendWithRetries(request).close();
-    } catch (CommandFailure e) {
-      unknown.addSuppressed(e);
-      throw unknown;
-    }
+  /** The same at any route. */
+  public void put(Call head, Body body, GivenTimes times) throws IOException {
+    checked(() -> node.put(head.withAll(parameters(times)), body, Void.class));
   }
 
   /**
@@ -224,15 +175,17 @@ public final class RemoteKeys {
    * @param times of the copy; where they are empty, it is new and never expires
    */
   public void copy(Entry source, String key, GivenTimes times) throws IOException {
-    put(
-        key,
-        RequestBody.EMPTY,
-        Map.of(
-            KeyPath.COPY_FROM,
-            PercentEncoding.encode(source.key()),
-            "Kitten-Copy-If-Match",
-            source.etag()),
-        parameters(times));
+    Call copy =
+        Call.ofKey("PUT", key)
+            .withHeaders(
+                Map.of(
+                    KeyPath.COPY_FROM,
+                    PercentEncoding.encode(source.key()),
+                    "Kitten-Copy-If-Match",
+                    source.etag()))
+            .withAll(parameters(times))
+            .waiting(MAX_COPYING);
+    checked(() -> node.changeOnce(copy, Void.class));
   }
 
   /**
@@ -242,7 +195,7 @@ public final class RemoteKeys {
   public boolean maySetModified(String key) throws IOException {
     GivenTimes any = new GivenTimes(Optional.of(Instant.EPOCH), Optional.empty());
     try {
-      put(key, RequestBody.EMPTY, Map.of("If-Match", "\"none\""), parameters(any));
+      put(key, Body.of(""), Map.of("If-Match", "\"none\""), any);
     } catch (CommandFailure e) {
       if (!e.is(ErrorCode.FORBIDDEN) && !e.is(ErrorCode.PRECONDITION_FAILED)) {
         throw e;
@@ -253,7 +206,7 @@ public final class RemoteKeys {
   }
 
   /** The parameters of a PUT that set these times. */
-  public static Map<String, String> parameters(GivenTimes times) {
+  private static Map<String, String> parameters(GivenTimes times) {
     Map<String, String> parameters = new HashMap<>();
     times.modified().ifPresent(time -> parameters.put("modified_at", time.toString()));
     times.expires().ifPresent(time -> parameters.put("expires_at", time.toString()));
@@ -262,11 +215,7 @@ public final class RemoteKeys {
 
   /** Deletes a key if it still has this version. */
   public void delete(Entry version) throws IOException {
-    sendWithRetries(
-            request("DELETE", url("/kv").addQueryParameter("key", version.key()))
-                .newBuilder()
-                .header("If-Match", version.etag())
-                .build())
+    send(Call.ofKey("DELETE", version.key()).withHeaders(Map.of("If-Match", version.etag())))
         .close();
   }
 
@@ -276,8 +225,7 @@ public final class RemoteKeys {
    * @param conditions header fields about the present value
    */
   void undo(String key, Map<String, String> conditions) throws IOException {
-    Request request = request("POST", url("/kv:undo").addQueryParameter("key", key));
-    sendWithRetries(request.newBuilder().headers(Headers.of(conditions)).build()).close();
+    send(Call.of("POST", "/kv:undo").with("key", key).withHeaders(conditions)).close();
   }
 
   /** Lists a key and all keys below it, but not those whose names only begin like it. */
@@ -301,9 +249,7 @@ public final class RemoteKeys {
 
   /** The entry of a key. By a list, because a 404 may also come from a proxy. */
   public Optional<Entry> find(String key) throws IOException {
-    return page(key, Optional.empty(), Map.of("limit", "1"))
-        .path("keys")
-        .valueStream()
+    return page(key, Optional.empty(), Map.of("limit", "1")).keys().stream()
         .map(RemoteKeys::entry)
         .filter(entry -> entry.key().equals(key))
         .findAny();
@@ -321,7 +267,7 @@ public final class RemoteKeys {
 
   /** Whether no key has this prefix. */
   public boolean isEmpty(String prefix) throws IOException {
-    return page(prefix, Optional.empty(), Map.of("limit", "1")).path("keys").isEmpty();
+    return page(prefix, Optional.empty(), Map.of("limit", "1")).keys().isEmpty();
   }
 
   /** The prefix of all keys below a folder. */
@@ -329,67 +275,42 @@ public final class RemoteKeys {
     return key.isEmpty() || key.endsWith("/") ? key : key + "/";
   }
 
-  /** As {@link #ask(String)}, but waits for an election or a takeover. */
-  public JsonNode read(HttpUrl.Builder url) throws IOException {
-    return read(request("GET", url));
-  }
-
-  /** The same after posting a document. Only for a change that can be repeated. */
-  public JsonNode read(HttpUrl.Builder url, JsonNode document) throws IOException {
-    RequestBody body =
-        RequestBody.create(JSON.writeValueAsBytes(document), MediaType.get("application/json"));
-    return read(new Request.Builder().url(url.build()).post(body).build());
-  }
-
-  private JsonNode read(Request request) throws IOException {
-    Response answer = sendWithRetries(request);
-    try (answer) {
-      return JSON.readTree(answer.body().bytes());
-    } catch (JsonProcessingException e) {
-      throw new CommandFailure(node.url("/") + " does not answer with JSON. Check KITTEN_URL.");
-    } catch (IOException e) {
-      throw CommandFailure.unreachable(
-          "The answer of " + node.node() + " broke off: " + e.getMessage());
-    }
-  }
-
-  /** An entry of a list, or of the feed. */
-  public static Entry entry(JsonNode listed) {
+  /** An entry of a list, or of the feed. What a damaged record lacks is empty text. */
+  public static Entry entry(ListingEntry listed) {
     return new Entry(
-        listed.path("key").asText(),
-        listed.path("size").asLong(),
-        listed.path("etag").asText(),
-        listed.path("digest").asText().replaceFirst("^sha-256:", ""),
-        times(listed));
+        listed.key(),
+        listed.size(),
+        Strings.nullToEmpty(listed.etag()),
+        Strings.nullToEmpty(listed.digest()).replaceFirst("^sha-256:", ""),
+        new GivenTimes(
+            Optional.ofNullable(listed.modifiedAt()), Optional.ofNullable(listed.expiresAt())));
   }
 
-  /** Sends a request about one key. The caller closes the response. */
-  public Response send(String method, String key) throws IOException {
-    return send(method, url("/kv").addQueryParameter("key", key));
+  /** Sends a request about one key. The caller closes the answer. */
+  public Value send(String method, String key) throws IOException {
+    return checked(() -> node.open(Call.ofKey(method, key)));
   }
 
-  /** The same with its URL. */
-  public Response send(String method, HttpUrl.Builder url) throws IOException {
-    return sendWithRetries(request(method, url));
+  /** The same for any request. */
+  public Value send(Call call) throws IOException {
+    return checked(() -> node.open(call));
   }
 
-  /** Copies the value in a response, and compares its digest at the end. */
-  public static void copy(Response value, OutputStream out) throws IOException {
-    HashingOutputStream hashing = new HashingOutputStream(Hashing.sha256(), out);
-    InputStream in = value.body().byteStream();
+  /** Copies a value, and compares its digest at the end. */
+  public static void copy(Value value, OutputStream out) throws IOException {
+    InputStream in = value.stream();
     byte[] buffer = new byte[BUFFER_BYTES];
-    for (int count = read(in, buffer); count >= 0; count = read(in, buffer)) {
-      hashing.write(buffer, 0, count);
-    }
-    if (!Metadata.reprDigestOf(hashing.hash()).equals(value.header("Repr-Digest"))) {
-      throw new CommandFailure("damaged in transit; try again");
+    for (int count = fill(buffer, in); count >= 0; count = fill(buffer, in)) {
+      out.write(buffer, 0, count);
     }
   }
 
   /** A failure of the node is a {@link CommandFailure}, unlike one of the receiver. */
-  private static int read(InputStream value, byte[] buffer) throws CommandFailure {
+  private static int fill(byte[] buffer, InputStream value) throws CommandFailure {
     try {
       return value.read(buffer);
+    } catch (CheckedStream.DamagedException e) {
+      throw CommandFailure.of(e);
     } catch (IOException e) {
       throw new CommandFailure(
           "the value broke off ("
@@ -398,94 +319,38 @@ public final class RemoteKeys {
     }
   }
 
-  /** Returns the JSON at a path. */
-  public JsonNode ask(String path) throws IOException {
-    return ask("GET", url(path));
+  /** Returns the document at a path. */
+  public <T> T ask(String path, Class<T> type) throws IOException {
+    return ask(Call.of("GET", path), type);
   }
 
-  /** Sends a request without a body, and returns the JSON of the response. */
-  public JsonNode ask(String method, HttpUrl.Builder url) throws IOException {
-    return ask(request(method, url));
+  /** Sends a request to each node at most once, and returns the document in the answer. */
+  public <T> T ask(Call call, Class<T> type) throws IOException {
+    return checked(() -> node.ask(call, type));
   }
 
-  /** Posts a document as JSON, and returns the JSON of the response. */
-  public JsonNode post(String path, Object document) throws IOException {
-    RequestBody body =
-        RequestBody.create(JSON.writeValueAsBytes(document), MediaType.get("application/json"));
-    return ask(new Request.Builder().url(url(path).build()).post(body).build());
+  /** The same if only its success matters. */
+  public void ask(Call call) throws IOException {
+    ask(call, Void.class);
   }
 
-  private JsonNode ask(Request request) throws IOException {
-    try (Response answer = node.send(request)) {
-      return JSON.readTree(answer.body().string());
-    }
+  /** As {@link #ask(Call, Class)}, but waits for an election or a takeover. */
+  public <T> T read(Call call, Class<T> type) throws IOException {
+    return checked(() -> node.askWithRetries(call, type));
   }
 
-  /** A request without content. */
-  private static Request request(String method, HttpUrl.Builder url) {
-    return new Request.Builder()
-        .url(url.build())
-        .method(
-            method,
-            method.equals("POST") || method.equals("PUT") ? RequestBody.create(new byte[0]) : null)
-        .build();
+  /** What the node says of itself. */
+  public NodeInfo about() throws IOException {
+    return ask("/", NodeInfo.class);
   }
 
-  /**
-   * Sends a request that changes many keys, and returns its totals. The last line of the response
-   * reports whether it succeeded.
-   *
-   * @param done what that line calls the keys that were changed
-   */
-  JsonNode changeMany(String method, HttpUrl.Builder url, String done) throws IOException {
-    String last = "";
-    Response answer = node.send(request(method, url));
-    try (answer) {
-      while (!answer.body().source().exhausted()) {
-        last = answer.body().source().readUtf8LineStrict();
-      }
-    } catch (IOException e) {
-      throw failure(JSON.readTree(last));
-    }
-    JsonNode tally = JSON.readTree(last);
-    if (!tally.has(done)) {
-      throw failure(tally);
-    }
-    return tally;
+  /** The workers of the cluster. */
+  public List<WorkerStatus> workers() throws IOException {
+    return List.of(ask("/workers", WorkerStatus[].class));
   }
 
-  /** The failure after some keys were changed, by the last line that arrived. */
-  private static CommandFailure failure(JsonNode last) {
-    return last.has("detail")
-        ? CommandFailure.ofWrite(last.path("detail").asText(), last.path("status").asInt(), true)
-        : new CommandFailure(
-            "The answer broke off. Repeat the command for the remaining keys.",
-            CommandFailure.UNKNOWN);
-  }
-
-  private Response sendWithRetries(Request request) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return node.send(request);
-      } catch (CommandFailure e) {
-        if (!e.isTemporary() || Endpoint.isSpent(request)) {
-          throw e;
-        }
-        if (hasGivenUp || attempt == ATTEMPTS) {
-          hasGivenUp = true;
-          throw e;
-        }
-      }
-      pause.accept(PAUSE);
-    }
-  }
-
-  /** The times in an entry of a list, that of a backup or that of a cluster. */
-  public static GivenTimes times(JsonNode entry) {
-    return new GivenTimes(time(entry.path("modified_at")), time(entry.path("expires_at")));
-  }
-
-  private static Optional<Instant> time(JsonNode text) {
-    return Optional.ofNullable(text.asText(null)).map(Instant::parse);
+  /** Sends a request that changes many keys, and returns its totals. */
+  FolderTotals changeMany(Call call) throws IOException {
+    return ProgressLines.totals(checked(() -> node.stream(call)));
   }
 }

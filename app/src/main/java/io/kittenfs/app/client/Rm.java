@@ -1,8 +1,9 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -167,7 +167,7 @@ public final class Rm extends ClientCommand {
 
   private static boolean delete(RemoteKeys keys, String key, boolean forever) throws IOException {
     try {
-      keys.send("DELETE", url(keys, forever).addQueryParameter("key", key)).close();
+      keys.send(deletion(forever).with("key", key)).close();
       return true;
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.NOT_FOUND)) {
@@ -182,28 +182,19 @@ public final class Rm extends ClientCommand {
   }
 
   private boolean atOnce(RemoteKeys keys, String folder) throws IOException {
-    HttpUrl.Builder url = url(keys, isForever).addQueryParameter("prefix", folder);
+    Call call = deletion(isForever).with("prefix", folder);
     if (isOnlyHeld) {
-      url.addQueryParameter(KvProtocol.HELD, "true");
+      call = call.with(KvProtocol.HELD, "true");
     }
     if (since != null) {
-      url.addQueryParameter("since", since.text());
+      call = call.with("since", since.text());
     }
-    JsonNode found =
-        keys.ask("DELETE", url.build().newBuilder().addQueryParameter("dry_run", "true"));
-    if (!found.has("keys")) {
-      throw new CommandFailure(keys.liveUrl("/") + " does not count keys. Check KITTEN_URL.");
-    }
-    if (found.path("keys").asLong() == 0) {
+    FolderTotals found = keys.ask(call.with("dry_run", true), FolderTotals.class);
+    if (found.keys() == 0) {
       return false;
     }
-    confirm(
-        keys,
-        folder,
-        found.path("keys").asLong(),
-        found.path("bytes").asLong(),
-        found.path("not_kept").asLong());
-    return keys.changeMany("DELETE", url, "deleted").path("deleted").asLong() > 0 || !isOnlyHeld;
+    confirm(keys, folder, found.keys(), found.bytes(), found.notKept());
+    return keys.changeMany(call).deleted() > 0 || !isOnlyHeld;
   }
 
   private boolean oneByOne(RemoteKeys keys, String folder) throws IOException {
@@ -279,8 +270,8 @@ public final class Rm extends ClientCommand {
         CommandFailure.NOT_FOUND);
   }
 
-  private static HttpUrl.Builder url(RemoteKeys keys, boolean forever) {
-    HttpUrl.Builder url = keys.url("/kv");
-    return forever ? url.addQueryParameter(KvProtocol.FOREVER, "true") : url;
+  private static Call deletion(boolean forever) {
+    Call call = Call.of("DELETE", "/kv");
+    return forever ? call.with(KvProtocol.FOREVER, true) : call;
   }
 }

@@ -1,13 +1,12 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.api.SignedUrl;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.request.KeyPath;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Help.Visibility;
@@ -43,10 +42,9 @@ public final class Share extends ClientCommand {
     }
     // Fails if the key is missing, because its URL would be useless.
     keys.send("HEAD", key).close();
-    JsonNode signed;
+    SignedUrl signed;
     try {
-      signed =
-          keys.post("/kv:sign", Map.of("key", key, "method", "GET", "ttl", time.toSeconds() + "s"));
+      signed = keys.use(client -> client.sign("GET", key, time));
     } catch (CommandFailure e) {
       boolean isPublic = e.is(ErrorCode.UNAUTHENTICATED);
       if (keys.hasToken() || !(isPublic || e.is(ErrorCode.CONFLICT))) {
@@ -61,8 +59,8 @@ public final class Share extends ClientCommand {
                   : "This cluster has no secret: the URL never expires, and works wherever the cluster can be reached.");
       return ExitCode.OK;
     }
-    out().println(keys.liveUrl(signed.path("url").asText()));
-    Instant end = Instant.parse(signed.path("expires_at").asText());
+    out().println(signed.url());
+    Instant end = signed.expiresAt();
     if (end.plus(CLOCKS_APART).isBefore(context().clock().instant().plus(time))) {
       messages()
           .println("The URL works only until " + Ls.seconds(end) + ", when your token expires.");

@@ -1,13 +1,12 @@
 package io.kittenfs.app.client;
 
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.client.Value;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
 import java.util.Optional;
-import okhttp3.Headers;
-import okhttp3.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -28,8 +27,8 @@ public final class Stat extends ClientCommand {
   protected int run(RemoteKeys keys) throws IOException {
     String key = keyOrFolder(place);
     Optional<String> kept = kept(keys, key).map(Stat::describe);
-    try (Response head = keys.send("HEAD", key)) {
-      print(key, head.headers());
+    try (Value head = keys.send("HEAD", key)) {
+      print(key, head);
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.NOT_FOUND) && kept.isPresent()) {
         throw new CommandFailure(
@@ -41,20 +40,20 @@ public final class Stat extends ClientCommand {
     return ExitCode.OK;
   }
 
-  private void print(String key, Headers fields) throws CommandFailure {
-    String digest = fields.get("Repr-Digest");
-    if (digest == null) {
-      throw new CommandFailure("The answer is not that of a cluster. Check KITTEN_URL.");
-    }
+  private void print(String key, Value value) throws CommandFailure {
+    String digest =
+        value
+            .header("Repr-Digest")
+            .orElseThrow(
+                () -> new CommandFailure("The answer is not that of a cluster. Check KITTEN_URL."));
     print("Key", key);
-    print("Size", fields.get("Content-Length"));
-    print("Modified", Ls.seconds(fields.getInstant("Last-Modified")));
-    Optional.ofNullable(fields.getInstant("Expires"))
-        .ifPresent(end -> print("Expires", Ls.seconds(end)));
-    print("ETag", fields.get("ETag"));
+    print("Size", Long.toString(value.size()));
+    print("Modified", Ls.seconds(value.modifiedAt()));
+    value.expiresAt().ifPresent(end -> print("Expires", Ls.seconds(end)));
+    print("ETag", value.etag());
     print("SHA-256", Metadata.parseReprDigest(digest).toString());
     for (String name : RepresentationFields.NAMES) {
-      Optional.ofNullable(fields.get(name)).ifPresent(value -> print(name, value));
+      value.header(name).ifPresent(text -> print(name, text));
     }
   }
 

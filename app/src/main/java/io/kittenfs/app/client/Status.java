@@ -1,17 +1,23 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.client.KittenClient;
+import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.SpaceUse;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -46,13 +52,13 @@ public final class Status extends ClientCommand {
       return check(keys);
     }
     while (isWatched) {
-      ObjectNode now = read(keys);
+      Report now = read(keys);
       out().print(isJson ? "" : CLEAR_SCREEN);
       print(keys, now);
       StandardOutput.check();
       Uninterruptibles.sleepUninterruptibly(PAUSE);
     }
-    ObjectNode now = read(keys);
+    Report now = read(keys);
     print(keys, now);
     return isReady(now) ? ExitCode.OK : CommandFailure.UNAVAILABLE;
   }
@@ -61,14 +67,11 @@ public final class Status extends ClientCommand {
     if (isWatched) {
       throw wrong("--check and --watch exclude each other.");
     }
-    ObjectNode now = read(keys);
-    List<JsonNode> problems =
-        now.path("problems")
-            .valueStream()
-            .filter(problem -> !problem.path("planned").asBoolean())
-            .toList();
+    Report now = read(keys);
+    List<ClusterProblem> problems =
+        now.problems().stream().filter(problem -> !problem.planned()).toList();
     if (isJson) {
-      out().println(now);
+      out().println(WireJson.text(now));
     } else {
       problems.forEach(this::printProblem);
     }
@@ -78,38 +81,41 @@ public final class Status extends ClientCommand {
     return problems.isEmpty() ? ExitCode.OK : CommandFailure.FAILED;
   }
 
-  private void printProblem(JsonNode problem) {
-    out().println(problem.path("text").asText() + " " + problem.path("remedy").asText());
+  private void printProblem(ClusterProblem problem) {
+    out().println(problem.text() + " " + problem.remedy());
   }
 
-  private static ObjectNode read(RemoteKeys keys) throws IOException {
-    ObjectNode all = JsonNodeFactory.instance.objectNode();
-    JsonNode node = keys.ask("/");
-    if (node.path("node").asText().equals("worker")) {
-      throw new CommandFailure(
-          keys.liveUrl("/")
-              + " is a worker, which does not know the state of the cluster. Set KITTEN_URL to "
-              + node.path("master").asText("a master")
-              + ".",
-          CommandFailure.NOT_FOUND);
-    }
-    for (String part : List.of("problems", "workers", "rebalance")) {
-      all.set(part, keys.ask("/" + part));
-    }
-    Stream.of("replicas", "masters", "takeover", "usable_bytes")
-        .filter(node::has)
-        .forEach(part -> all.set(part, node.get(part)));
-    return all;
+  /** What {@code --json} prints. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Report(
+      List<ClusterProblem> problems,
+      List<WorkerStatus> workers,
+      RebalanceStatus rebalance,
+      int replicas,
+      Map<String, String> masters,
+      Boolean takeover,
+      Long usableBytes) {}
+
+  private static Report read(RemoteKeys keys) throws IOException {
+    ClusterStatus status = keys.use(KittenClient::status);
+    return new Report(
+        List.of(keys.ask("/problems", ClusterProblem[].class)),
+        keys.workers(),
+        keys.ask("/rebalance", RebalanceStatus.class),
+        Objects.requireNonNullElse(status.replicas(), 1),
+        status.masters(),
+        status.takeover(),
+        status.usableBytes());
   }
 
   /** Whether all keys can be read and written. */
-  private static boolean isReady(ObjectNode now) {
-    return now.path("problems").findValuesAsText("type").stream().noneMatch("not-ready"::equals);
+  private static boolean isReady(Report now) {
+    return now.problems().stream().map(ClusterProblem::type).noneMatch("not-ready"::equals);
   }
 
-  private void print(RemoteKeys keys, ObjectNode now) {
+  private void print(RemoteKeys keys, Report now) {
     if (isJson) {
-      out().println(now);
+      out().println(WireJson.text(now));
       return;
     }
     out().println("Cluster at " + keys.liveUrl("/"));
@@ -117,60 +123,59 @@ public final class Status extends ClientCommand {
       out().println("All keys can be read and written.");
     }
     printCopies(now);
-    now.path("problems").forEach(this::printProblem);
+    now.problems().forEach(this::printProblem);
     out().println();
-    printWorkers(out(), now.path("workers"));
-    if (now.path("replicas").asInt(1) > 1) {
+    printWorkers(out(), now.workers());
+    if (now.replicas() > 1) {
       out()
           .println("Slots and keys count at the worker that leads them; data includes all copies.");
     }
-    printSpace(now.path("workers"));
-    String progress = ClusterWork.describe(now.path("rebalance"));
+    printSpace(now.workers());
+    String progress = ClusterWork.describe(now.rebalance());
     if (!progress.isEmpty()) {
       out().printf("%n%s%n", progress);
     }
     out().flush();
   }
 
-  static void printWorkers(PrintWriter out, JsonNode workers) {
+  static void printWorkers(PrintWriter out, List<WorkerStatus> workers) {
     out.printf(
         "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
         "worker", "state", "slots", "keys", "data", "disk free", "address");
-    for (JsonNode worker : workers) {
+    for (WorkerStatus worker : workers) {
       out.printf(
           "%6d  %-8s  %5d  %,12d  %9s  %-20s  %s%n",
-          worker.path("index").asInt(),
-          worker.path("state").asText(),
-          worker.path("slots").asInt(),
-          worker.path("cluster_keys").asLong(),
+          worker.index(),
+          worker.state().wireName(),
+          worker.slots(),
+          worker.clusterKeys(),
           // Also the copies that it does not lead.
-          size(worker.at("/space/values").asLong(worker.path("cluster_bytes").asLong())),
+          size(worker.space() == null ? worker.clusterBytes() : worker.space().values()),
           disk(worker),
-          worker.path("url").asText());
+          worker.url());
     }
   }
 
-  private void printCopies(JsonNode now) {
-    int copies = now.path("replicas").asInt(1);
+  private void printCopies(Report now) {
+    int copies = now.replicas();
     out()
         .println(
             "The cluster keeps "
                 + (copies == 1 ? "one copy" : copies + " copies")
                 + " of each value.");
-    if (copies == 1 && hosts(now.path("workers")) >= 3) {
+    if (copies == 1 && hosts(now.workers()) >= 3) {
       out().println("So that any machine may fail, run `kittenfs cluster copies 3`.");
     }
-    if (now.has("usable_bytes")) {
-      out()
-          .println("There is room for about " + size(now.path("usable_bytes").asLong()) + " more.");
+    if (now.usableBytes() != null) {
+      out().println("There is room for about " + size(now.usableBytes()) + " more.");
     }
-    if (now.has("masters")) {
+    if (now.masters() != null) {
       out()
           .println(
-              now.path("masters").properties().stream()
-                  .map(master -> master.getKey() + " (" + master.getValue().asText() + ")")
+              now.masters().entrySet().stream()
+                  .map(master -> master.getKey() + " (" + master.getValue() + ")")
                   .collect(Collectors.joining(", ", "Masters: ", ".")));
-      if (!now.path("takeover").asBoolean()) {
+      if (!now.takeover()) {
         out()
             .println(
                 "A standby takes over only with three copies, and once all workers are upgraded.");
@@ -178,41 +183,35 @@ public final class Status extends ClientCommand {
     }
   }
 
-  private static long hosts(JsonNode workers) {
-    return workers
-        .valueStream()
-        .map(worker -> NodeUrl.parse(worker.path("url").asText()).host())
-        .distinct()
-        .count();
+  private static long hosts(List<WorkerStatus> workers) {
+    return workers.stream().map(worker -> NodeUrl.parse(worker.url()).host()).distinct().count();
   }
 
   /** Workers of earlier releases, and those that have not reported yet, are left out. */
-  private void printSpace(JsonNode workers) {
+  private void printSpace(List<WorkerStatus> workers) {
     String separator = System.lineSeparator();
-    for (JsonNode worker : workers) {
-      JsonNode space = worker.path("space");
-      if (space.isObject()) {
+    for (WorkerStatus worker : workers) {
+      SpaceUse space = worker.space();
+      if (space != null) {
         out()
             .printf(
                 "%sDisk of worker %d: %s values, %s kept for undo, %s logs, %s being freed, %s other%n",
                 separator,
-                worker.path("index").asInt(),
-                size(space.path("values").asLong()),
-                size(space.path("kept").asLong()),
-                size(space.path("logs").asLong()),
-                size(space.path("reclaiming").asLong()),
-                size(space.path("other").asLong()));
+                worker.index(),
+                size(space.values()),
+                size(space.kept()),
+                size(space.logs()),
+                size(space.reclaiming()),
+                size(space.other()));
         separator = "";
       }
     }
   }
 
-  private static String disk(JsonNode worker) {
-    return worker.path("disk_total").isNull()
+  private static String disk(WorkerStatus worker) {
+    return worker.diskTotal() == null
         ? "unknown"
-        : size(worker.path("disk_free").asLong())
-            + " of "
-            + size(worker.path("disk_total").asLong());
+        : size(worker.diskFree()) + " of " + size(worker.diskTotal());
   }
 
   /** Such as 1.2 GB. */

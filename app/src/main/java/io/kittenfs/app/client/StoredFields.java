@@ -2,6 +2,7 @@ package io.kittenfs.app.client;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
+import io.kittenfs.client.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.RepresentationFields;
 import java.util.HashMap;
@@ -22,6 +23,11 @@ public final class StoredFields {
           .build();
 
   private StoredFields() {}
+
+  /** Those of a value in a cluster. */
+  public static Map<String, String> of(Value value) {
+    return read(name -> value.header(name).orElse(null));
+  }
 
   /** Reads them from a source that returns null for a missing one. */
   public static Map<String, String> read(UnaryOperator<String> source) {

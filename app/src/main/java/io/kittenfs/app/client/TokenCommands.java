@@ -1,19 +1,19 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import io.kittenfs.api.Token;
 import io.kittenfs.cli.TimeSpan;
+import io.kittenfs.client.KittenClient;
 import io.kittenfs.master.ClientSetup;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class TokenCommands {
-  private static final String PATH = "/tokens";
 
   private TokenCommands() {}
 
@@ -92,30 +91,21 @@ public final class TokenCommands {
       List<String> prefixes =
           folders.stream().map(folder -> RemoteKeys.folder(keyOrFolder(folder))).toList();
       check(prefixes);
-      Map<String, Object> wanted = new HashMap<>(Map.of("name", name, "rights", rights));
-      if (!prefixes.isEmpty()) {
-        wanted.put("prefixes", prefixes);
-      }
-      if (ttl != null) {
-        wanted.put("ttl", ttl.toSeconds() + "s");
-      }
-      JsonNode made = keys.post(PATH, wanted);
+      Token made =
+          keys.use(
+              client ->
+                  client.createToken(name, rights, prefixes.isEmpty() ? null : prefixes, ttl));
       messages()
-          .println(
-              "Created the token "
-                  + name
-                  + " ("
-                  + made.path("id").asText()
-                  + "). It is not shown again.");
+          .println("Created the token " + name + " (" + made.id() + "). It is not shown again.");
       ClientSetup setup =
           new ClientSetup(
-              CharMatcher.is('/').trimTrailingFrom(keys.liveUrl("/").toString()),
+              CharMatcher.is('/').trimTrailingFrom(keys.liveUrl("/")),
               keys.authorities().map(file -> file.toAbsolutePath().toString()),
-              made.path("token").asText(),
-              made.path("access_key").asText(),
-              made.path("secret_key").asText(),
+              made.token(),
+              made.accessKey(),
+              made.secretKey(),
               prefixes);
-      out().print(isJson ? made + "\n" : setup.of(program));
+      out().print(isJson ? WireJson.text(made) + "\n" : setup.of(program));
       return ExitCode.OK;
     }
 
@@ -147,23 +137,23 @@ public final class TokenCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      JsonNode tokens = keys.ask(PATH);
+      List<Token> tokens = keys.use(KittenClient::tokens);
       out().printf(ROW, "id", "name", "rights", "expires", "keys");
-      for (JsonNode token : tokens) {
+      for (Token token : tokens) {
         out()
             .printf(
                 ROW,
-                token.path("id").asText(),
-                token.path("name").asText(),
-                joined(token.path("rights")),
-                RemoteKeys.times(token).expires().map(Ls::seconds).orElse("never"),
-                token.has("prefixes") ? joined(token.path("prefixes")) : "all");
+                token.id(),
+                token.name(),
+                joined(token.rights()),
+                Optional.ofNullable(token.expiresAt()).map(Ls::seconds).orElse("never"),
+                token.prefixes() != null ? joined(token.prefixes()) : "all");
       }
       return ExitCode.OK;
     }
 
-    private static String joined(JsonNode texts) {
-      return printable(texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(",")));
+    private static String joined(List<String> texts) {
+      return printable(String.join(",", texts));
     }
   }
 
@@ -179,13 +169,9 @@ public final class TokenCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       List<String> ids =
-          keys.ask(PATH)
-              .valueStream()
-              .filter(
-                  token ->
-                      token.path("name").asText().equals(name)
-                          || token.path("id").asText().equals(name))
-              .map(token -> token.path("id").asText())
+          keys.use(KittenClient::tokens).stream()
+              .filter(token -> token.name().equals(name) || token.id().equals(name))
+              .map(token -> token.id())
               .toList();
       if (ids.isEmpty()) {
         throw new CommandFailure(
@@ -196,8 +182,11 @@ public final class TokenCommands {
         throw new CommandFailure(
             "Several tokens have this name. Give one of their ids: " + String.join(", ", ids));
       }
-      keys.ask("DELETE", keys.url(PATH).addPathSegment(ids.get(0)));
-      return ExitCode.OK;
+      return keys.use(
+          client -> {
+            client.deleteToken(ids.get(0));
+            return ExitCode.OK;
+          });
     }
   }
 }

@@ -1,13 +1,13 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import okhttp3.HttpUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -113,15 +113,15 @@ public final class Undo extends ClientCommand {
   }
 
   private Totals atOnce(RemoteKeys keys, String folder) throws IOException {
-    HttpUrl.Builder url = keys.url("/kv:undo").addQueryParameter("prefix", folder);
+    Call call = Call.of("POST", "/kv:undo").with("prefix", folder);
     if (since != null) {
-      url.addQueryParameter("since", since.text());
+      call = call.with("since", since.text());
     }
     if (withReplaced) {
-      url.addQueryParameter("replaced", "true");
+      call = call.with("replaced", "true");
     }
-    JsonNode totals = keys.changeMany("POST", url, "restored");
-    return new Totals(totals.path("restored").asLong(), totals.path("not_older").asLong());
+    FolderTotals totals = keys.changeMany(call);
+    return new Totals(totals.restored(), totals.notOlder());
   }
 
   private Totals oneByOne(RemoteKeys keys, String folder) throws IOException {

@@ -5,12 +5,12 @@ import com.google.common.io.MoreFiles;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.NodeDirectories;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.client.Value;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import okhttp3.Response;
 
 /**
  * The download of one value.
@@ -44,7 +44,7 @@ public record Download(
 
   /** Writes a value, and compares its digest at the end. */
   public static void write(RemoteKeys keys, String key, OutputStream out) throws IOException {
-    try (Response answer = keys.send("GET", key)) {
+    try (Value answer = keys.send("GET", key)) {
       RemoteKeys.copy(answer, out);
     }
   }

@@ -4,9 +4,12 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.client.Body;
+import io.kittenfs.model.GivenTimes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -18,15 +21,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
-import okhttp3.MediaType;
-import okhttp3.RequestBody;
-import okio.BufferedSink;
 
 /**
  * Stores a stream of any length without a temporary file. Nodes give up on a body that is silent
  * for 30 seconds, so one block is held back, and sent a byte at a time while the producer pauses.
  */
-final class PipeUpload extends RequestBody {
+final class PipeUpload implements Body {
   private static final int BLOCK_BYTES = 256 << 10;
   private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
 
@@ -51,18 +51,11 @@ final class PipeUpload extends RequestBody {
   static void store(RemoteKeys keys, InputStream input, String key) throws IOException {
     CountDownLatch interrupted = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(new Thread(interrupted::countDown));
-    // Until a node asks for the body, the request can go to another.
-    keys.put(
-        key,
-        new PipeUpload(input, MAX_SILENCE, interrupted),
-        Map.of("Expect", "100-continue"),
-        Map.of());
+
+    keys.put(key, new PipeUpload(input, MAX_SILENCE, interrupted), Map.of(), GivenTimes.NONE);
   }
 
-  /**
-   * Only the last block is short. Failures are unchecked: after an IOException, OkHttp would wait
-   * for a response.
-   */
+  /** Only the last block is short. */
   private byte[] nextBlock() {
     try {
       byte[] block = new byte[BLOCK_BYTES];
@@ -80,24 +73,18 @@ final class PipeUpload extends RequestBody {
     }
   }
 
-  /** The cluster chooses one by the key and the content. */
   @Override
-  public MediaType contentType() {
-    return null;
-  }
-
-  @Override
-  public long contentLength() {
+  public long length() {
     return first.length < BLOCK_BYTES ? first.length : -1;
   }
 
   @Override
-  public boolean isOneShot() {
-    return isSpent;
+  public boolean canSend() {
+    return !isSpent;
   }
 
   @Override
-  public void writeTo(BufferedSink sink) throws IOException {
+  public void writeTo(OutputStream sink) throws IOException {
     ExecutorService reader =
         Executors.newSingleThreadExecutor(new ThreadFactoryBuilder().setDaemon(true).build());
     try {
@@ -113,15 +100,16 @@ final class PipeUpload extends RequestBody {
   }
 
   /** Sends a block once the next one is there, and returns that. */
-  private byte[] send(ByteBuffer held, Future<byte[]> next, BufferedSink sink) throws IOException {
+  private byte[] send(ByteBuffer held, Future<byte[]> next, OutputStream sink) throws IOException {
     while (true) {
       try {
         byte[] block = Uninterruptibles.getUninterruptibly(next, maxSilence);
-        sink.write(held);
+        sink.write(held.array(), held.position(), held.remaining());
         return block;
       } catch (TimeoutException e) {
         if (held.hasRemaining()) {
-          sink.writeByte(held.get()).flush();
+          sink.write(held.get());
+          sink.flush();
         }
       } catch (ExecutionException e) {
         throw new UncheckedIOException(CommandFailure.of(e.getCause()));

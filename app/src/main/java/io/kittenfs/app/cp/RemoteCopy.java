@@ -3,13 +3,13 @@ package io.kittenfs.app.cp;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StoredFields;
+import io.kittenfs.client.Value;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import okhttp3.Response;
 
 /** The copy or move of one value within the cluster, which does not pass this program. */
 record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boolean isMove)
@@ -89,8 +89,8 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
   }
 
   private Map<String, String> fields(String key) throws IOException {
-    try (Response head = keys.send("HEAD", key)) {
-      return StoredFields.read(head::header);
+    try (Value head = keys.send("HEAD", key)) {
+      return StoredFields.of(head);
     }
   }
 

@@ -1,15 +1,14 @@
 package io.kittenfs.app.cp;
 
-import com.google.common.hash.Funnels;
 import com.google.common.hash.HashCode;
-import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Spool;
+import io.kittenfs.client.Body;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.Metadata;
+import io.kittenfs.model.GivenTimes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,11 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
-import okhttp3.MediaType;
-import okhttp3.RequestBody;
-import okio.BufferedSink;
-import okio.Okio;
-import okio.Source;
 
 /**
  * The upload of one file.
@@ -32,8 +26,6 @@ import okio.Source;
  */
 record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entry there)
     implements Transfers.Transfer {
-  /** Without a type, the cluster chooses one by the extension of the key. */
-  private static final MediaType NAMED_BY_KEY = null;
 
   @Override
   public String name() {
@@ -58,16 +50,16 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
   public boolean run() throws IOException {
     Path source = Spool.rereadable(file);
     List<Object> before = stamp(source);
-    Hasher hasher = Hashing.sha256().newHasher();
-    long length = MoreFiles.asByteSource(source).copyTo(Funnels.asOutputStream(hasher));
-    HashCode digest = hasher.hash();
-    if (isThere(digest)) {
+    Body body = Body.of(source);
+    if (isThere(HashCode.fromBytes(body.sha256().orElseThrow()))) {
       return false;
     }
-    // The cluster refuses a value that does not match its digest.
-    Map<String, String> headers = Map.of("Repr-Digest", Metadata.reprDigestOf(digest));
     try {
-      keys.put(key, body(source, length), headers, Map.of());
+      keys.put(key, body, Map.of(), GivenTimes.NONE);
+    } catch (UncheckedIOException e) {
+      throw e.getCause() instanceof EOFException || e.getCause() instanceof FileSystemException
+          ? changed()
+          : e.getCause();
     } catch (CommandFailure e) {
       throw e.is(ErrorCode.INVALID_REQUEST) && !stamp(source).equals(before) ? changed() : e;
     }
@@ -85,30 +77,5 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
 
   private static CommandFailure changed() {
     return new CommandFailure("changed while it was read; copy it again");
-  }
-
-  /** The first bytes of a file. */
-  private static RequestBody body(Path source, long length) {
-    return new RequestBody() {
-      @Override
-      public MediaType contentType() {
-        return NAMED_BY_KEY;
-      }
-
-      @Override
-      public long contentLength() {
-        return length;
-      }
-
-      @Override
-      public void writeTo(BufferedSink sink) throws IOException {
-        try (Source bytes = Okio.source(source)) {
-          sink.write(bytes, length);
-        } catch (EOFException | FileSystemException e) {
-          // After an IOException OkHttp would wait for a response.
-          throw new UncheckedIOException(changed());
-        }
-      }
-    };
   }
 }

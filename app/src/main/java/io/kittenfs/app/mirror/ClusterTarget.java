@@ -1,26 +1,24 @@
 package io.kittenfs.app.mirror;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.HashCode;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StoredFields;
 import io.kittenfs.app.cp.Download;
+import io.kittenfs.client.Body;
+import io.kittenfs.client.Value;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import okhttp3.Headers;
-import okhttp3.MediaType;
-import okhttp3.RequestBody;
-import okhttp3.Response;
-import okio.BufferedSink;
 
 /** A copy below a prefix of a cluster, with all stored fields and the times that it may set. */
 final class ClusterTarget implements MirrorTarget {
@@ -75,15 +73,15 @@ final class ClusterTarget implements MirrorTarget {
       throw new CommandFailure("its key in the copy must have 1 to " + Key.MAX_BYTES + " bytes");
     }
     boolean withModified = setsModified();
-    Optional<Headers> present = head(key);
+    Optional<Value> present = head(key);
     if (present
         .filter(
             it ->
                 Metadata.reprDigestOf(HashCode.fromString(entry.digest()))
-                    .equals(it.get(ValueHeaders.DIGEST)))
+                    .equals(it.header(ValueHeaders.DIGEST).orElse("")))
         .isPresent()) {
-      try (Response wanted = source.send("HEAD", entry.key())) {
-        return fields(wanted.headers(), withModified).equals(fields(present.get(), withModified));
+      try (Value wanted = source.send("HEAD", entry.key())) {
+        return fields(wanted, withModified).equals(fields(present.get(), withModified));
       }
     }
     return false;
@@ -94,22 +92,17 @@ final class ClusterTarget implements MirrorTarget {
     if (isCurrent(entry, name)) {
       return false;
     }
-    try (Response value = source.send("GET", entry.key())) {
+    try (Value value = source.send("GET", entry.key())) {
       // The feed has milliseconds, but the key may have changed since.
       GivenTimes times =
-          entry.etag().equals(value.header("ETag"))
+          entry.etag().equals(value.header("ETag").orElse(""))
               ? entry.times()
               : new GivenTimes(
-                  Optional.ofNullable(value.headers().getInstant("Last-Modified")),
-                  Optional.ofNullable(value.headers().getInstant("Expires")));
-      Map<String, String> headers =
-          StoredFields.ofPut(StoredFields.read(value::header), value.body().contentLength());
-      headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST, ""));
-      put(
-          prefix + name,
-          new Relay(value),
-          headers,
-          setsModified() ? times : times.withoutModified());
+                  value.header("Last-Modified").map(any -> value.modifiedAt()), value.expiresAt());
+      Body body = new Relay(value);
+      Map<String, String> headers = StoredFields.ofPut(StoredFields.of(value), body.length());
+      headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST).orElse(""));
+      put(prefix + name, body, headers, setsModified() ? times : times.withoutModified());
       return true;
     }
   }
@@ -125,17 +118,17 @@ final class ClusterTarget implements MirrorTarget {
     return setsModified;
   }
 
-  private static List<Object> fields(Headers value, boolean withModified) {
+  private static List<Object> fields(Value value, boolean withModified) {
     return List.of(
-        StoredFields.read(value::get),
-        value.values(ValueHeaders.DIGEST),
-        value.values("Expires"),
-        withModified ? value.values("Last-Modified") : List.of());
+        StoredFields.of(value),
+        value.header(ValueHeaders.DIGEST),
+        value.header("Expires"),
+        withModified ? value.header("Last-Modified") : Optional.empty());
   }
 
-  private Optional<Headers> head(String key) throws IOException {
-    try (Response answer = there(() -> keys.send("HEAD", key))) {
-      return Optional.of(answer.headers());
+  private Optional<Value> head(String key) throws IOException {
+    try (Value answer = there(() -> keys.send("HEAD", key))) {
+      return Optional.of(answer);
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.NOT_FOUND)) {
         return Optional.empty();
@@ -145,39 +138,29 @@ final class ClusterTarget implements MirrorTarget {
   }
 
   /** Passes a value from one cluster to the other. */
-  private static final class Relay extends RequestBody {
+  private static final class Relay implements Body {
 
-    private final Response value;
+    private final Value value;
     private boolean isSpent;
 
-    Relay(Response value) {
+    Relay(Value value) {
       this.value = value;
     }
 
     @Override
-    public MediaType contentType() {
-      return null;
+    public long length() {
+      return value.header("Content-Length").map(Long::parseLong).orElse(-1L);
     }
 
     @Override
-    public long contentLength() {
-      return value.body().contentLength();
+    public boolean canSend() {
+      return !isSpent;
     }
 
     @Override
-    public boolean isOneShot() {
-      return isSpent;
-    }
-
-    @Override
-    public void writeTo(BufferedSink sink) throws IOException {
+    public void writeTo(OutputStream out) throws IOException {
       isSpent = true;
-      try {
-        RemoteKeys.copy(value, sink.outputStream());
-      } catch (CommandFailure e) {
-        // After an IOException OkHttp would wait for a response.
-        throw new UncheckedIOException(e);
-      }
+      RemoteKeys.copy(value, out);
     }
   }
 
@@ -201,10 +184,10 @@ final class ClusterTarget implements MirrorTarget {
       stateCondition = Map.of("If-None-Match", "*");
       return Optional.empty();
     }
-    try (Response state = there(() -> keys.send("GET", prefix + MirrorState.NAME))) {
-      stateCondition = Map.of("If-Match", state.header("ETag", ""));
+    try (Value state = there(() -> keys.send("GET", prefix + MirrorState.NAME))) {
+      stateCondition = Map.of("If-Match", state.header("ETag").orElse(""));
       try {
-        return Optional.of(state.body().bytes());
+        return Optional.of(state.stream().readAllBytes());
       } catch (IOException e) {
         throw CommandFailure.unavailable(
             "The answer of KITTEN_TO_URL broke off: " + e.getMessage());
@@ -216,18 +199,21 @@ final class ClusterTarget implements MirrorTarget {
   public void writeState(byte[] state) throws IOException {
     put(
         prefix + MirrorState.NAME,
-        RequestBody.create(state, MediaType.get("application/json")),
-        stateCondition,
+        Body.of(state),
+        ImmutableMap.<String, String>builder()
+            .putAll(stateCondition)
+            .put("Content-Type", "application/json")
+            .buildOrThrow(),
         GivenTimes.NONE);
   }
 
   @Override
   public void close() {}
 
-  private void put(String key, RequestBody body, Map<String, String> headers, GivenTimes times)
+  private void put(String key, Body body, Map<String, String> headers, GivenTimes times)
       throws IOException {
     try {
-      keys.put(key, body, headers, RemoteKeys.parameters(times));
+      keys.put(key, body, headers, times);
     } catch (CommandFailure e) {
       throw e.ofTarget();
     }

@@ -189,7 +189,7 @@ final class Copier implements AutoCloseable {
   }
 
   private synchronized void note(String name, CommandFailure failure) throws IOException {
-    if (failure.mayPass() || failure.concernsAllKeys()) {
+    if (failure.isTransient() || failure.concernsAllKeys()) {
       throw failure;
     }
     hasUnknownOutcome |= failure.exitCode() == CommandFailure.UNKNOWN;

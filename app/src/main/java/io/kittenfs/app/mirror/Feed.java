@@ -1,13 +1,15 @@
 package io.kittenfs.app.mirror;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.api.Change;
+import io.kittenfs.api.ChangePage;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.PartKey;
-import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -25,11 +27,7 @@ record Feed(RemoteKeys keys, String prefix) {
 
   /** See {@code GET /kv:changes}. */
   record Page(
-      List<JsonNode> changes,
-      String cursor,
-      String cluster,
-      boolean more,
-      Optional<String> delayed) {
+      List<Change> changes, String cursor, String cluster, boolean more, Optional<String> delayed) {
     /** Whether it has all changes that were acknowledged before it was asked for. */
     boolean isComplete() {
       return !more && delayed.isEmpty();
@@ -38,28 +36,20 @@ record Feed(RemoteKeys keys, String prefix) {
 
   /** The page after a cursor; if it waits, up to twenty seconds for a change. */
   Page next(String since, boolean waits) throws IOException {
-    JsonNode page;
+    ChangePage page;
     try {
-      page =
-          keys.read(
-              keys.url(KvProtocol.CHANGES)
-                  .addQueryParameter("prefix", prefix)
-                  .addQueryParameter("since", since)
-                  .addQueryParameter("wait", waits ? "20s" : "0s"));
+      page = keys.use(client -> client.changes(prefix, since, Duration.ofSeconds(waits ? 20 : 0)));
     } catch (CommandFailure e) {
       throw e.is(ErrorCode.NOT_FOUND)
           ? new CommandFailure(
               "The cluster of KITTEN_URL has no feed of changes. If it runs an earlier release, upgrade it; kittenfs cp works without the feed.")
           : e;
     }
-    if (!page.path("changes").isArray() || !page.hasNonNull("cursor")) {
-      throw new CommandFailure("The answer is no page of changes. Check KITTEN_URL.");
-    }
     return new Page(
-        page.path("changes").valueStream().toList(),
-        page.path("cursor").asText(),
-        page.path("cluster").asText(),
-        page.path("more").asBoolean(),
-        Optional.ofNullable(page.path("delayed").asText(null)));
+        page.changes(),
+        page.cursor(),
+        Objects.requireNonNullElse(page.cluster(), ""),
+        page.more(),
+        Optional.ofNullable(page.delayed()));
   }
 }

@@ -1,7 +1,8 @@
 package io.kittenfs.app.mirror;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Preconditions;
+import io.kittenfs.api.Change;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
@@ -17,48 +18,49 @@ import java.util.stream.Stream;
  * The newest changes that a copy has got. A source that was set back has lost these first, and its
  * feed does not say so.
  */
-record LastChanges(List<Change> all) {
+record LastChanges(List<KeyState> all) {
   static final LastChanges NONE = new LastChanges(List.of());
 
   /** Of values, and of deletions. One would do, if it could not be changed again. */
   private static final int KEPT = 16;
 
   /** A later value has a greater number in its ETag. */
-  private static final Comparator<Change> BY_AGE =
-      Comparator.comparingInt((Change change) -> change.etag().length())
-          .thenComparing(Change::etag);
+  private static final Comparator<KeyState> BY_AGE =
+      Comparator.comparingInt((KeyState change) -> change.etag().length())
+          .thenComparing(KeyState::etag);
 
   /**
    * The state of a key.
    *
    * @param etag empty text if it was deleted
    */
-  record Change(String key, String etag) {
-    Change {
+  record KeyState(String key, String etag) {
+    KeyState {
       Preconditions.checkArgument(key != null && etag != null);
     }
   }
 
-  private static Change of(JsonNode change) {
-    return new Change(
-        change.path("key").asText(), change.has("deleted") ? "" : change.path("etag").asText());
+  private static KeyState of(Change change) {
+    return new KeyState(change.key(), change.value().map(ListingEntry::etag).orElse(""));
   }
 
-  private static Set<String> keys(List<JsonNode> changes) {
-    return changes.stream().map(it -> it.path("key").asText()).collect(Collectors.toSet());
+  private static Set<String> keys(List<Change> changes) {
+    return changes.stream().map(it -> it.key()).collect(Collectors.toSet());
   }
 
   /** Without the keys that have changed again. */
-  LastChanges without(List<JsonNode> changes) {
+  LastChanges without(List<Change> changes) {
     Set<String> keys = keys(changes);
     return new LastChanges(all.stream().filter(it -> !keys.contains(it.key())).toList());
   }
 
   /** With the newest of these. A value that expires vanishes before the feed says so. */
-  LastChanges with(List<JsonNode> changes) {
-    List<Change> both =
+  LastChanges with(List<Change> changes) {
+    List<KeyState> both =
         Stream.concat(
-                changes.stream().filter(it -> !it.hasNonNull("expires_at")).map(LastChanges::of),
+                changes.stream()
+                    .filter(it -> it.value().map(ListingEntry::expiresAt).isEmpty())
+                    .map(LastChanges::of),
                 without(changes).all().stream())
             .toList();
     return new LastChanges(
@@ -72,9 +74,9 @@ record LastChanges(List<Change> all) {
   }
 
   /** Fails if the feed reports an older value than before. */
-  void requireNoOlder(List<JsonNode> changes) throws CommandFailure {
-    for (JsonNode reported : changes) {
-      Change change = of(reported);
+  void requireNoOlder(List<Change> changes) throws CommandFailure {
+    for (Change reported : changes) {
+      KeyState change = of(reported);
       if (!change.etag().isEmpty()
           && all.stream()
               .anyMatch(it -> it.key().equals(change.key()) && BY_AGE.compare(it, change) > 0)) {
@@ -86,7 +88,7 @@ record LastChanges(List<Change> all) {
   /** Fails if a key has another state now, and the feed after the cursor does not report it. */
   void requireIn(Feed feed, String cursor) throws IOException {
     Set<String> unexplained = new HashSet<>();
-    for (Change change : all) {
+    for (KeyState change : all) {
       if (!feed.keys()
           .find(change.key())
           .map(RemoteKeys.Entry::etag)

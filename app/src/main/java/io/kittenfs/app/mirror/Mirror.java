@@ -1,6 +1,5 @@
 package io.kittenfs.app.mirror;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
@@ -9,6 +8,7 @@ import io.kittenfs.app.client.Selection;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -117,15 +117,15 @@ public final class Mirror extends ClientCommand {
     }
     String prefix = RemoteKeys.folder(key(to));
     RemoteKeys second;
-    JsonNode id;
+    String id;
     try {
       second = targetCluster();
-      id = second.ask("/").path("cluster");
+      id = second.about().cluster();
     } catch (CommandFailure e) {
       throw e.ofTarget();
     }
     if ((prefix.startsWith(source.prefix()) || source.prefix().startsWith(prefix))
-        && id.equals(source.keys().ask("/").path("cluster"))) {
+        && Objects.equals(id, source.keys().about().cluster())) {
       throw wrong("KITTEN_TO_URL names the same cluster, and one folder is inside the other.");
     }
     return new ClusterTarget(source.keys(), second, prefix);
@@ -159,7 +159,7 @@ public final class Mirror extends ClientCommand {
       }
       return steps.hasDoneAll() ? ExitCode.OK : copier.failureCode();
     } catch (CommandFailure e) {
-      throw e.mayPass() && copier.hasChangedAny() ? e.after("The copy is not complete.") : e;
+      throw e.isTransient() && copier.hasChangedAny() ? e.after("The copy is not complete.") : e;
     } finally {
       messages().println(selection.isDryRun() ? "Dry run: nothing was changed." : steps.report());
     }
@@ -180,7 +180,7 @@ public final class Mirror extends ClientCommand {
           reportedAt = context().clock().instant();
         }
       } catch (CommandFailure e) {
-        if (!e.mayPass()) {
+        if (!e.isTransient()) {
           throw e;
         }
         retries.failed(steps.report() + " " + e.getMessage());

@@ -25,7 +25,7 @@ record MirrorState(
     List<String> failed,
     Long moreFailed,
     List<String> excluded,
-    List<LastChanges.Change> lastChanges,
+    List<LastChanges.KeyState> lastChanges,
     Instant completeAt) {
   /** Its name in the copy. */
   static final String NAME = InternalKeys.MIRROR_STATE;

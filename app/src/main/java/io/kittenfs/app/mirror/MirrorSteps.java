@@ -1,7 +1,7 @@
 package io.kittenfs.app.mirror;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
+import io.kittenfs.api.Change;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.mirror.MirrorState.Extras;
@@ -74,10 +74,8 @@ final class MirrorSteps {
     Instant askedAt = clock.instant();
     Feed.Page page = next(waits);
     Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
-    for (JsonNode change : wanted(page)) {
-      changes.put(
-          name(change),
-          Optional.of(change).filter(it -> !it.has("deleted")).map(RemoteKeys::entry));
+    for (Change change : wanted(page)) {
+      changes.put(name(change), change.value().map(RemoteKeys::entry));
     }
     // A name that has failed may be one that could not be deleted.
     if (!scope.deletes() && (changes.containsValue(Optional.empty()) || copier.failures() > 0)) {
@@ -114,11 +112,11 @@ final class MirrorSteps {
     }
   }
 
-  private String name(JsonNode change) {
-    return change.path("key").asText().substring(feed.prefix().length());
+  private String name(Change change) {
+    return change.key().substring(feed.prefix().length());
   }
 
-  private List<JsonNode> wanted(Feed.Page page) {
+  private List<Change> wanted(Feed.Page page) {
     return page.changes().stream().filter(change -> !scope.skips(name(change))).toList();
   }
 
@@ -190,7 +188,7 @@ final class MirrorSteps {
       }
     } catch (CommandFailure e) {
       // If a part of the source cannot be read, the rest is copied, and a later page checks.
-      if (page.isComplete() || !e.mayPass()) {
+      if (page.isComplete() || !e.isTransient()) {
         throw e;
       }
     }

@@ -1,6 +1,6 @@
 package io.kittenfs.app.mirror;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.api.Change;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
@@ -11,6 +11,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.model.PartKey;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,13 +80,12 @@ public final class Watch extends ClientCommand {
         messages().println("Watching kv:" + printable(feed.prefix()));
       }
       page.delayed().ifPresent(messages()::println);
-      for (JsonNode change : page.changes()) {
-        if (Feed.isOfUpload(change.path("key").asText())
-            && !feed.prefix().startsWith(PartKey.PREFIX)) {
+      for (Change change : page.changes()) {
+        if (Feed.isOfUpload(change.key()) && !feed.prefix().startsWith(PartKey.PREFIX)) {
           continue;
         }
         receiver.ifPresent(it -> it.deliver(change));
-        out().println(isJson ? change.toString() : describe(change));
+        out().println(isJson ? WireJson.text(change) : describe(change));
       }
       out().flush();
       StandardOutput.check();
@@ -111,7 +111,7 @@ public final class Watch extends ClientCommand {
                   + (file == null ? "" : "delete " + file + " and ")
                   + "add --all.");
         }
-        if (!hasBegun || !e.mayPass()) {
+        if (!hasBegun || !e.isTransient()) {
           throw e;
         }
         retries.failed(e.getMessage());
@@ -119,8 +119,8 @@ public final class Watch extends ClientCommand {
     }
   }
 
-  private static String describe(JsonNode change) {
-    String what = change.has("expired") ? "expired" : change.has("deleted") ? "deleted" : "stored ";
-    return what + "  kv:" + printable(change.path("key").asText());
+  private static String describe(Change change) {
+    String what = change.expired() ? "expired" : change.value().isEmpty() ? "deleted" : "stored ";
+    return what + "  kv:" + printable(change.key());
   }
 }

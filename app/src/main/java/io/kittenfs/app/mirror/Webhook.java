@@ -1,9 +1,10 @@
 package io.kittenfs.app.mirror;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
 import com.google.common.primitives.Longs;
+import io.kittenfs.api.Change;
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -45,17 +46,17 @@ final class Webhook {
   }
 
   /** Returns once the answer is a 2xx, or refuses this change for good. */
-  void deliver(JsonNode change) {
+  void deliver(Change change) {
     Request.Builder request =
         new Request.Builder()
             .url(url)
-            .post(RequestBody.create(change.toString(), MediaType.get("application/json")));
+            .post(RequestBody.create(WireJson.text(change), MediaType.get("application/json")));
     if (!url.username().isEmpty() || !url.password().isEmpty()) {
       request.header(
           "Authorization",
           Credentials.basic(url.username(), url.password(), StandardCharsets.UTF_8));
     }
-    String refusal = url.redact() + " did not take kv:" + change.path("key").asText() + ": ";
+    String refusal = url.redact() + " did not take kv:" + change.key() + ": ";
     while (true) {
       String failure;
       Duration wanted = Duration.ZERO;

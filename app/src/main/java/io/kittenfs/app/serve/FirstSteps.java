@@ -106,7 +106,7 @@ final class FirstSteps {
   }
 
   private String newToken(String url) {
-    Map<String, Object> wanted = Map.of("name", "owner", "rights", List.of("admin"));
+
     try {
       RemoteKeys cluster =
           new RemoteKeys(
@@ -114,7 +114,9 @@ final class FirstSteps {
                   "KITTEN_URL", url,
                   "KITTEN_TOKEN", TextFile.read(flags.home().secret()),
                   "KITTEN_TLS_CA", authority().orElse("")));
-      return cluster.post("/tokens", wanted).path("token").asText();
+      return cluster
+          .use(client -> client.createToken("owner", List.of("admin"), null, null))
+          .token();
     } catch (IOException e) {
       out.println("No token was created: " + e.getMessage() + " The secret works as a token, too.");
       return "YOUR_TOKEN";

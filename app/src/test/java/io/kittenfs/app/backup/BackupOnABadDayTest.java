@@ -9,6 +9,7 @@ import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -116,10 +117,7 @@ class BackupOnABadDayTest {
       add(
           tar,
           new TarArchiveEntry(Archive.LIST),
-          new Line(Key.of(key), "1", GivenTimes.NONE)
-              .json()
-              .toString()
-              .getBytes(StandardCharsets.UTF_8));
+          WireJson.write(new Line(Key.of(key), "1", GivenTimes.NONE).json()));
     }
 
     assertThat(cluster.run("restore", outer.toString())).as(cluster::messages).isZero();

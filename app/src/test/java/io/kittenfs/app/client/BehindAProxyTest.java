@@ -60,7 +60,7 @@ class BehindAProxyTest {
     RemoteKeys keys = client("me:secret@", path);
     keys.send("GET", "a").close();
     assertThat(requests).containsExactly(asked + "?key=a Basic bWU6c2VjcmV0");
-    assertThat(keys.url("/").toString()).doesNotContain("secret");
+    assertThat(keys.liveUrl("/")).doesNotContain("secret");
   }
 
   @Test

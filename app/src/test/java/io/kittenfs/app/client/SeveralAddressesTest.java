@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.app.OneMachine;
+import io.kittenfs.client.Body;
 import io.kittenfs.fixture.LeasedPorts;
+import io.kittenfs.model.GivenTimes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
-import okhttp3.RequestBody;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands go on to the next address in {@code KITTEN_URL}, but change nothing twice. */
 class SeveralAddressesTest {
-  private static final RequestBody VALUE = RequestBody.create("value".getBytes(UTF_8));
+  private static final Body VALUE = Body.of("value");
 
   private final String dead = "127.0.0.1:" + LeasedPorts.next();
   private OneMachine cluster;
@@ -74,9 +75,9 @@ class SeveralAddressesTest {
   @Test
   void anUploadIsRepeatedAndStoredOnce() throws IOException {
     RemoteKeys keys = client();
-    keys.put("key", VALUE, Map.of("If-None-Match", "*"), Map.of());
+    keys.put("key", VALUE, Map.of("If-None-Match", "*"), GivenTimes.NONE);
     assertThat(cluster.get("key")).isEqualTo("value");
-    assertThat(keys.liveUrl("/").port()).isEqualTo(cluster.client().port());
+    assertThat(keys.liveUrl("/")).endsWith(":" + cluster.client().port() + "/");
   }
 
   @Test
@@ -91,7 +92,7 @@ class SeveralAddressesTest {
   @Test
   void allAddressesThatFailAreNamed() {
     String other = "127.0.0.1:" + LeasedPorts.next();
-    assertThatThrownBy(() -> new RemoteKeys(Map.of("KITTEN_URL", dead + "," + other)).ask("/"))
+    assertThatThrownBy(() -> new RemoteKeys(Map.of("KITTEN_URL", dead + "," + other)).about())
         .hasMessageContainingAll(dead, other);
   }
 }

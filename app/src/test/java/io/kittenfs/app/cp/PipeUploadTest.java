@@ -7,18 +7,19 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.app.OneMachine;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.home.Home;
+import io.kittenfs.model.GivenTimes;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import okio.BufferedSink;
-import okio.Okio;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,7 @@ class PipeUploadTest {
             new ByteArrayInputStream(bytes(1_000_000)),
             Duration.ofSeconds(5),
             new CountDownLatch(0));
-    assertThatThrownBy(() -> keys.put("cut", body, Map.of(), Map.of()))
+    assertThatThrownBy(() -> keys.put("cut", body, Map.of(), GivenTimes.NONE))
         .hasMessageContaining("interrupted");
     assertThat(machine.client().send("GET", "/kv/cut").status()).isEqualTo(404);
   }
@@ -78,7 +79,7 @@ class PipeUploadTest {
             return read();
           }
         };
-    try (BufferedSink sink = Okio.buffer(Okio.sink(sent))) {
+    try (OutputStream sink = new BufferedOutputStream(sent)) {
       new PipeUpload(
               new SequenceInputStream(new ByteArrayInputStream(bytes(300_000)), pause),
               Duration.ofMillis(10),

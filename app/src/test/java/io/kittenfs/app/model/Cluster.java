@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.app.OneMachine;
-import io.kittenfs.app.client.RemoteKeys;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,8 +100,11 @@ final class Cluster implements Closeable {
         .json()
         .path("keys")
         .valueStream()
-        .map(RemoteKeys::entry)
-        .forEach(entry -> digests.put(entry.key(), entry.digest()));
+        .forEach(
+            entry ->
+                digests.put(
+                    entry.path("key").asText(),
+                    entry.path("digest").asText().replace("sha-256:", "")));
     return digests;
   }
 

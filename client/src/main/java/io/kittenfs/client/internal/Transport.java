@@ -27,11 +27,6 @@ import okhttp3.Response;
 public final class Transport implements AutoCloseable {
   private static final ObjectMapper JSON = ApiJson.builder().build();
 
-  /**
-   * Larger bodies are sent only when a node asks for them, so that another can get them instead.
-   */
-  private static final int SMALL_BYTES = 64 << 10;
-
   private final List<HttpUrl> nodes;
   private final NodeCalls calls;
   private final RetryPolicy retries;
@@ -104,7 +99,9 @@ public final class Transport implements AutoCloseable {
   public <T> T put(Call head, Body body, Class<T> type) {
     Map<String, String> headers = new HashMap<>();
     body.sha256().ifPresent(digest -> headers.put(Sha256.HEADER, Sha256.headerValue(digest)));
-    if (body.length() < 0 || body.length() > SMALL_BYTES) {
+    if (body.length() < 0) {
+      // Until a node asks for a stream, the request can go to another.
+
       headers.put("Expect", "100-continue");
     }
     // A digest that the caller knows covers more of the way.

@@ -46,6 +46,11 @@ public final class WireJson {
     }
   }
 
+  /** Writes a record as one line of text. */
+  public static String text(Object value) {
+    return new String(write(value), StandardCharsets.UTF_8);
+  }
+
   /**
    * Reads a record.
    *

@@ -2,6 +2,8 @@ package io.kittenfs.master.rebalance;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.plan.Move;
@@ -56,7 +58,8 @@ public record RebalanceStatus(
     long bytesPerSecond,
     Long etaSeconds,
     List<Source> sources,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MemberChange> members) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<MemberChange> members) {
 
   /**
    * A worker that leads a group with slots to move.
