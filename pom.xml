@@ -30,6 +30,7 @@
     <module>worker</module>
     <module>master</module>
     <module>app</module>
+    <module>junit</module>
     <module>browser</module>
     <module>e2e</module>
   </modules>
@@ -87,6 +88,11 @@
       <dependency>
         <groupId>io.kittenfs</groupId>
         <artifactId>kittenfs-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

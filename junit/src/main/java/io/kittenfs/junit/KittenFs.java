@@ -1,0 +1,22 @@
+package io.kittenfs.junit;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Gives tests a running KittenFS as a parameter of the type {@link TestStore} or {@link
+ * io.kittenfs.client.KittenClient}. It runs in the same process, on a free port of loopback, in a
+ * temporary directory.
+ *
+ * <p>Each test gets an empty store. If a constructor or a method with {@code @BeforeAll} asks for
+ * one, all tests of that class share it instead.
+ */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Inherited
+@ExtendWith(StoreExtension.class)
+public @interface KittenFs {}

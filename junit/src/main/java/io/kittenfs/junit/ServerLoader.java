@@ -1,0 +1,86 @@
+package io.kittenfs.junit;
+
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Loads the server and its libraries from the jar inside this one. It sees only the JDK, so the
+ * versions of Jetty, Jackson and SLF4J in the tested program do not matter.
+ */
+final class ServerLoader {
+  private static final String SERVER = "io.kittenfs.app.serve.EmbeddedServer";
+  private static final String LOG_SETTINGS = "simplelogger.properties";
+
+  /** Jetty sets this system property when it is loaded. */
+  private static final String JETTY_COMMIT = "jetty.git.hash";
+
+  private final ClassLoader classes;
+
+  ServerLoader() throws IOException {
+    Path jar = Files.createTempFile("kittenfs-server", ".jar");
+    jar.toFile().deleteOnExit();
+    try (InputStream bundled = ServerLoader.class.getResourceAsStream("kittenfs.jar");
+        OutputStream out = Files.newOutputStream(jar)) {
+      Objects.requireNonNull(bundled, "kittenfs-junit lacks its server. Build it with mvn package.")
+          .transferTo(out);
+    }
+    classes =
+        new URLClassLoader(
+            "kittenfs", new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader()) {
+          /** The server's own logger reports only errors. */
+          @Override
+          public InputStream getResourceAsStream(String name) {
+            InputStream found = super.getResourceAsStream(name);
+            return name.equals(LOG_SETTINGS)
+                ? new SequenceInputStream(
+                    found,
+                    new ByteArrayInputStream(
+                        "org.slf4j.simpleLogger.defaultLogLevel=error"
+                            .getBytes(StandardCharsets.US_ASCII)))
+                : found;
+          }
+        };
+  }
+
+  private synchronized void loadJetty() throws ClassNotFoundException {
+    String before = System.getProperty(JETTY_COMMIT);
+    try {
+      Class.forName("org.eclipse.jetty.util.Jetty", true, classes);
+    } finally {
+      System.getProperties().compute(JETTY_COMMIT, (name, set) -> before);
+    }
+  }
+
+  /**
+   * Starts a server, which is also a supplier of its URI. Its threads inherit this class loader.
+   */
+  Closeable start(Path directory, Map<String, String> variables) throws IOException {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(classes);
+    try {
+      loadJetty();
+      return classes
+          .loadClass(SERVER)
+          .asSubclass(Closeable.class)
+          .getConstructor(Path.class, Map.class)
+          .newInstance(directory, variables);
+    } catch (ReflectiveOperationException e) {
+      throw new IOException(
+          "KittenFS did not start: " + Objects.requireNonNullElse(e.getCause(), e), e);
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+}
