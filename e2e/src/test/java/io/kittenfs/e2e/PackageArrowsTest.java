@@ -563,7 +563,7 @@ class PackageArrowsTest {
             "io.kittenfs.http.server",
             "io.kittenfs.raft.ratis")
         .and()
-        .haveNameNotMatching(".*\\.Rehearsal.*")
+        .haveNameNotMatching(".*\\.ClassArchiveWarmUp.*")
         .should()
         .callMethod(System.class, "nanoTime")
         .orShould()

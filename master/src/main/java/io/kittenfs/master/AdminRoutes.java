@@ -36,7 +36,7 @@ final class AdminRoutes {
 
   private final MasterNode node;
   private final MasterProxy proxy;
-  private final FigureHistory history;
+  private final StatsHistory history;
   private final InstantSource clock;
   private final Instant started;
   private final String engine;
@@ -51,7 +51,7 @@ final class AdminRoutes {
   AdminRoutes(
       MasterNode node,
       MasterProxy proxy,
-      FigureHistory history,
+      StatsHistory history,
       InstantSource clock,
       String engine,
       String fsync) {

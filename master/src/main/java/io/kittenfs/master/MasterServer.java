@@ -193,7 +193,7 @@ public final class MasterServer implements Closeable {
     // Both are set later, too.
     AtomicReference<Supplier<Traffic>> traffic = new AtomicReference<>(() -> Traffic.NONE);
     AtomicReference<MasterProxy> ownProxy = new AtomicReference<>();
-    FigureHistory figures = new FigureHistory(clock, () -> traffic.get().get());
+    StatsHistory figures = new StatsHistory(clock, () -> traffic.get().get());
     ConnectionFaults connections =
         new ConnectionFaults(
             worker -> client.askHealth(worker, HEALTH_DEADLINE),

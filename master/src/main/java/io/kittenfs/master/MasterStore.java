@@ -228,7 +228,7 @@ final class MasterStore implements Closeable {
       InstantSource clock,
       Supplier<UUID> newUuid,
       EventHistory history,
-      FigureHistory figures,
+      StatsHistory figures,
       Seeds seeds,
       NodeClient client,
       Runnable targetChanged,

@@ -15,9 +15,9 @@ final class StandbyRoutes {
   private static final int MAX_REPORT_BYTES = 4 << 20;
 
   private final MasterNode node;
-  private final FigureHistory history;
+  private final StatsHistory history;
 
-  StandbyRoutes(MasterNode node, FigureHistory history) {
+  StandbyRoutes(MasterNode node, StatsHistory history) {
     this.node = node;
     this.history = history;
   }

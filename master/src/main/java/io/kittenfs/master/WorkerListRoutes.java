@@ -39,12 +39,12 @@ final class WorkerListRoutes {
 
   private final MasterNode node;
   private final Heartbeats heartbeats;
-  private final FigureHistory history;
+  private final StatsHistory history;
   private final NodeClient client;
   private final Bulkhead questions = Bulkhead.forQuestions();
 
   WorkerListRoutes(
-      MasterNode node, Heartbeats heartbeats, FigureHistory history, NodeClient client) {
+      MasterNode node, Heartbeats heartbeats, StatsHistory history, NodeClient client) {
     this.node = node;
     this.heartbeats = heartbeats;
     this.history = history;

@@ -85,7 +85,7 @@ class HeartbeatsTest {
                 clock,
                 UUID::randomUUID,
                 new EventHistory(clock),
-                new FigureHistory(clock, () -> Traffic.NONE),
+                new StatsHistory(clock, () -> Traffic.NONE),
                 new Seeds("http://127.0.0.1:1", List.of()),
                 client,
                 () -> {},

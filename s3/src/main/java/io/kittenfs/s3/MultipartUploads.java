@@ -155,7 +155,7 @@ final class MultipartUploads {
       return;
     }
     Target source = objects.source(exchange, signer);
-    SlowAnswer answer = new SlowAnswer(exchange, scheduler);
+    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
     try {
       ValueInfo value =
           CopySteps.source(keys, source.key(), ObjectFields.conditionsOnSource(exchange));
@@ -204,7 +204,7 @@ final class MultipartUploads {
     ChangeOptions change = ObjectFields.ofPut(exchange, signer);
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
-    SlowAnswer answer = new SlowAnswer(exchange, scheduler);
+    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
     try {
       List<Part> uploaded = parts(id);
       List<Part> parts = chosen(uploaded, wanted);

@@ -97,7 +97,7 @@ final class ObjectRoutes {
   /** PUT with a source: the value does not pass the client. */
   void copy(Exchange exchange, Signer signer, Target target) throws IOException {
     Target source = source(exchange, signer);
-    SlowAnswer answer = new SlowAnswer(exchange, scheduler);
+    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
     try {
       String etag = ObjectFields.etag(copyOnce(exchange, signer, source, target, answer));
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
@@ -108,7 +108,7 @@ final class ObjectRoutes {
 
   /** Returns the copy, which an earlier attempt may have made. */
   private WriteResult copyOnce(
-      Exchange exchange, Signer signer, Target source, Target target, SlowAnswer answer)
+      Exchange exchange, Signer signer, Target source, Target target, KeepAliveResponse answer)
       throws IOException {
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     ChangeOptions change = ObjectFields.ofCopy(exchange, signer, source);
@@ -213,7 +213,7 @@ final class ObjectRoutes {
             "Object",
             List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
             MAX_DELETED);
-    SlowAnswer slow = new SlowAnswer(exchange, scheduler);
+    KeepAliveResponse slow = new KeepAliveResponse(exchange, scheduler);
     Xml answer = Xml.of("DeleteResult");
     for (Map<String, String> object : wanted) {
       String key = object.get("Key");

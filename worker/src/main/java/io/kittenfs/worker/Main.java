@@ -5,7 +5,7 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.UserHome;
-import io.kittenfs.worker.groups.storage.Rehearsal;
+import io.kittenfs.worker.groups.storage.ClassArchiveWarmUp;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Rehearsal.ifRequested();
+    ClassArchiveWarmUp.ifRequested();
     Logger logger = LoggerFactory.getLogger(Main.class);
     WorkerSettings settings = settings();
     logger.info(options.protection().describe(settings.http().host()));

@@ -12,7 +12,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
-import io.kittenfs.worker.groups.storage.Rehearsal;
+import io.kittenfs.worker.groups.storage.ClassArchiveWarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +124,7 @@ public final class Serve implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
-    Rehearsal.ifRequested();
+    ClassArchiveWarmUp.ifRequested();
     Plan plan;
     try {
       plan = plan();

@@ -81,7 +81,7 @@ final class FirstAttempt {
     return request.takesAnyReplica()
         ? toLeader.flatMap(
             route ->
-                new MembersInTurn(known, true)
+                new ReplicaSelector(known, true)
                     .next(route.group())
                     .map(it -> new SlotRoute(it.group(), route.epoch(), it.worker(), it.address())))
         : toLeader;

@@ -42,7 +42,7 @@ final class GroupLeaders {
   /** Asks the leader of a group. Failures complete the future. */
   <T> CompletableFuture<T> ask(int group, Question<T> question) {
     if (Group.soloWithId(group).isEmpty()) {
-      return askInTurn(group, question, new MembersInTurn(known, false));
+      return askInTurn(group, question, new ReplicaSelector(known, false));
     }
     Optional<GroupMember> alone = known.maps().members(group).stream().findFirst();
     if (alone.isEmpty()) {
@@ -54,7 +54,7 @@ final class GroupLeaders {
 
   /** Asks the leader of a replicated group. */
   private <T> CompletableFuture<T> askInTurn(
-      int group, Question<T> question, MembersInTurn members) {
+      int group, Question<T> question, ReplicaSelector members) {
     Optional<GroupMember> next = members.next(group);
     if (next.isEmpty()) {
       return CompletableFuture.failedFuture(nobodyLeads(members));
@@ -69,7 +69,7 @@ final class GroupLeaders {
                     : CompletableFuture.failedFuture(cause(failure)));
   }
 
-  private static KittenException nobodyLeads(MembersInTurn members) {
+  private static KittenException nobodyLeads(ReplicaSelector members) {
     String text = "This list needs keys of " + members.text();
     return members.isWithoutMajority()
         ? WorkerDownException.withoutMajority(text)
@@ -81,7 +81,7 @@ final class GroupLeaders {
   }
 
   /** Records a failure. Returns whether another member may answer instead. */
-  private boolean pass(MembersInTurn members, GroupMember member, Throwable failure) {
+  private boolean pass(ReplicaSelector members, GroupMember member, Throwable failure) {
     if (failure instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_LEADER) {
       members.passNotLeader(member, AttemptResult.NotLeader.of(refusal.problem()));
     } else if (failure instanceof NotLeaderException refusal) {

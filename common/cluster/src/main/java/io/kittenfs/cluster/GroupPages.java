@@ -77,7 +77,7 @@ final class GroupPages implements PageSource {
     List<GroupMember> members = known.maps().members(group);
     if (Group.soloWithId(group).isEmpty()) {
       String text =
-          MembersInTurn.text(group, members.stream().map(GroupMember::worker).sorted().toList());
+          ReplicaSelector.text(group, members.stream().map(GroupMember::worker).sorted().toList());
       return Ascii.toUpperCase(text.charAt(0)) + text.substring(1);
     }
     return members.stream().findFirst().map(GroupMember::text).orElse("Worker " + group);

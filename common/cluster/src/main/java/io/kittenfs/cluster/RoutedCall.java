@@ -32,7 +32,7 @@ final class RoutedCall {
   private final ClusterClient.LocalHandler handler;
   private final int slot;
   private final Backoff deadline;
-  private final MembersInTurn members;
+  private final ReplicaSelector members;
   private final Set<Integer> askedBefore = new HashSet<>();
   private Integer waitingFor;
 
@@ -64,7 +64,7 @@ final class RoutedCall {
     this.handler = handler;
     this.deadline = deadline;
     this.slot = request.slot();
-    this.members = new MembersInTurn(known, request.takesAnyReplica());
+    this.members = new ReplicaSelector(known, request.takesAnyReplica());
   }
 
   /** The response of the slot's group; throws as {@link ClusterClient#send} does. */

@@ -20,7 +20,7 @@ final class HintPolls {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** Lets the changes of a busy group gather. */
-  private static final Duration GATHERING = Duration.ofMillis(10);
+  private static final Duration DEBOUNCE = Duration.ofMillis(10);
 
   /** Clients that wait in a loop come back at once. */
   private static final Duration LINGERING = Duration.ofSeconds(10);
@@ -113,7 +113,7 @@ final class HintPolls {
       ChangeHints hints = feeds.hints(group, after);
       listeners.forEach(listener -> listener.changed(group, hints));
       if (hints.keys().size() > 1) {
-        scheduler.sleepUninterruptibly(GATHERING);
+        scheduler.sleepUninterruptibly(DEBOUNCE);
       }
       return hints.index();
     } catch (KittenException e) {

@@ -376,7 +376,7 @@ public final class Election implements AutoCloseable {
       return Role.ACTING;
     }
     if (now.masters().isEmpty()) {
-      Optional<String> obstacle = Founding.obstacle(seeds, peers);
+      Optional<String> obstacle = Bootstrap.obstacle(seeds, peers);
       if (obstacle.isPresent()) {
         return new Role(Role.Kind.STARTING, null, obstacle.get());
       }

@@ -61,7 +61,7 @@ public final class ReplicaManager implements Closeable {
   private final StoreOpener stores;
   private final BodyRules bodies;
   private final TaskQueue queue;
-  private final Successors successors;
+  private final LeadershipTransfer successors;
 
   /** Held while the copy of the solo group opens or closes, so that it follows {@link #wanted}. */
   private final Mutex soloChange;
@@ -98,7 +98,8 @@ public final class ReplicaManager implements Closeable {
     this.stores = nodes.stores();
     this.bodies = bodies;
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
-    this.successors = new Successors(replicas, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
+    this.successors =
+        new LeadershipTransfer(replicas, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
     this.soloChange = new Mutex(stores.scheduler());
   }
 

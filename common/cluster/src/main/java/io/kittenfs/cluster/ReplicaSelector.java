@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * copy may answer asks the leader last. Members that answer come before those that did not. A round
  * is over when each was asked once. Used by one thread at a time.
  */
-final class MembersInTurn {
+final class ReplicaSelector {
   private final KnownCluster known;
   private final boolean takesAnyReplica;
 
@@ -30,7 +30,7 @@ final class MembersInTurn {
   /**
    * @param takesAnyReplica whether any member may answer, so that the leader is spared
    */
-  MembersInTurn(KnownCluster known, boolean takesAnyReplica) {
+  ReplicaSelector(KnownCluster known, boolean takesAnyReplica) {
     this.known = known;
     this.takesAnyReplica = takesAnyReplica;
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionException;
  * An answer to a request that may take minutes. Sends a space now and then, as AWS does, so that
  * the client does not give up; a refusal then comes with the status 200. Used by one thread.
  */
-final class SlowAnswer {
+final class KeepAliveResponse {
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
   private final Exchange exchange;
@@ -23,7 +23,7 @@ final class SlowAnswer {
   private long lastSent;
   private boolean hasBegun;
 
-  SlowAnswer(Exchange exchange, Scheduler scheduler) {
+  KeepAliveResponse(Exchange exchange, Scheduler scheduler) {
     this.exchange = exchange;
     this.scheduler = scheduler;
     this.lastSent = scheduler.nanoTime();

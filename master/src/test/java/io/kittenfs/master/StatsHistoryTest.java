@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code GET /history} has what the workers answered in each ten seconds of the last hour. */
-class FigureHistoryTest {
+class StatsHistoryTest {
   private static final Duration STEP = Duration.ofSeconds(10);
 
   @TempDir private Path data;
@@ -107,7 +107,7 @@ class FigureHistoryTest {
 
   @Test
   void anHourIsKept() {
-    FigureHistory history = new FigureHistory(clock, () -> Traffic.NONE);
+    StatsHistory history = new StatsHistory(clock, () -> Traffic.NONE);
     for (int i = 0; i < 400; i++) {
       clock.move(STEP);
       history.add(

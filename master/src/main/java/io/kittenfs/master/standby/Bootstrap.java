@@ -8,8 +8,8 @@ import java.util.Optional;
  * Decides when masters with the same {@code --join} found a cluster: only once all of them know
  * none.
  */
-final class Founding {
-  private Founding() {}
+final class Bootstrap {
+  private Bootstrap() {}
 
   /** Why this master, which knows no cluster, does not found one; empty if it does. */
   static Optional<String> obstacle(Seeds seeds, MasterPeers peers) {

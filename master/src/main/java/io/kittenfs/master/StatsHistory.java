@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * The requests and disks of the last hour, in steps of ten seconds, as the workers report them.
  * Empty after each start of the process. Safe for use by many threads.
  */
-final class FigureHistory {
+final class StatsHistory {
   private static final long STEP_MILLIS = Duration.ofSeconds(10).toMillis();
   private static final int MAX_STEPS = 360;
 
@@ -67,7 +67,7 @@ final class FigureHistory {
   /**
    * @param ownTraffic the requests that this node has answered, which count too
    */
-  FigureHistory(InstantSource clock, Supplier<Traffic> ownTraffic) {
+  StatsHistory(InstantSource clock, Supplier<Traffic> ownTraffic) {
     this.clock = clock;
     this.ownTraffic = ownTraffic;
   }

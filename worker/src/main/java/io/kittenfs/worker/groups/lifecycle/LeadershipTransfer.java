@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Hands the groups that this worker leads to other members. Safe for use by many threads. */
-final class Successors {
+final class LeadershipTransfer {
   private static final Duration STEP = Duration.ofMillis(10);
 
   private final Replicas replicas;
@@ -26,7 +26,8 @@ final class Successors {
   /**
    * @param timeout how long to wait until other members lead
    */
-  Successors(Replicas replicas, WorkerIdentity identity, Scheduler scheduler, Duration timeout) {
+  LeadershipTransfer(
+      Replicas replicas, WorkerIdentity identity, Scheduler scheduler, Duration timeout) {
     this.replicas = replicas;
     this.identity = identity;
     this.scheduler = scheduler;

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Runs a group whose members are in one process until they agree on one entry. Java loads the
  * classes for that, and can keep them in an archive for faster starts.
  */
-public final class Rehearsal {
+public final class ClassArchiveWarmUp {
   /** The system property of a process that creates an archive of classes. */
   private static final String REQUEST = "kittenfs.rehearsal";
 
@@ -43,14 +43,14 @@ public final class Rehearsal {
   private final Map<PeerId, InetSocketAddress> addresses = new ConcurrentHashMap<>();
   private final CountDownLatch agreed = new CountDownLatch(PEERS.size());
 
-  private Rehearsal(Path directory) {
+  private ClassArchiveWarmUp(Path directory) {
     this.directory = directory;
   }
 
   /** Runs the group if this process creates an archive of classes; takes some seconds. */
   public static void ifRequested() throws IOException {
     if (Boolean.getBoolean(REQUEST)) {
-      new Rehearsal(Files.createTempDirectory("rehearsal")).run();
+      new ClassArchiveWarmUp(Files.createTempDirectory("rehearsal")).run();
     }
   }
 
