@@ -166,6 +166,11 @@ class PackageArrowsTest {
             "error")
         .from(
             "s3",
+            "s3.operations",
+            "s3.protocol",
+            "s3.rules",
+            "s3.signature",
+            "s3.uploads",
             "keys",
             "http.server",
             "http.access",
@@ -472,6 +477,47 @@ class PackageArrowsTest {
             "worker",
             "launch",
             "cli")
+        .from("s3.body", "error", "http", "http.request", "keys", "model", "s3.protocol")
+        .from(
+            "s3.operations",
+            "error",
+            "http",
+            "http.access",
+            "http.request",
+            "http.server",
+            "keys",
+            "model",
+            "s3.body",
+            "s3.protocol",
+            "s3.rules",
+            "tasks",
+            "wire")
+        .from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
+        .from(
+            "s3.rules",
+            "error",
+            "http",
+            "http.access",
+            "keys",
+            "model",
+            "s3.body",
+            "s3.protocol",
+            "wire")
+        .from("s3.signature", "error", "http", "http.access", "model", "s3.body", "s3.protocol")
+        .from(
+            "s3.uploads",
+            "error",
+            "http",
+            "http.access",
+            "http.request",
+            "keys",
+            "model",
+            "s3.body",
+            "s3.operations",
+            "s3.protocol",
+            "s3.signature",
+            "tasks",
+            "wire")
         .check(CLASSES);
   }
 

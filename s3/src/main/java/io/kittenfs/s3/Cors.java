@@ -4,6 +4,7 @@ import com.google.common.net.HttpHeaders;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
+import io.kittenfs.s3.protocol.S3Error;
 
 /**
  * What pages of other sites may do (CORS). With a secret they may use signed URLs and forms: the

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** A real server with the routes of S3, on keys in memory. Runs for all tests of a class. */
-final class S3Server implements BeforeAllCallback, AfterAllCallback {
+public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   private final InstantSource clock = InstantSource.system();
   private final ClusterKeys keys = new InMemoryKeys(clock);
   private final Optional<ClusterSecret> secret;
@@ -45,7 +45,7 @@ final class S3Server implements BeforeAllCallback, AfterAllCallback {
     this.secret = secret;
   }
 
-  static S3Server open() {
+  public static S3Server open() {
     return new S3Server(Optional.empty());
   }
 
@@ -101,7 +101,7 @@ final class S3Server implements BeforeAllCallback, AfterAllCallback {
     rules.set(new PrefixRules(1, new PublicPrefixes(List.of(prefix), List.of()), List.of()));
   }
 
-  RawClient client() {
+  public RawClient client() {
     return new RawClient(service.port());
   }
 

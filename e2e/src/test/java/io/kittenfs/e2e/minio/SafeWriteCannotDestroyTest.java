@@ -123,7 +123,7 @@ class SafeWriteCannotDestroyTest {
     callable.addAll(new GuardedRoutes(DescribedRoutes.of("worker"), admin.port()).openTo(token));
     callable.addAll(
         new GuardedRoutes(DescribedRoutes.of("master"), cluster.master().port()).openTo(token));
-    Stream.of(Class.forName("io.kittenfs.s3.Operation").getEnumConstants())
+    Stream.of(Class.forName("io.kittenfs.s3.operations.Operation").getEnumConstants())
         .forEach(operation -> callable.add(operation.toString()));
     callable.removeIf(name -> name.startsWith("GET /") || ONLY_READING.contains(name));
     Seeds.each(

@@ -1,0 +1,197 @@
+package io.kittenfs.s3.body;
+
+import com.google.common.hash.HashCode;
+import com.google.common.primitives.Longs;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The value in the body of a request. The owner of the key gets its end only after all signatures
+ * and checksums were checked, so that a damaged value is never complete there. Used by one thread.
+ */
+public final class CheckedBody extends ReplayableBody {
+  private static final String DECODED_LENGTH = "X-Amz-Decoded-Content-Length";
+  private static final int BUFFER_BYTES = 64 << 10;
+  private static final int MAX_DOCUMENT_BYTES = 4 << 20;
+
+  private final Exchange exchange;
+  private final Signer signer;
+  private final Checks checks;
+  private final long length;
+  private boolean isConsumed;
+
+  /** All of a small value; null for another one. */
+  private byte[] kept;
+
+  private CheckedBody(Exchange exchange, Signer signer, Checks checks) {
+    this.exchange = exchange;
+    this.signer = signer;
+    this.checks = checks;
+    this.length = length(exchange);
+  }
+
+  /**
+   * The value, in memory if it is small.
+   *
+   * @throws S3Error when its length is unknown, or it is small and damaged
+   */
+  public static CheckedBody of(Exchange exchange, Signer signer) throws IOException {
+    CheckedBody value = new CheckedBody(exchange, signer, Checks.ofValue(exchange));
+    if (value.length >= 0 && value.length <= SMALL_BYTES) {
+      value.kept = value.read();
+    }
+    return value;
+  }
+
+  /**
+   * A body that is a document.
+   *
+   * @throws S3Error when it is too long, or damaged
+   */
+  public static byte[] document(Exchange exchange, Signer signer) throws IOException {
+    return document(exchange, signer, Checks.ofValue(exchange));
+  }
+
+  /** The same with these checks. */
+  public static byte[] document(Exchange exchange, Signer signer, Checks checks)
+      throws IOException {
+    CheckedBody body = new CheckedBody(exchange, signer, checks);
+    if (body.length <= MAX_DOCUMENT_BYTES) {
+      byte[] document = body.open().readNBytes(MAX_DOCUMENT_BYTES + 1);
+      if (document.length <= MAX_DOCUMENT_BYTES) {
+        return document;
+      }
+    }
+    throw new S3Error(
+        400, "MalformedXML", "The body must be XML of at most " + MAX_DOCUMENT_BYTES + " bytes.");
+  }
+
+  /** Whether a request has a body. */
+  public static boolean isSent(Exchange exchange) {
+    return exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent();
+  }
+
+  private byte[] read() throws IOException {
+    InputStream value = open();
+    byte[] bytes = value.readNBytes((int) length);
+    // The checks run at the end of the stream.
+    int unused = value.read();
+    return bytes;
+  }
+
+  private static long length(Exchange exchange) {
+    Long decoded = Longs.tryParse(exchange.header(DECODED_LENGTH).orElse(""));
+    long length = decoded == null ? exchange.contentLength() : decoded;
+    if (length < 0 && exchange.header("Transfer-Encoding").isEmpty()) {
+      throw new S3Error(411, "MissingContentLength", "Send the Content-Length of the value.");
+    }
+    return length;
+  }
+
+  /** Whether the body is in chunks of its own, below those of HTTP. */
+  private static boolean isChunked(Exchange exchange) {
+    return exchange.header(Checks.SHA256).filter(it -> it.startsWith(Checks.STREAMING)).isPresent()
+        || exchange.header(DECODED_LENGTH).isPresent();
+  }
+
+  @Override
+  public long contentLength() {
+    return length;
+  }
+
+  /** As {@link Checks#verified}. */
+  public Map<String, HashCode> checksums() {
+    return checks.verified();
+  }
+
+  @Override
+  public Optional<HashCode> checkedSha256() {
+    return checks.expected("sha256");
+  }
+
+  @Override
+  public Optional<HashCode> checkedMd5() {
+    return checks.expected("md5");
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return kept == null;
+  }
+
+  @Override
+  public boolean isConsumed() {
+    return isConsumed && kept == null;
+  }
+
+  /** The value as a stream, which throws {@link S3Error} instead of ending if it is damaged. */
+  private InputStream open() throws IOException {
+    InputStream body = exchange.body();
+    isConsumed = true;
+    boolean isSigned = exchange.header(Checks.SHA256).filter(it -> it.contains("HMAC")).isPresent();
+    return new Checking(
+        isChunked(exchange) ? new ChunkedBody(body, signer, isSigned, checks) : body);
+  }
+
+  /** Holds the last bytes back, because another node knows the end by the length. */
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    if (kept != null) {
+      out.write(kept);
+      return;
+    }
+    InputStream value = open();
+    long left = length;
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (int read = value.read(buffer); read >= 0; read = value.read(buffer)) {
+      left -= read;
+      if (left == 0) {
+        // The checks run at the end of the stream.
+        int unused = value.read();
+      }
+      out.write(buffer, 0, read);
+    }
+  }
+
+  /** Checks the length and the checksums of what is read. */
+  private final class Checking extends BulkInput {
+    private final InputStream value;
+    private long total;
+    private boolean isVerified;
+
+    Checking(InputStream value) {
+      this.value = value;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int most) throws IOException {
+      if (most == 0 || isVerified) {
+        return most == 0 ? 0 : -1;
+      }
+      int read = value.read(bytes, offset, most);
+      total += Math.max(0, read);
+      if (length >= 0 && (read < 0 ? total != length : total > length)) {
+        throw incomplete();
+      }
+      if (read < 0) {
+        checks.verify(exchange);
+        isVerified = true;
+      } else {
+        checks.update(bytes, offset, read);
+      }
+      return read;
+    }
+  }
+
+  private S3Error incomplete() {
+    return new S3Error(
+        400, "IncompleteBody", "The value does not have " + length + " bytes. Nothing was stored.");
+  }
+}

@@ -1,0 +1,152 @@
+package io.kittenfs.s3.body;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
+import com.google.common.hash.HashCode;
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.s3.protocol.S3Error;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Compares a body with all checksums that the request has for it, in header fields or after the
+ * body. Used by one thread.
+ */
+public final class Checks {
+  /** Header field with the SHA-256 of the body in hex, or a word for how the body is signed. */
+  public static final String SHA256 = "X-Amz-Content-Sha256";
+
+  public static final String UNSIGNED = "UNSIGNED-PAYLOAD";
+  static final String STREAMING = "STREAMING-";
+  private static final String PREFIX = "x-amz-checksum-";
+
+  /** Fields with that prefix that hold no checksum. */
+  private static final Set<String> SETTINGS = Set.of("type", "algorithm", "mode");
+
+  /** By algorithm. */
+  private final Map<String, Checksum> sums = new HashMap<>();
+
+  /** The expected checksums by algorithm; those after the body come later. */
+  private final Map<String, byte[]> expected = new HashMap<>();
+
+  /** The fields with checksums that the client has sent. The answer repeats them. */
+  private final Map<String, String> repeated = new HashMap<>();
+
+  private Checks() {}
+
+  /** Checks a body to which all checksums of the request belong. */
+  static Checks ofValue(Exchange exchange) {
+    Checks checks = ofBody(exchange);
+    checks.addOfValue(exchange);
+    return checks;
+  }
+
+  /** Checks a body that describes something else, to which other checksums may belong. */
+  public static Checks ofBody(Exchange exchange) {
+    Checks checks = new Checks();
+    String sha256 = exchange.header(SHA256).orElse(UNSIGNED);
+    if (sha256.matches("[0-9a-f]{64}")) {
+      checks.expect("sha256", BaseEncoding.base16().lowerCase().decode(sha256));
+    } else if (!sha256.equals(UNSIGNED) && !sha256.startsWith(STREAMING)) {
+      throw S3Error.invalid(SHA256 + " is no SHA-256 in lower-case hex.");
+    }
+    exchange.header("Content-MD5").ifPresent(checks::expectMd5);
+    return checks;
+  }
+
+  private void expectMd5(String text) {
+    byte[] md5 = base64(text);
+    if (md5.length != 16) {
+      throw new S3Error(400, "InvalidDigest", "The Content-MD5 does not have 16 bytes.");
+    }
+    expect("md5", md5);
+  }
+
+  private void addOfValue(Exchange exchange) {
+    for (String name : exchange.headerNames()) {
+      add(name, exchange.header(name).orElse(""));
+    }
+    for (String trailer : exchange.headers("X-Amz-Trailer")) {
+      Splitter.on(',').trimResults().split(trailer).forEach(this::begin);
+    }
+  }
+
+  private void expect(String algorithm, byte[] value) {
+    sums.computeIfAbsent(algorithm, Checksum::of);
+    byte[] other = expected.put(algorithm, value);
+    if (other != null && !Arrays.equals(other, value)) {
+      throw new S3Error(400, "BadDigest", "The request has two different " + algorithm + ".");
+    }
+  }
+
+  private void begin(String field) {
+    algorithm(field).ifPresent(algorithm -> sums.computeIfAbsent(algorithm, Checksum::of));
+  }
+
+  /** Adds a field of the request, or one after the body, if it has a checksum. */
+  void add(String field, String value) {
+    algorithm(field)
+        .ifPresent(
+            algorithm -> {
+              expect(algorithm, base64(value));
+              repeated.put(PREFIX + algorithm, value.strip());
+            });
+  }
+
+  /** The algorithm of the checksum in a field with this name; empty if it holds none. */
+  public static Optional<String> algorithm(String field) {
+    return Optional.of(field.toLowerCase(Locale.ROOT))
+        .filter(name -> name.startsWith(PREFIX))
+        .map(name -> name.substring(PREFIX.length()))
+        .filter(rest -> !SETTINGS.contains(rest));
+  }
+
+  private static byte[] base64(String text) {
+    try {
+      return BaseEncoding.base64().decode(text.strip());
+    } catch (IllegalArgumentException e) {
+      throw new S3Error(400, "InvalidDigest", "A checksum of the request is not Base64.");
+    }
+  }
+
+  void update(byte[] bytes, int offset, int length) {
+    sums.values().forEach(sum -> sum.sink().update(bytes, offset, length));
+  }
+
+  /**
+   * Compares, at the end of the body, and repeats the checksums in the answer.
+   *
+   * @throws S3Error when a checksum is missing or differs
+   */
+  void verify(Exchange exchange) {
+    sums.forEach(
+        (algorithm, sum) -> {
+          if (!Arrays.equals(sum.result().get(), expected.get(algorithm))) {
+            throw new S3Error(
+                400,
+                algorithm.equals("sha256") ? "XAmzContentSHA256Mismatch" : "BadDigest",
+                "The received bytes do not match their " + algorithm + ". Nothing was stored.");
+          }
+        });
+    repeated.forEach(exchange::header);
+  }
+
+  /** The checksum that the body must have, if the request has named it so far. */
+  Optional<HashCode> expected(String algorithm) {
+    return Optional.ofNullable(expected.get(algorithm))
+        .filter(sum -> sum.length > 0)
+        .map(HashCode::fromBytes);
+  }
+
+  /** Those of the fields {@code x-amz-checksum-…} by algorithm, once they are verified. */
+  Map<String, HashCode> verified() {
+    return Maps.transformValues(
+        Maps.filterKeys(expected, algorithm -> repeated.containsKey(PREFIX + algorithm)),
+        HashCode::fromBytes);
+  }
+}

@@ -1,0 +1,172 @@
+package io.kittenfs.s3.body;
+
+import io.kittenfs.http.request.MultipartValue;
+import io.kittenfs.s3.protocol.S3Error;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.MultiPart;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.util.BufferUtil;
+
+/**
+ * An HTML form that uploads a file: its fields, which come first, and then the file as a stream.
+ * What follows the file is ignored. Used by one thread.
+ */
+public final class Form {
+  /** The field with the conditions that were signed. */
+  public static final String POLICY = "policy";
+
+  private static final int BUFFER_BYTES = 32 << 10;
+
+  /** Of everything before the file. */
+  private static final int MAX_HEAD_BYTES = 64 << 10;
+
+  private final InputStream body;
+  private final MultiPart.Parser parser;
+  private final byte[] buffer = new byte[BUFFER_BYTES];
+  private final Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private final ByteArrayOutputStream field = new ByteArrayOutputStream();
+
+  /** The bytes of the file that were parsed and not yet read. */
+  private final Deque<ByteBuffer> parsed = new ArrayDeque<>();
+
+  private Place place = Place.BEFORE_FILE;
+  private String fileName = "";
+  private boolean isMalformed;
+
+  private enum Place {
+    BEFORE_FILE,
+    IN_FILE,
+    AFTER_FILE
+  }
+
+  /**
+   * @param contentType of the request, with its boundary
+   */
+  public Form(InputStream body, String contentType) {
+    this.body = body;
+    this.parser = MultipartValue.parser(contentType, new Parts());
+  }
+
+  /**
+   * Reads the form up to its file.
+   *
+   * @throws S3Error when it is malformed, or has no file
+   */
+  public void readFields() throws IOException {
+    for (int bytes = 0; place == Place.BEFORE_FILE; bytes += parseMore()) {
+      if (bytes > MAX_HEAD_BYTES) {
+        throw new S3Error(
+            400,
+            "MaxPostPreDataLengthExceededError",
+            "The fields before the one named file are longer than " + MAX_HEAD_BYTES + " bytes.");
+      }
+    }
+  }
+
+  /** Returns how many bytes it has read. */
+  private int parseMore() throws IOException {
+    int read = body.read(buffer);
+    parser.parse(
+        read < 0 ? Content.Chunk.EOF : Content.Chunk.from(ByteBuffer.wrap(buffer, 0, read), false));
+    if (place != Place.AFTER_FILE && (isMalformed || read < 0)) {
+      throw new S3Error(
+          400,
+          "MalformedPOSTRequest",
+          "The form is incomplete or has no field named file. Nothing was stored.");
+    }
+    return read;
+  }
+
+  /** The fields before the file, by name in any case. */
+  public Map<String, String> fields() {
+    return Collections.unmodifiableMap(fields);
+  }
+
+  public Optional<String> field(String name) {
+    return Optional.ofNullable(fields.get(name));
+  }
+
+  /**
+   * A field that the form must have.
+   *
+   * @throws S3Error when it is missing
+   */
+  public String required(String name) {
+    return field(name)
+        .orElseThrow(
+            () -> S3Error.invalid("The form needs a field named " + name + ", before the file."));
+  }
+
+  /** The name of the file without its folders; empty if it has none. */
+  public String fileName() {
+    return fileName.substring(Math.max(fileName.lastIndexOf('/'), fileName.lastIndexOf('\\')) + 1);
+  }
+
+  /**
+   * Reads from the file, as {@link InputStream#read(byte[], int, int)} does.
+   *
+   * @throws S3Error when the form breaks off
+   */
+  public int readFile(byte[] bytes, int offset, int most) throws IOException {
+    while (parsed.isEmpty()) {
+      if (place == Place.AFTER_FILE) {
+        return -1;
+      }
+      parseMore();
+    }
+    ByteBuffer next = parsed.getFirst();
+    int count = Math.min(most, next.remaining());
+    next.get(bytes, offset, count);
+    if (!next.hasRemaining()) {
+      parsed.removeFirst();
+    }
+    return count;
+  }
+
+  private final class Parts extends MultiPart.AbstractPartsListener {
+    @Override
+    public void onPartHeaders() {
+      if (place == Place.BEFORE_FILE && "file".equalsIgnoreCase(getName())) {
+        place = Place.IN_FILE;
+        fileName = Optional.ofNullable(getFileName()).orElse("");
+      }
+    }
+
+    @Override
+    public void onPartContent(Content.Chunk chunk) {
+      byte[] bytes = BufferUtil.toArray(chunk.getByteBuffer().duplicate());
+      if (place == Place.BEFORE_FILE) {
+        field.writeBytes(bytes);
+      } else if (place == Place.IN_FILE && bytes.length > 0) {
+        parsed.add(ByteBuffer.wrap(bytes));
+      }
+    }
+
+    @Override
+    public void onPart(String name, String unusedFileName, HttpFields headers) {
+      if (place != Place.BEFORE_FILE) {
+        place = Place.AFTER_FILE;
+      } else if (name != null) {
+        fields.merge(
+            name, field.toString(StandardCharsets.UTF_8), (one, other) -> one + "," + other);
+      }
+      field.reset();
+    }
+
+    @Override
+    public void onFailure(Throwable cause) {
+      isMalformed = true;
+    }
+  }
+}

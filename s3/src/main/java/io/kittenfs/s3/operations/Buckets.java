@@ -1,0 +1,216 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.http.server.HostNames;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.s3.rules.BucketRules;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Creates, lists and deletes buckets. One exists while it has objects, while the settings name it,
+ * and from its creation to its deletion, for which there is a key {@code .s3/buckets/NAME}. Safe
+ * for use by many threads.
+ */
+public final class Buckets {
+  private static final String PLACE = InternalKeys.BUCKETS;
+  private static final int MAX_BUCKETS = 10_000;
+
+  /** That of a bucket that nobody created. Clients need one, and may compare its text. */
+  private static final Instant NO_DATE = Instant.EPOCH;
+
+  private final ClusterKeys keys;
+  private final S3Settings settings;
+  private final HostNames names;
+  private final BucketRules rules;
+
+  public Buckets(ClusterKeys keys, S3Settings settings, HostNames names, BucketRules rules) {
+    this.keys = keys;
+    this.settings = settings;
+    this.names = names;
+    this.rules = rules;
+  }
+
+  /**
+   * Whether a request can use only a bucket that exists. With a bucket in an unknown host name, a
+   * folder would be taken for one.
+   */
+  public boolean mustExist(Exchange exchange) {
+    return settings.strictBuckets() || mayBeInHost(exchange);
+  }
+
+  private boolean mayBeInHost(Exchange exchange) {
+    return exchange.header("Host").filter(names::mayHideBucket).isPresent();
+  }
+
+  /** Refuses a request whose bucket must exist, and does not. */
+  public void require(Exchange exchange, Target target) {
+    if (mustExist(exchange) && !exists(target.withObject(""))) {
+      throw new S3Error(
+          404,
+          "NoSuchBucket",
+          "There is no bucket "
+              + target.bucket()
+              + ". Create it first."
+              + (mayBeInHost(exchange)
+                  ? " Is the bucket in the host name? " + Target.USE_PATH_STYLE
+                  : ""));
+    }
+  }
+
+  private boolean exists(Target bucket) {
+    return settings.buckets().contains(bucket.bucket())
+        || keys.head(key(bucket)).isPresent()
+        || !isEmpty(bucket);
+  }
+
+  private static Key key(Target bucket) {
+    return Key.of(PLACE + bucket.bucket());
+  }
+
+  /** Creates a bucket, or leaves it as it is. */
+  public void create(Exchange exchange, Signer signer, Target bucket) throws IOException {
+    bucket.requireNewBucket();
+    refuseObject(exchange, signer);
+    if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
+      try {
+        keys.forRequest(exchange.requestId())
+            .put(
+                key(bucket),
+                PutOptions.ofType(MediaTypes.BYTES).with(ChangeOptions.IF_ABSENT),
+                ReplayableBody.of(new byte[0]));
+      } catch (PreconditionFailedException e) {
+        // It exists, and keeps its date.
+      }
+    } else if (mustExist(exchange)
+        && !(Permissions.isVisible(signer.token().orElseThrow(), bucket.text())
+            && exists(bucket))) {
+      // Only then: programs create their bucket even with a token for a part of it.
+      throw S3Error.denied("Creating a bucket needs the write right for all of it.");
+    }
+    exchange.header("Location", "/" + bucket.bucket());
+    exchange.status(200);
+  }
+
+  /** With its bucket in the host name, the upload of an object has the path of a bucket. */
+  private static void refuseObject(Exchange exchange, Signer signer) throws IOException {
+    byte[] body =
+        CheckedBody.isSent(exchange) ? CheckedBody.document(exchange, signer) : new byte[0];
+    if (ObjectRoutes.isCopy(exchange)
+        || Parameters.of(exchange).text("x-id").equals("PutObject")
+        || (body.length > 0 && !XmlBody.hasRoot(body, "CreateBucketConfiguration"))) {
+      throw new S3Error(
+          400,
+          "MalformedXML",
+          "This request has an object, but the path of a bucket. " + Target.USE_PATH_STYLE);
+    }
+  }
+
+  private static boolean isFor(AccessToken token, Target bucket) {
+    return token.has(Right.WRITE) && token.isFor(bucket.text());
+  }
+
+  private boolean isEmpty(Target bucket) {
+    return keys.list(ListScope.of(bucket.text()), Optional.empty(), 1).next().isEmpty();
+  }
+
+  /** Deletes an empty bucket. One that nobody created has gone with its last object. */
+  public void delete(Exchange exchange, Signer signer, Target bucket) {
+    if (!isEmpty(bucket)) {
+      throw new S3Error(409, "BucketNotEmpty", "The bucket has objects. Delete them first.");
+    }
+    if (settings.buckets().contains(bucket.bucket())) {
+      throw new S3Error(
+          409, "InvalidBucketState", "The bucket exists as long as --buckets names it.");
+    }
+    // First, so that a later bucket of this name is never public.
+    rules.removeAll(signer, bucket);
+    ChangeOptions change =
+        new ChangeOptions(new Precondition.None(), Optional.empty(), signer.holds());
+    keys.forRequest(exchange.requestId()).delete(key(bucket), change, !signer.holds());
+    exchange.status(204);
+  }
+
+  /**
+   * Lists all buckets.
+   *
+   * @param signer may use these only
+   */
+  public void list(Exchange exchange, Signer signer) throws IOException {
+    Parameters parameters = Parameters.of(exchange);
+    int most = parameters.number("max-buckets", MAX_BUCKETS, 1, MAX_BUCKETS);
+    String after = parameters.text("continuation-token");
+    Xml answer = Xml.of("ListAllMyBucketsResult");
+    Listings.addOwner(answer).begin("Buckets");
+    String last = "";
+    int count = 0;
+    for (Map.Entry<String, Instant> bucket : dates().tailMap(after, false).entrySet()) {
+      String name = bucket.getKey();
+      if (name.startsWith(parameters.text("prefix"))
+          && signer.token().map(token -> Permissions.isVisible(token, name + "/")).orElse(true)) {
+        if (count++ == most) {
+          break;
+        }
+        last = name;
+        answer
+            .begin("Bucket")
+            .add("Name", name)
+            .add(
+                "CreationDate",
+                bucket.getValue().equals(NO_DATE) ? NO_DATE.toString() : bucket.getValue())
+            .end("Bucket");
+      }
+    }
+    answer.end("Buckets");
+    if (count > most) {
+      answer.add("ContinuationToken", last);
+    }
+    answer.write(exchange, 200);
+  }
+
+  /** The creation dates of all buckets, by name. */
+  private NavigableMap<String, Instant> dates() throws IOException {
+    NavigableMap<String, Instant> dates = new TreeMap<>();
+    settings.buckets().forEach(name -> dates.put(name, NO_DATE));
+    KeyListing used = keys.list(new ListScope("", "/"), Optional.empty(), MAX_BUCKETS);
+    for (Optional<ListedKey> entry = used.next(); entry.isPresent(); entry = used.next()) {
+      String text = entry.get().key().text();
+      String name = text.substring(0, text.length() - 1);
+      if (entry.get().isPrefix() && BucketName.isValid(name)) {
+        dates.put(name, NO_DATE);
+      }
+    }
+    KeyListing created = keys.list(ListScope.of(PLACE), Optional.empty(), MAX_BUCKETS);
+    for (Optional<ListedKey> entry = created.next(); entry.isPresent(); entry = created.next()) {
+      dates.put(
+          entry.get().key().text().substring(PLACE.length()), entry.get().entry().modifiedAt());
+    }
+    return dates;
+  }
+}

@@ -1,0 +1,110 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.base.Splitter;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Describes an object or a bucket: attributes and ACL. Each ACL is {@code private}. Safe for use by
+ * many threads.
+ */
+public final class Descriptions {
+
+  private static final String ALL_RIGHTS = "FULL_CONTROL";
+
+  private final ClusterKeys keys;
+
+  public Descriptions(ClusterKeys keys) {
+    this.keys = keys;
+  }
+
+  public void acl(Exchange exchange, Signer signer, Target target) throws IOException {
+    if (target.isObject()) {
+      ValueInfo unused = existing(exchange, target);
+    }
+    if (exchange.method().equals("PUT")) {
+      requirePrivate(exchange, signer);
+      exchange.status(200);
+    } else {
+      acl().write(exchange, 200);
+    }
+  }
+
+  private static Xml acl() {
+    return Listings.addOwner(Xml.of("AccessControlPolicy"))
+        .begin("AccessControlList")
+        .begin("Grant")
+        .begin("Grantee", "CanonicalUser")
+        .add("ID", Listings.OWNER)
+        .add("DisplayName", Listings.OWNER)
+        .end("Grantee")
+        .add("Permission", ALL_RIGHTS)
+        .end("Grant")
+        .end("AccessControlList");
+  }
+
+  /** Accepts the ACL that everything has, by its name or as the document that a GET returns. */
+  private static void requirePrivate(Exchange exchange, Signer signer) throws IOException {
+    Optional<String> name = exchange.header("x-amz-acl");
+    boolean isPrivate;
+    if (name.isPresent() || exchange.contentLength() <= 0) {
+      isPrivate = name.orElse("").equals("private");
+    } else {
+      isPrivate =
+          XmlBody.read(
+                  CheckedBody.document(exchange, signer), "Grant", List.of("Permission", "ID"), 100)
+              .equals(List.of(Map.of("Permission", ALL_RIGHTS, "ID", Listings.OWNER)));
+    }
+    if (!isPrivate) {
+      // What AWS answers for a bucket with default settings.
+      throw new S3Error(
+          400,
+          "AccessControlListNotSupported",
+          "The only ACL is private. Give access with a token, a signed URL or a bucket policy.");
+    }
+  }
+
+  public void attributes(Exchange exchange, Target target) throws IOException {
+    List<String> wanted =
+        Splitter.on(',')
+            .trimResults()
+            .splitToList(String.join(",", exchange.headers("x-amz-object-attributes")));
+    Xml answer = Xml.of("GetObjectAttributesResponse");
+    ValueInfo value = existing(exchange, target);
+    exchange.header("Last-Modified", Conditions.httpDate(value.modified()));
+    if (wanted.contains("ETag")) {
+      answer.add("ETag", ObjectFields.etag(value.validators()).replace("\"", ""));
+    }
+    if (wanted.contains("Checksum")) {
+      ObjectFields.sha256(value)
+          .ifPresent(it -> answer.begin("Checksum").add("ChecksumSHA256", it).end("Checksum"));
+    }
+    if (wanted.contains("ObjectParts") && ObjectFields.isOnePart(value)) {
+      answer.begin("ObjectParts").add("PartsCount", 1).begin("Part").add("PartNumber", 1);
+      answer.add("Size", value.size()).end("Part").end("ObjectParts");
+    }
+    if (wanted.contains("StorageClass")) {
+      answer.add("StorageClass", "STANDARD");
+    }
+    if (wanted.contains("ObjectSize")) {
+      answer.add("ObjectSize", value.size());
+    }
+    answer.write(exchange, 200);
+  }
+
+  private ValueInfo existing(Exchange exchange, Target target) {
+    return keys.forRequest(exchange.requestId()).head(target.key()).orElseThrow(S3Error::noSuchKey);
+  }
+}

@@ -1,0 +1,107 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.base.Throwables;
+import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.NonBlockingRoute;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.RequestId;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.Content;
+
+/** Answers GET and HEAD of objects. Safe for use by many threads. */
+public final class Downloads {
+  private final ClusterKeys keys;
+  private final Buckets buckets;
+  private final S3Settings settings;
+
+  public Downloads(ClusterKeys keys, Buckets buckets, S3Settings settings) {
+    this.buckets = buckets;
+    this.keys = keys;
+    this.settings = settings;
+  }
+
+  private static ReadOptions options(Exchange exchange) {
+    ReadOptions options = ReadOptions.of(ObjectFields.conditions(exchange));
+    return exchange.method().equals("HEAD") ? options.withoutContent() : options;
+  }
+
+  /**
+   * Answers without a waiting thread, however slowly the client reads; see {@link
+   * NonBlockingRoute}.
+   */
+  public CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key) {
+    // Reads without an id of their own are alike, which lets the owner answer them faster.
+    ClusterKeys cluster =
+        exchange.header(RequestId.HEADER).isPresent()
+            ? keys.forRequest(exchange.requestId())
+            : keys;
+    ToClient client = new ToClient(exchange);
+    return cluster
+        .tryGet(key, options(exchange), client)
+        .thenApply(isAnswered -> isAnswered && !client.needsThread)
+        .exceptionallyCompose(
+            failure -> {
+              if (Throwables.getRootCause(failure) instanceof NotModifiedException known) {
+                ObjectFields.answerNotModified(exchange, known.validators(), settings);
+                return NonBlockingRoute.ANSWERED;
+              }
+              return CompletableFuture.failedFuture(failure);
+            });
+  }
+
+  private final class ToClient implements ValueReceiver {
+    private final AsyncExchange exchange;
+    private volatile boolean needsThread;
+
+    ToClient(AsyncExchange exchange) {
+      this.exchange = exchange;
+    }
+
+    @Override
+    public CompletableFuture<?> found(
+        ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
+      ObjectFields.answer(exchange, info, range, settings);
+      return exchange.send(content);
+    }
+
+    @Override
+    public CompletableFuture<?> missing() {
+      // The bucket may be missing, too.
+      needsThread = buckets.mustExist(exchange);
+      return needsThread ? NonBlockingRoute.NEEDS_THREAD : S3Error.noSuchKey().answerNow(exchange);
+    }
+  }
+
+  /** Answers on a thread that may wait. */
+  public void get(Exchange exchange, Target target) throws IOException {
+    if (Parameters.of(exchange).number("partNumber", 1, 1, Integer.MAX_VALUE) > 1) {
+      throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
+    }
+    try {
+      Optional<Value> value =
+          keys.forRequest(exchange.requestId()).get(target.key(), options(exchange));
+      if (value.isEmpty()) {
+        buckets.require(exchange, target);
+      }
+      Value found = value.orElseThrow(S3Error::noSuchKey);
+      found.sendTo(
+          exchange, () -> ObjectFields.answer(exchange, found.info(), found.range(), settings));
+    } catch (NotModifiedException e) {
+      ObjectFields.answerNotModified(exchange, e.validators(), settings);
+    }
+  }
+}

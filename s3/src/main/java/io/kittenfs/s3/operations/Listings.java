@@ -1,0 +1,137 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Lists objects. Safe for use by many threads. */
+public final class Listings {
+  /** The name of the owner, who is the same for everything. */
+  public static final String OWNER = "kittenfs";
+
+  private static final int MAX_KEYS = 1_000;
+  private static final String TOKEN = "continuation-token";
+  private static final String START = "start-after";
+
+  private final ClusterKeys keys;
+
+  public Listings(ClusterKeys keys) {
+    this.keys = keys;
+  }
+
+  public static Xml addOwner(Xml answer) {
+    return answer.begin("Owner").add("ID", OWNER).add("DisplayName", OWNER).end("Owner");
+  }
+
+  /** Lists the objects of a bucket, by either version of the request, or as their only versions. */
+  public void objects(Exchange exchange, Target bucket) throws IOException {
+    Parameters parameters = Parameters.of(exchange);
+    boolean ofVersions = parameters.has("versions");
+    boolean isSecond = !ofVersions && parameters.text("list-type").equals("2");
+    String element = ofVersions ? "Version" : "Contents";
+    String marker = ofVersions ? "KeyMarker" : "Marker";
+    int most = parameters.number("max-keys", MAX_KEYS, 0, Integer.MAX_VALUE);
+    int limit = Math.min(most, MAX_KEYS);
+    String prefix = parameters.text("prefix");
+    String delimiter = parameters.text("delimiter");
+    Optional<String> after =
+        isSecond
+            ? parameters.get(TOKEN).map(Listings::decode).or(() -> parameters.get(START))
+            : parameters.get(ofVersions ? "key-marker" : "marker");
+    boolean hasOwner = !isSecond || parameters.text("fetch-owner").equals("true");
+    boolean isEncoded = parameters.text("encoding-type").equals("url");
+    UnaryOperator<String> encoding = isEncoded ? PercentEncoding::encodePath : text -> text;
+
+    KeyListing listing =
+        keys.list(
+            new ListScope(bucket.text() + prefix, delimiter),
+            after.filter(it -> !it.isEmpty()).map(it -> Key.of(bucket.text() + it)),
+            limit + 1);
+    List<String> prefixes = new ArrayList<>();
+    Xml answer = Xml.of(ofVersions ? "ListVersionsResult" : "ListBucketResult");
+    Optional<ListedKey> entry = limit == 0 ? Optional.empty() : listing.next();
+    String last = "";
+    int count = 0;
+    for (; entry.isPresent() && count < limit; count++) {
+      last = entry.get().key().text().substring(bucket.text().length());
+      if (entry.get().isPrefix()) {
+        prefixes.add(last);
+      } else {
+        ListingEntry object = entry.get().entry();
+        answer
+            .begin(element)
+            .add("Key", encoding.apply(last))
+            .add("LastModified", object.modifiedAt())
+            .add("ETag", ObjectFields.etag(object))
+            .add("Size", object.size())
+            .add("StorageClass", "STANDARD");
+        if (hasOwner) {
+          addOwner(answer);
+        }
+        if (ofVersions) {
+          answer.add("VersionId", "null").add("IsLatest", true);
+        }
+        answer.end(element);
+      }
+      entry = listing.next();
+    }
+    for (String beginning : prefixes) {
+      answer.begin("CommonPrefixes").add("Prefix", encoding.apply(beginning)).end("CommonPrefixes");
+    }
+    answer
+        .add("Name", bucket.bucket())
+        .add("Prefix", encoding.apply(prefix))
+        .add("MaxKeys", most)
+        .add("IsTruncated", entry.isPresent());
+    if (!delimiter.isEmpty()) {
+      answer.add("Delimiter", encoding.apply(delimiter));
+    }
+    if (isEncoded) {
+      answer.add("EncodingType", "url");
+    }
+    if (isSecond) {
+      answer.add("KeyCount", count);
+      parameters.get(TOKEN).ifPresent(it -> answer.add("ContinuationToken", it));
+      parameters.get(START).ifPresent(it -> answer.add("StartAfter", encoding.apply(it)));
+    } else {
+      answer.add(marker, encoding.apply(after.orElse("")));
+    }
+    if (entry.isPresent() && isSecond) {
+      answer.add("NextContinuationToken", encode(last));
+    } else if (entry.isPresent()) {
+      answer.add("Next" + marker, encoding.apply(last));
+      if (ofVersions) {
+        answer.add("NextVersionIdMarker", "null");
+      }
+    }
+    answer.write(exchange, 200);
+  }
+
+  private static String encode(String key) {
+    return BaseEncoding.base64Url().omitPadding().encode(key.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String decode(String token) {
+    try {
+      return new String(BaseEncoding.base64Url().decode(token), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      throw S3Error.invalid("The " + TOKEN + " is not from a list.");
+    }
+  }
+}

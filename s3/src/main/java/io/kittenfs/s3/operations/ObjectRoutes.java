@@ -1,0 +1,266 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.NonBlockingRoute;
+import io.kittenfs.http.RequestHeaders;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.request.EntityTags;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.CopiedValues;
+import io.kittenfs.keys.CopySteps;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueTags;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.KeepAliveResponse;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Tags;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Stores, copies, tags and deletes objects. Safe for use by many threads. */
+public final class ObjectRoutes {
+  private static final int MAX_DELETED = 1_000;
+  static final String SOURCE = "x-amz-copy-source";
+
+  private final ClusterKeys keys;
+  private final AccessControl control;
+  private final InstantSource clock;
+  private final Scheduler scheduler;
+
+  public ObjectRoutes(
+      ClusterKeys keys, AccessControl control, InstantSource clock, Scheduler scheduler) {
+    this.keys = keys;
+    this.control = control;
+    this.clock = clock;
+    this.scheduler = scheduler;
+  }
+
+  private static PutOptions options(Exchange exchange, Signer signer) {
+    return ObjectFields.stored(exchange).with(ObjectFields.ofPut(exchange, signer));
+  }
+
+  /** PUT with a small body that has arrived, without waiting; see {@link NonBlockingRoute}. */
+  public CompletableFuture<Boolean> tryPut(Exchange exchange, Signer signer, Key key)
+      throws IOException {
+    CheckedBody body = CheckedBody.of(exchange, signer);
+    if (body.isOneShot()) {
+      return NonBlockingRoute.NEEDS_THREAD;
+    }
+    return keys.forRequest(exchange.requestId())
+        .tryPut(key, options(exchange, signer), body.bytes())
+        .thenApply(
+            result -> {
+              result.ifPresent(stored -> answerStored(exchange, stored.tags()));
+              return result.isPresent();
+            });
+  }
+
+  public static void answerStored(Exchange exchange, ValueTags stored) {
+    exchange.header("ETag", ObjectFields.etag(stored));
+    exchange.status(200);
+  }
+
+  /** PUT with a body. */
+  public void put(Exchange exchange, Signer signer, Key key) throws IOException {
+    PutOptions options = options(exchange, signer);
+    CheckedBody body = CheckedBody.of(exchange, signer);
+    answerStored(exchange, keys.forRequest(exchange.requestId()).put(key, options, body).tags());
+  }
+
+  public static boolean isCopy(Exchange exchange) {
+    return exchange.header(SOURCE).isPresent();
+  }
+
+  /**
+   * The object that a request copies.
+   *
+   * @throws KittenException FORBIDDEN when the signer may not read it
+   */
+  public Target source(Exchange exchange, Signer signer) {
+    String path = exchange.header(SOURCE).orElseThrow().replaceFirst("^/", "");
+    Target source = Target.ofPath(path.replaceFirst("\\?versionId=null$", ""));
+    signer.token().ifPresent(token -> control.require(token, "GET", source.text()));
+    return source;
+  }
+
+  /** PUT with a source: the value does not pass the client. */
+  public void copy(Exchange exchange, Signer signer, Target target) throws IOException {
+    Target source = source(exchange, signer);
+    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
+    try {
+      String etag = ObjectFields.etag(copyOnce(exchange, signer, source, target, answer));
+      answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
+    } catch (S3Error | KittenException e) {
+      answer.refuse(S3Error.ofEither(e));
+    }
+  }
+
+  /** Returns the copy, which an earlier attempt may have made. */
+  private WriteResult copyOnce(
+      Exchange exchange, Signer signer, Target source, Target target, KeepAliveResponse answer)
+      throws IOException {
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    ChangeOptions change = ObjectFields.ofCopy(exchange, signer, source);
+    try {
+      ValueInfo value =
+          CopySteps.source(cluster, source.key(), ObjectFields.conditionsOnSource(exchange));
+      PutOptions fields = fieldsOfCopy(exchange, value.fields());
+      // An upload that arrives during a copy onto itself stays.
+      boolean needsGuard =
+          source.key().equals(target.key()) && change.condition() instanceof Precondition.None;
+      PutOptions options =
+          fields.with(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
+      CopiedValues body = new CopiedValues(cluster).add(source.key(), value.etag(), value.size());
+      return answer.await(() -> cluster.put(target.key(), options, body));
+    } catch (KittenException e) {
+      return CopySteps.earlierResult(cluster, target.key(), change, e);
+    }
+  }
+
+  private static PutOptions fieldsOfCopy(Exchange exchange, RepresentationFields source) {
+    Predicate<String> isReplaced =
+        what ->
+            exchange.header("x-amz-" + what + "-directive").filter("REPLACE"::equals).isPresent();
+    PutOptions options =
+        isReplaced.test("metadata") ? ObjectFields.stored(exchange) : PutOptions.of(source);
+    String tags = isReplaced.test("tagging") ? Tags.of(exchange).text() : source.tags().orElse("");
+    return PutOptions.of(options.fields().withTags(tags)).withMd5(options.wantsMd5());
+  }
+
+  /** Reads, replaces or removes the tags of an object. */
+  public void tags(Exchange exchange, Signer signer, Key key) throws IOException {
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    if (exchange.method().equals("GET")) {
+      Tags.of(cluster.head(key).orElseThrow(S3Error::noSuchKey)).xml().write(exchange, 200);
+      return;
+    }
+    boolean isPut = exchange.method().equals("PUT");
+    if (!cluster.tag(key, isPut ? Tags.ofXml(CheckedBody.document(exchange, signer)).text() : "")) {
+      throw S3Error.noSuchKey();
+    }
+    exchange.status(isPut ? 200 : 204);
+  }
+
+  /** DELETE, also of an object that does not exist. */
+  public void delete(Exchange exchange, Signer signer, Target target) {
+    delete(
+        exchange,
+        signer,
+        target.key(),
+        ObjectFields.conditions(exchange),
+        exchange.header("x-amz-if-match-size"),
+        exchange.header("x-amz-if-match-last-modified-time"));
+    exchange.status(204);
+  }
+
+  /** Deletes an object if it has this size and this Last-Modified, or does not exist. */
+  private void delete(
+      Exchange exchange,
+      Signer signer,
+      Key key,
+      RequestHeaders conditions,
+      Optional<String> size,
+      Optional<String> modified) {
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    ChangeOptions change =
+        new ChangeOptions(
+            Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange), signer.holds());
+    if (size.isPresent() || modified.isPresent()) {
+      Optional<ValueInfo> found =
+          cluster.head(
+              key,
+              EntityTags.of(conditions, "If-Match")
+                  .map(ReadOptions.NONE::matching)
+                  .orElse(ReadOptions.NONE));
+      if (found.isEmpty()) {
+        return;
+      }
+      ValueInfo value = found.get();
+      if (size.filter(it -> !it.equals(Long.toString(value.size()))).isPresent()
+          || modified.filter(it -> !it.equals(Conditions.httpDate(value.modified()))).isPresent()) {
+        throw new S3Error(412, "PreconditionFailed", "The object has another size or time.");
+      }
+      change =
+          new ChangeOptions(Precondition.matching(value.etag()), Optional.empty(), signer.holds());
+    }
+    try {
+      cluster.delete(key, change, false);
+    } catch (PreconditionFailedException e) {
+      if (e.currentEtag().isPresent()) {
+        throw e;
+      }
+    }
+  }
+
+  /** Deletes the objects that the body lists. */
+  public void deleteListed(Exchange exchange, Signer signer, Target bucket) throws IOException {
+    byte[] document = CheckedBody.document(exchange, signer);
+    boolean isQuiet = XmlBody.isTrue(document, "Quiet");
+    List<Map<String, String>> wanted =
+        XmlBody.read(
+            document,
+            "Object",
+            List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
+            MAX_DELETED);
+    KeepAliveResponse slow = new KeepAliveResponse(exchange, scheduler);
+    Xml answer = Xml.of("DeleteResult");
+    for (Map<String, String> object : wanted) {
+      String key = object.get("Key");
+      Optional<S3Error> refusal = tryDelete(exchange, signer, bucket.withObject(key), object);
+      if (refusal.isPresent()) {
+        answer
+            .begin("Error")
+            .add("Key", key)
+            .add("Code", refusal.get().code())
+            .add("Message", refusal.get().getMessage())
+            .end("Error");
+      } else if (!isQuiet) {
+        answer.begin("Deleted").add("Key", key).end("Deleted");
+      }
+      slow.keepAlive();
+    }
+    slow.end(answer);
+  }
+
+  private Optional<S3Error> tryDelete(
+      Exchange exchange, Signer signer, Target target, Map<String, String> object) {
+    try {
+      if (!object.getOrDefault("VersionId", "null").equals("null")) {
+        throw S3Error.notImplemented("versions");
+      }
+      signer.token().ifPresent(token -> control.require(token, "DELETE", target.text()));
+      List<String> etags = Stream.ofNullable(object.get("ETag")).toList();
+      delete(
+          exchange,
+          signer,
+          target.key(),
+          ObjectFields.conditions(name -> name.equals("If-Match") ? etags : List.of()),
+          Optional.ofNullable(object.get("Size")),
+          Optional.ofNullable(object.get("LastModifiedTime")));
+      return Optional.empty();
+    } catch (S3Error | KittenException e) {
+      return Optional.of(S3Error.ofEither(e));
+    }
+  }
+}

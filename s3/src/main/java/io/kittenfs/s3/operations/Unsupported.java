@@ -1,0 +1,126 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Refuses requests for features of S3 that KittenFS lacks, and that it must not just ignore. */
+public final class Unsupported {
+  /** Settings of a bucket or an object that clients ask for, and the refusal if there are none. */
+  private static final Map<String, String> MISSING =
+      Map.of(
+          "object-lock", "ObjectLockConfigurationNotFoundError",
+          "tagging", "NoSuchTagSet",
+          "cors", "NoSuchCORSConfiguration",
+          "encryption", "ServerSideEncryptionConfigurationNotFoundError",
+          "publicAccessBlock", "NoSuchPublicAccessBlockConfiguration",
+          "ownershipControls", "OwnershipControlsNotFoundError",
+          "replication", "ReplicationConfigurationNotFoundError",
+          "website", "NoSuchWebsiteConfiguration");
+
+  /** Parameters that ask for something that there is not. */
+  private static final List<String> UNKNOWN =
+      List.of(
+          "accelerate",
+          "acl",
+          "analytics",
+          "events",
+          "intelligent-tiering",
+          "inventory",
+          "legal-hold",
+          "lifecycle",
+          "logging",
+          "metrics",
+          "notification",
+          "policy",
+          "policyStatus",
+          "requestPayment",
+          "restore",
+          "retention",
+          "select",
+          "torrent",
+          "x-amz-copy-source");
+
+  /** Header fields that a client relies on. */
+  private static final List<String> DEMANDS =
+      List.of(
+          "x-amz-server-side-encryption",
+          "x-amz-server-side-encryption-customer-algorithm",
+          "x-amz-copy-source-server-side-encryption-customer-algorithm",
+          "x-amz-server-side-encryption-aws-kms-key-id",
+          "x-amz-object-lock-mode",
+          "x-amz-object-lock-retain-until-date",
+          "x-amz-object-lock-legal-hold",
+          "x-amz-write-offset-bytes");
+
+  /** The parameters that a request may have if it changes something. */
+  private static final Set<String> WRITE_PARAMETERS =
+      Set.of("delete", "partNumber", "uploadId", "uploads", "versionId");
+
+  private Unsupported() {}
+
+  /**
+   * Checks the parameters and header fields of a request.
+   *
+   * @throws S3Error when one asks for such a feature
+   */
+  public static void refuse(
+      Exchange exchange, Parameters parameters, Operation operation, Target target) {
+    refuseDemands(name -> exchange.header(name).isPresent() || parameters.has(name));
+    if (exchange
+        .header("x-amz-bucket-object-lock-enabled")
+        .filter("true"::equalsIgnoreCase)
+        .isPresent()) {
+      throw S3Error.notImplemented("object lock");
+    }
+    String method = exchange.method();
+    boolean isChange = !method.equals("GET") && !method.equals("HEAD");
+    if (isChange && target.bucket().isEmpty()) {
+      throw new S3Error(405, "MethodNotAllowed", Target.USE_PATH_STYLE);
+    }
+    for (String name : parameters.values().keySet()) {
+      if (operation.isNamedBy(name)) {
+        continue;
+      }
+      if (UNKNOWN.contains(name)
+          || (isChange && !WRITE_PARAMETERS.contains(name) && !Parameters.isPlain(name))) {
+        throw S3Error.notImplemented("?" + name);
+      }
+      if (MISSING.containsKey(name)) {
+        throw method.equals("GET")
+            ? new S3Error(404, MISSING.get(name), "There is none.")
+            : S3Error.notImplemented("?" + name);
+      }
+    }
+    if (parameters.get("versionId").filter(id -> !id.equals("null")).isPresent()) {
+      throw S3Error.notImplemented("versions");
+    }
+  }
+
+  /**
+   * Checks the fields of a request or a form.
+   *
+   * @param isSent whether it has a field of this name
+   */
+  public static void refuseDemands(Predicate<String> isSent) {
+    for (String name : DEMANDS) {
+      if (isSent.test(name)) {
+        throw S3Error.notImplemented(name);
+      }
+    }
+  }
+
+  /** MinIO's administration looks like requests for objects of a bucket. */
+  public static void refuseAdministration(Exchange exchange, Target target) {
+    if (target.bucket().equals("minio")
+        && target.object().matches("admin/v[0-9]+/.*")
+        && exchange.header("User-Agent").orElse("").contains("madmin")) {
+      throw S3Error.notImplemented("mc admin. POST /tokens creates keys");
+    }
+  }
+}

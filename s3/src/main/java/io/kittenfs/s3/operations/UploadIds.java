@@ -1,0 +1,49 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.s3.protocol.Signer;
+import java.nio.charset.StandardCharsets;
+import java.util.random.RandomGenerator;
+
+/**
+ * The ids of uploads: 32 hex digits. The last twelve tell which token began the upload, so no node
+ * has to store or read that. The ids of earlier releases, and of a cluster without a secret, are
+ * random throughout.
+ */
+public final class UploadIds {
+  private static final int BYTES = 16;
+  private static final int RANDOM_DIGITS = 20;
+
+  /** Follows the random digits if the rest stands for a token. */
+  private static final String HAS_OWNER = "70ce40";
+
+  private UploadIds() {}
+
+  /** The id for an upload that this signer begins. */
+  public static String next(RandomGenerator random, Signer signer) {
+    byte[] bytes = new byte[BYTES];
+    random.nextBytes(bytes);
+    String id = BaseEncoding.base16().lowerCase().encode(bytes);
+    return signer.token().map(token -> withOwner(id, token)).orElse(id);
+  }
+
+  /** Whether a text has the form of an id. */
+  public static boolean isValid(String id) {
+    return id.matches("[0-9a-f]{32}");
+  }
+
+  /** Whether an id shows that another token began its upload. */
+  static boolean isOfAnother(String id, AccessToken token) {
+    return isValid(id)
+        && id.startsWith(HAS_OWNER, RANDOM_DIGITS)
+        && !id.equals(withOwner(id, token));
+  }
+
+  private static String withOwner(String id, AccessToken token) {
+    String start = id.substring(0, RANDOM_DIGITS) + HAS_OWNER;
+    return (start + Hashing.sha256().hashString(start + token.id(), StandardCharsets.UTF_8))
+        .substring(0, id.length());
+  }
+}

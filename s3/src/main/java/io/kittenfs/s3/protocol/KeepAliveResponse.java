@@ -1,0 +1,95 @@
+package io.kittenfs.s3.protocol;
+
+import com.google.common.base.Throwables;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * An answer to a request that may take minutes. Sends a space now and then, as AWS does, so that
+ * the client does not give up; a refusal then comes with the status 200. Used by one thread.
+ */
+public final class KeepAliveResponse {
+  private static final Duration PAUSE = Duration.ofSeconds(10);
+
+  private final Exchange exchange;
+  private final Scheduler scheduler;
+  private long lastSent;
+  private boolean hasBegun;
+
+  public KeepAliveResponse(Exchange exchange, Scheduler scheduler) {
+    this.exchange = exchange;
+    this.scheduler = scheduler;
+    this.lastSent = scheduler.nanoTime();
+  }
+
+  /** Sends a space if nothing was sent for a while. Called often. */
+  public void keepAlive() throws IOException {
+    if (scheduler.nanoTime() - lastSent < PAUSE.toNanos()) {
+      return;
+    }
+    if (!hasBegun) {
+      hasBegun = true;
+      exchange.status(200);
+      exchange.header("Content-Type", "application/xml");
+      write(Xml.DECLARATION);
+    }
+    write(" ");
+    exchange.output().flush();
+    lastSent = scheduler.nanoTime();
+  }
+
+  private void write(String text) throws IOException {
+    exchange.output().write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Does work on another thread, and keeps the client waiting meanwhile. */
+  public <T> T await(Callable<T> work) throws IOException {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    scheduler.threads("s3-copy").execute(() -> run(work, result));
+    try {
+      while (!scheduler.await(result, PAUSE)) {
+        keepAlive();
+      }
+      return result.join();
+    } catch (CompletionException e) {
+      Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
+      Throwables.throwIfUnchecked(e.getCause());
+      throw new IllegalStateException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  private static <T> void run(Callable<T> work, CompletableFuture<T> result) {
+    try {
+      result.complete(work.call());
+    } catch (Exception | Error e) {
+      result.completeExceptionally(e);
+    }
+  }
+
+  /** Ends the answer. */
+  public void end(Xml document) throws IOException {
+    if (hasBegun) {
+      write(document.element());
+    } else {
+      document.write(exchange, 200);
+    }
+  }
+
+  /** Ends the answer with a refusal if it has begun; otherwise throws it. */
+  public void refuse(S3Error error) throws IOException {
+    if (!hasBegun) {
+      throw error;
+    }
+    write(Xml.ofError(error, exchange.requestId()).element());
+  }
+}

@@ -1,0 +1,102 @@
+package io.kittenfs.s3.protocol;
+
+import com.google.common.base.Splitter;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.PercentDecoding;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * The parameters of a request, decoded as AWS does: a plus is a space.
+ *
+ * @param values by name; without {@code =} they are empty
+ */
+public record Parameters(Map<String, String> values) {
+  public static final String V2_ACCESS_KEY = "AWSAccessKeyId";
+  public static final String V2_SIGNATURE = "Signature";
+  public static final String V2_EXPIRES = "Expires";
+
+  private static final String AWS_PREFIX = "x-amz-";
+  private static final Parameters NONE = new Parameters(Map.of());
+
+  /** Those that name an operation twice, or belong to a signature of version 2. */
+  private static final Set<String> WITHOUT_EFFECT =
+      Set.of("x-id", "content-type", "content-md5", V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
+
+  public static Parameters of(Exchange exchange) {
+    if (exchange.query().raw().isEmpty()) {
+      return NONE;
+    }
+    Map<String, String> values = new TreeMap<>();
+    forEach(exchange.query().raw(), values::put);
+    // Base64 has no space, and some signers leave its plus unescaped.
+    values.computeIfPresent(V2_SIGNATURE, (name, signature) -> signature.replace(' ', '+'));
+    return new Parameters(values);
+  }
+
+  /** Decodes the names and values in a query. */
+  static void forEach(String query, BiConsumer<String, String> reader) {
+    for (String parameter : Splitter.on('&').omitEmptyStrings().split(query)) {
+      int equals = parameter.indexOf('=');
+      reader.accept(
+          decode(equals < 0 ? parameter : parameter.substring(0, equals)),
+          equals < 0 ? "" : decode(parameter.substring(equals + 1)));
+    }
+  }
+
+  private static String decode(String raw) {
+    return PercentDecoding.decode(raw.replace("+", "%20"), "query");
+  }
+
+  /** Whether a parameter or a header field is one of {@code x-amz-…}. */
+  public static boolean isOfAws(String name) {
+    return name.regionMatches(true, 0, AWS_PREFIX, 0, AWS_PREFIX.length());
+  }
+
+  /**
+   * Whether a parameter leaves the operation as it is: it stands for a header field, for example.
+   */
+  public static boolean isPlain(String name) {
+    return isOfAws(name) || name.startsWith("response-") || WITHOUT_EFFECT.contains(name);
+  }
+
+  public boolean arePlain() {
+    return values.isEmpty() || values.keySet().stream().allMatch(Parameters::isPlain);
+  }
+
+  public boolean has(String name) {
+    return values.containsKey(name);
+  }
+
+  public Optional<String> get(String name) {
+    return Optional.ofNullable(values.get(name));
+  }
+
+  /** A parameter whose empty value means the same as none. */
+  public String text(String name) {
+    return values.getOrDefault(name, "");
+  }
+
+  /**
+   * A whole number.
+   *
+   * @param missing the result when the parameter is missing
+   * @throws S3Error when it is not between these limits
+   */
+  public int number(String name, int missing, int minimum, int maximum) {
+    String digits = text(name);
+    if (digits.isEmpty()) {
+      return missing;
+    }
+    if (digits.matches("[0-9]{1,10}")) {
+      long number = Long.parseLong(digits);
+      if (number >= minimum && number <= maximum) {
+        return (int) number;
+      }
+    }
+    throw S3Error.invalid(name + " must be a number from " + minimum + " to " + maximum + ".");
+  }
+}

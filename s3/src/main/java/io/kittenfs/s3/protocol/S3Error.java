@@ -1,0 +1,108 @@
+package io.kittenfs.s3.protocol;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.NonBlockingRoute;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A refusal as S3 clients know it: a status, a code for programs, and a message for users. */
+public final class S3Error extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /** The header field of every response with the id of its request. */
+  public static final String REQUEST_ID = "x-amz-request-id";
+
+  private static final Logger LOG = LoggerFactory.getLogger(S3Error.class);
+
+  private final int status;
+  private final String code;
+
+  public S3Error(int status, String code, String message) {
+    super(message);
+    this.status = status;
+    this.code = code;
+  }
+
+  private S3Error(int status, String code, KittenException cause) {
+    super(cause.getMessage(), cause);
+    this.status = status;
+    this.code = code;
+  }
+
+  public static S3Error denied(String message) {
+    return new S3Error(403, "AccessDenied", message);
+  }
+
+  public static S3Error invalid(String message) {
+    return new S3Error(400, "InvalidArgument", message);
+  }
+
+  /** For what other servers have and this one does not. */
+  public static S3Error notImplemented(String what) {
+    return new S3Error(501, "NotImplemented", "KittenFS does not support " + what + ".");
+  }
+
+  /** The refusal in an S3Error or a KittenException. */
+  public static S3Error ofEither(RuntimeException refusal) {
+    return refusal instanceof S3Error own ? own : of((KittenException) refusal);
+  }
+
+  /** The refusal of a route of KittenFS. */
+  public static S3Error of(KittenException refusal) {
+    if (refusal instanceof PreconditionFailedException failed && failed.currentEtag().isEmpty()) {
+      return noSuchKey();
+    }
+    return switch (refusal.code()) {
+      case UNAUTHENTICATED, FORBIDDEN -> new S3Error(403, "AccessDenied", refusal);
+      case NOT_FOUND -> new S3Error(404, "NoSuchKey", refusal);
+      case PRECONDITION_FAILED -> new S3Error(412, "PreconditionFailed", refusal);
+      case RANGE_NOT_SATISFIABLE -> new S3Error(416, "InvalidRange", refusal);
+      case VALUE_TOO_LARGE -> new S3Error(400, "EntityTooLarge", refusal);
+      case INVALID_REQUEST, KEY_REUSED -> new S3Error(400, "InvalidRequest", refusal);
+      case DISK_FULL -> new S3Error(507, "InsufficientStorage", refusal);
+      case UNAVAILABLE, SLOT_FROZEN -> new S3Error(503, "SlowDown", refusal);
+      case LOCKED, CONFLICT -> new S3Error(409, "OperationAborted", refusal);
+      default -> new S3Error(500, "InternalError", refusal);
+    };
+  }
+
+  /** For an object that does not exist. */
+  public static S3Error noSuchKey() {
+    return new S3Error(404, "NoSuchKey", "There is no value under this key.");
+  }
+
+  /** Answers with this refusal, or breaks off a response that has begun. Does not wait. */
+  public void answer(Exchange exchange) throws IOException {
+    if (exchange.committed()) {
+      exchange.abort(this);
+      return;
+    }
+    if (getCause() instanceof KittenException cause && cause.code() == ErrorCode.OUTCOME_UNKNOWN) {
+      LOG.warn("Request {}: {}", exchange.requestId(), getMessage());
+    } else if (status == 500) {
+      LOG.warn("Request {} failed", exchange.requestId(), this);
+    }
+    exchange.reset();
+    exchange.header(REQUEST_ID, exchange.requestId());
+    Xml.ofError(this, exchange.requestId()).write(exchange, status);
+  }
+
+  /** The same as the result of a {@link NonBlockingRoute}. */
+  public CompletableFuture<Boolean> answerNow(Exchange exchange) {
+    try {
+      answer(exchange);
+      return NonBlockingRoute.ANSWERED;
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  public String code() {
+    return code;
+  }
+}

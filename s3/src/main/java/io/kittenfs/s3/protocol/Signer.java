@@ -1,0 +1,103 @@
+package io.kittenfs.s3.protocol;
+
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.model.AccessToken;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The signer of a request, and the data for checking the signatures in its body. Immutable.
+ *
+ * @param token empty in a cluster without a secret, where every signature is accepted
+ * @param key signs with the key of the day
+ * @param scope date and scope of the signature, two lines
+ * @param signature that of the request, in hex
+ */
+public record Signer(
+    Optional<AccessToken> token, HashFunction key, String scope, String signature) {
+  public static final String NOTHING = Hashing.sha256().hashBytes(new byte[0]).toString();
+
+  /** Any client, in a cluster without a secret. */
+  public static final Signer ANYBODY = new Signer(Optional.empty(), key("", ""), "", "");
+
+  /** The sender of a request without a signature, who has no rights. */
+  public static final Signer NOBODY =
+      new Signer(
+          Optional.of(
+              AccessToken.of(
+                  AccessToken.hashOf(""),
+                  "nobody",
+                  List.of(),
+                  List.of(),
+                  Instant.EPOCH,
+                  Optional.empty())),
+          key("", ""),
+          "",
+          "");
+
+  /**
+   * The signing key of a day.
+   *
+   * @param scope date, region and service, and a constant, separated by slashes
+   */
+  public static HashFunction key(String secret, String scope) {
+    HashFunction key = Hashing.hmacSha256(("AWS4" + secret).getBytes(StandardCharsets.UTF_8));
+    for (String part : scope.split("/", -1)) {
+      key = Hashing.hmacSha256(key.hashString(part, StandardCharsets.UTF_8).asBytes());
+    }
+    return key;
+  }
+
+  /** The signature of a text. */
+  public static String sign(HashFunction key, String text) {
+    return key.hashBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  /** The value of a header field as a client signs it; empty if there is none. */
+  public static String signedValue(Exchange exchange, String name) {
+    String sent = String.join(",", exchange.headers(name));
+    // The server reads each byte as a character, and the client signed UTF-8.
+    return new String(sent.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8).strip();
+  }
+
+  /** Whether two signatures are the same. Takes the same time however much of them is. */
+  public static boolean isSame(String one, String other) {
+    return MessageDigest.isEqual(
+        one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * The signature of a chunk of a body.
+   *
+   * @param before that of the chunk before, or of the request
+   * @param sha256 of the chunk, in hex
+   */
+  public String ofChunk(String before, String sha256) {
+    return sign(
+        key, "AWS4-HMAC-SHA256-PAYLOAD\n" + scope + "\n" + before + "\n" + NOTHING + "\n" + sha256);
+  }
+
+  /**
+   * The signature of the fields after the last chunk.
+   *
+   * @param before that of the last chunk
+   * @param sha256 of the fields, in hex
+   */
+  public String ofTrailers(String before, String sha256) {
+    return sign(key, "AWS4-HMAC-SHA256-TRAILER\n" + scope + "\n" + before + "\n" + sha256);
+  }
+
+  public boolean isKnown() {
+    return token.isPresent();
+  }
+
+  /** Whether the values that its writes delete or replace must be held. */
+  public boolean holds() {
+    return token.filter(it -> !it.mayDestroy()).isPresent();
+  }
+}

@@ -1,0 +1,82 @@
+package io.kittenfs.s3.protocol;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.PercentEncoding;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The tags of an object. Immutable. */
+public record Tags(SortedMap<String, String> values) {
+  /** The header field of an upload with its tags. */
+  public static final String HEADER = "x-amz-tagging";
+
+  private static final int MAX_TAGS = 10;
+  private static final int MAX_KEY_LENGTH = 128;
+  private static final int MAX_VALUE_LENGTH = 256;
+
+  /** Those that come with an upload; a signed URL has them as a parameter. */
+  public static Tags of(Exchange exchange) {
+    return ofQuery(exchange.header(HEADER).orElseGet(() -> Parameters.of(exchange).text(HEADER)));
+  }
+
+  /** Those of a value; none if a client of {@code /kv} has stored something else there. */
+  public static Tags of(ValueInfo value) {
+    try {
+      return ofQuery(value.fields().tags().orElse(""));
+    } catch (S3Error | KittenException e) {
+      return ofQuery("");
+    }
+  }
+
+  private static Tags ofQuery(String text) {
+    SortedMap<String, String> tags = new TreeMap<>();
+    Parameters.forEach(text, (key, value) -> add(tags, key, value));
+    return new Tags(tags);
+  }
+
+  public static Tags ofXml(byte[] document) {
+    SortedMap<String, String> tags = new TreeMap<>();
+    for (XmlBody.Element tag :
+        XmlBody.tree(document, "Tagging")
+            .child("TagSet")
+            .orElseThrow(XmlBody::malformed)
+            .children()) {
+      add(tags, tag.text("Key").orElse(""), tag.text("Value").orElse(""));
+    }
+    return new Tags(tags);
+  }
+
+  private static void add(Map<String, String> tags, String key, String value) {
+    if (key.isEmpty()
+        || key.length() > MAX_KEY_LENGTH
+        || value.length() > MAX_VALUE_LENGTH
+        || tags.put(key, value) != null
+        || tags.size() > MAX_TAGS) {
+      throw new S3Error(
+          400,
+          "InvalidTag",
+          "An object has up to %d tags, with different keys of 1 to %d characters and values of up to %d."
+              .formatted(MAX_TAGS, MAX_KEY_LENGTH, MAX_VALUE_LENGTH));
+    }
+  }
+
+  /** As they are stored; empty for none. */
+  public String text() {
+    return values.entrySet().stream()
+        .map(
+            tag ->
+                PercentEncoding.encode(tag.getKey()) + "=" + PercentEncoding.encode(tag.getValue()))
+        .collect(Collectors.joining("&"));
+  }
+
+  public Xml xml() {
+    Xml answer = Xml.of("Tagging").begin("TagSet");
+    values.forEach(
+        (key, value) -> answer.begin("Tag").add("Key", key).add("Value", value).end("Tag"));
+    return answer.end("TagSet");
+  }
+}

@@ -1,0 +1,146 @@
+package io.kittenfs.s3.protocol;
+
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/** Reads the XML in the bodies of requests. */
+public final class XmlBody {
+  private static final int MAX_TREE_BYTES = 256 << 10;
+  private static final int MAX_DEPTH = 8;
+
+  private XmlBody() {}
+
+  /**
+   * Reads all elements of a name, each as the texts of its children.
+   *
+   * @param children the names that matter; each element must have the first of them
+   * @param most how many elements are allowed; one at least is required
+   */
+  public static List<Map<String, String>> read(
+      byte[] document, String element, List<String> children, int most) {
+
+    List<Map<String, String>> found;
+    try {
+      found = read(open(document), element, children, most);
+    } catch (XMLStreamException e) {
+      throw malformed();
+    }
+    if (found.isEmpty()
+        || found.size() > most
+        || found.stream().anyMatch(each -> !each.containsKey(children.get(0)))) {
+      throw new S3Error(
+          400,
+          "MalformedXML",
+          "List 1 to " + most + " elements " + element + " with their " + children.get(0) + ".");
+    }
+    return found;
+  }
+
+  private static List<Map<String, String>> read(
+      XMLStreamReader xml, String element, List<String> children, int most)
+      throws XMLStreamException {
+    List<Map<String, String>> found = new ArrayList<>();
+    while (xml.hasNext() && found.size() <= most) {
+      if (xml.next() == XMLStreamConstants.START_ELEMENT) {
+        if (xml.getLocalName().equals(element)) {
+          found.add(new HashMap<>());
+        } else if (!found.isEmpty() && children.contains(xml.getLocalName())) {
+          found.get(found.size() - 1).put(xml.getLocalName(), xml.getElementText());
+        }
+      }
+    }
+    return found;
+  }
+
+  /** An element with its text, or its children. */
+  public record Element(String name, String text, List<Element> children) {
+    /** The only child of this name, if there is one. */
+    public Optional<Element> child(String wanted) {
+      List<Element> found = children.stream().filter(child -> child.name.equals(wanted)).toList();
+      if (found.size() > 1) {
+        throw malformed();
+      }
+      return found.stream().findAny();
+    }
+
+    public Optional<String> text(String child) {
+      return child(child).map(Element::text);
+    }
+  }
+
+  /** Reads a whole document of a setting, with this outermost element. */
+  public static Element tree(byte[] document, String root) {
+    if (document.length > MAX_TREE_BYTES || !hasRoot(document, root)) {
+      throw new S3Error(400, "MalformedXML", "The body must be a " + root + " of at most 256 KiB.");
+    }
+    try {
+      XMLStreamReader xml = open(document);
+      xml.nextTag();
+      return element(xml, 0);
+    } catch (XMLStreamException e) {
+      throw malformed();
+    }
+  }
+
+  private static Element element(XMLStreamReader xml, int depth) throws XMLStreamException {
+    if (depth > MAX_DEPTH) {
+      throw malformed();
+    }
+    String name = xml.getLocalName();
+    StringBuilder text = new StringBuilder();
+    List<Element> children = new ArrayList<>();
+    while (xml.next() != XMLStreamConstants.END_ELEMENT) {
+      if (xml.isStartElement()) {
+        children.add(element(xml, depth + 1));
+      } else if (xml.isCharacters()) {
+        text.append(xml.getText());
+      }
+    }
+    return new Element(name, text.toString(), children);
+  }
+
+  /** Whether a body is a document with this outermost element. */
+  public static boolean hasRoot(byte[] document, String element) {
+    try {
+      XMLStreamReader xml = open(document);
+      xml.nextTag();
+      return xml.getLocalName().equals(element);
+    } catch (XMLStreamException e) {
+      return false;
+    }
+  }
+
+  /** Whether a document has this element with the text {@code true}. */
+  public static boolean isTrue(byte[] document, String element) {
+    try {
+      XMLStreamReader xml = open(document);
+      while (xml.hasNext()) {
+        if (xml.next() == XMLStreamConstants.START_ELEMENT && xml.getLocalName().equals(element)) {
+          return Boolean.parseBoolean(xml.getElementText().strip());
+        }
+      }
+      return false;
+    } catch (XMLStreamException e) {
+      throw malformed();
+    }
+  }
+
+  private static XMLStreamReader open(byte[] document) throws XMLStreamException {
+    XMLInputFactory factory = XMLInputFactory.newFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    return factory.createXMLStreamReader(new ByteArrayInputStream(document));
+  }
+
+  public static S3Error malformed() {
+    return new S3Error(400, "MalformedXML", "The body is not the expected XML.");
+  }
+}

@@ -1,0 +1,2 @@
+/** Bucket policies and lifecycle rules. */
+package io.kittenfs.s3.rules;

@@ -1,0 +1,161 @@
+package io.kittenfs.s3.signature;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.s3.body.Form;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/**
+ * A signature of version 2, with which boto3 and awscli sign URLs and forms by default.
+ *
+ * @param texts what may have been signed
+ * @param signature in Base64
+ */
+public record SignatureV2(String accessKey, List<String> texts, String signature)
+    implements Signature {
+  /** The parameter of a URL, or the field of a form, that holds the access key. */
+  public static final String ACCESS_KEY = Parameters.V2_ACCESS_KEY;
+
+  /** The parameter of a URL, or the field of a form, that holds the signature. */
+  public static final String NAME = Parameters.V2_SIGNATURE;
+
+  /** The parameter with the end of a URL, in seconds since 1970. */
+  static final String EXPIRES = Parameters.V2_EXPIRES;
+
+  private static final String SCHEME = "AWS ";
+  private static final String DATE = "x-amz-date";
+
+  /** Parameters that are signed, besides {@code response-…}. */
+  private static final Set<String> SIGNED =
+      Set.of(
+          "acl",
+          "cors",
+          "delete",
+          "lifecycle",
+          "location",
+          "logging",
+          "object-lock",
+          "partNumber",
+          "policy",
+          "requestPayment",
+          "tagging",
+          "uploadId",
+          "uploads",
+          "versionId",
+          "versioning",
+          "versions",
+          "website");
+
+  static boolean isIn(Exchange exchange, Parameters query) {
+    return query.has(ACCESS_KEY) || exchange.header("Authorization").orElse("").startsWith(SCHEME);
+  }
+
+  static boolean isIn(Form form) {
+    return form.field(ACCESS_KEY).isPresent();
+  }
+
+  /**
+   * The signature in the header fields or the URL of a request.
+   *
+   * @throws S3Error when it is malformed or too old
+   */
+  static SignatureV2 of(Exchange exchange, Parameters query, Target target, Instant now) {
+    if (query.has(ACCESS_KEY)) {
+      String end = query.text(EXPIRES);
+      if (!end.matches("[0-9]{1,11}")) {
+        throw Signature.withoutTime();
+      }
+      Signature.requireBefore(Instant.ofEpochSecond(Long.parseLong(end)), now);
+      return new SignatureV2(
+          query.text(ACCESS_KEY), texts(exchange, query, target, end), query.text(NAME));
+    }
+    String[] parts =
+        exchange.header("Authorization").orElseThrow().substring(SCHEME.length()).split(":", 2);
+    if (parts.length < 2) {
+      throw S3Error.invalid("Authorization must be AWS ACCESS_KEY:SIGNATURE.");
+    }
+    String date = exchange.header("Date").orElse("");
+    Signature.requireRecent(Signature.httpDate(exchange.header(DATE).orElse(date)), now);
+    return new SignatureV2(
+        parts[0],
+        texts(exchange, query, target, exchange.header(DATE).isPresent() ? "" : date),
+        parts[1]);
+  }
+
+  /** The signature of a form's policy, which has its own expiration. */
+  static SignatureV2 of(Form form) {
+    return new SignatureV2(
+        form.required(ACCESS_KEY), List.of(form.required(Form.POLICY)), form.required(NAME));
+  }
+
+  @Override
+  public Optional<Signer> signer(AccessToken token) {
+    HashFunction key = Hashing.hmacSha1(token.secretKey().getBytes(UTF_8));
+    return texts.stream()
+        .map(text -> BaseEncoding.base64().encode(key.hashString(text, UTF_8).asBytes()))
+        .filter(expected -> Signer.isSame(expected, signature))
+        .findAny()
+        .map(valid -> new Signer(Optional.of(token), key, "", signature));
+  }
+
+  private static List<String> texts(
+      Exchange exchange, Parameters query, Target target, String time) {
+    StringBuilder start = new StringBuilder(exchange.method()).append('\n');
+    start.append(Signer.signedValue(exchange, "Content-MD5")).append('\n');
+    start.append(Signer.signedValue(exchange, "Content-Type")).append('\n');
+    start.append(time).append('\n');
+    fieldsOfAws(exchange, query).forEach((name, value) -> start.append(name + ":" + value + "\n"));
+    StringJoiner end = new StringJoiner("&", "?", "").setEmptyValue("");
+    query
+        .values()
+        .forEach(
+            (name, value) -> {
+              if (SIGNED.contains(name) || name.startsWith("response-")) {
+                end.add(value.isEmpty() ? name : name + "=" + value);
+              }
+            });
+    String path = (target.isInHost() ? "/" + target.bucket() : "") + Target.path(exchange);
+    // Some clients sign the path of a bucket with a slash at its end, and send it without.
+    return path.length() > 1 && path.lastIndexOf('/') == 0
+        ? List.of(start + path + end, start + path + "/" + end)
+        : List.of(start + path + end);
+  }
+
+  /** The fields x-amz-…, which a URL has as parameters. A client may send both, if they agree. */
+  private static Map<String, String> fieldsOfAws(Exchange exchange, Parameters query) {
+    Map<String, String> fields = new TreeMap<>();
+    for (String name : exchange.headerNames()) {
+      if (Parameters.isOfAws(name)) {
+        fields.put(Ascii.toLowerCase(name), Signer.signedValue(exchange, name));
+      }
+    }
+    query
+        .values()
+        .forEach(
+            (name, value) -> {
+              if (Parameters.isOfAws(name)) {
+                fields.merge(
+                    Ascii.toLowerCase(name),
+                    value,
+                    (one, other) -> one.equals(other) ? one : one + "," + other);
+              }
+            });
+    return fields;
+  }
+}

@@ -1,0 +1,258 @@
+package io.kittenfs.s3.signature;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import com.google.common.cache.Cache;
+import com.google.common.collect.Lists;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.PercentDecoding;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.body.Checks;
+import io.kittenfs.s3.body.Form;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A signature of version 4.
+ *
+ * @param scope day, region and service
+ * @param time when it was made, as the client wrote it
+ * @param texts what may have been signed
+ * @param signature in hex
+ * @param keys the keys of valid signatures, by secret and scope
+ */
+public record SignatureV4(
+    String accessKey,
+    String scope,
+    String time,
+    List<String> texts,
+    String signature,
+    Cache<List<String>, HashFunction> keys)
+    implements Signature {
+  /** The parameter of a URL, or the field of a form, that holds the signature. */
+  public static final String NAME = "X-Amz-Signature";
+
+  private static final String ALGORITHM = "AWS4-HMAC-SHA256";
+  private static final String SERVICE = "/s3/aws4_request";
+  private static final Duration MAX_TTL = Duration.ofDays(7);
+  private static final CharMatcher SPACE = CharMatcher.is(' ');
+
+  /**
+   * The parts of a request's signature.
+   *
+   * @param credential access key and scope
+   * @param headers names of the signed header fields
+   * @param payloads the digests of the body that may have been signed, or words that stand for it
+   */
+  private record Parts(
+      String credential, String headers, String signature, String time, List<String> payloads) {}
+
+  static boolean isIn(Exchange exchange, Parameters query) {
+    return query.has(NAME) || exchange.header("Authorization").orElse("").startsWith("AWS");
+  }
+
+  /**
+   * The signature in the header fields or the URL of a request.
+   *
+   * @throws S3Error when it is missing, incomplete or too old
+   */
+  static SignatureV4 of(
+      Exchange exchange, Parameters query, Instant now, Cache<List<String>, HashFunction> keys) {
+    boolean isUrl = query.has(NAME);
+    Parts parts = isUrl ? ofUrl(query) : ofHeader(exchange);
+    Instant signed = instant(parts.time());
+    if (isUrl) {
+      Signature.requireBefore(signed.plus(lifetime(query)), now);
+    }
+    if (!isUrl || now.isBefore(signed)) {
+      Signature.requireRecent(signed, now);
+    }
+    List<String> names = Splitter.on(';').splitToList(parts.headers());
+    requireSigned(exchange, names);
+    String scope = scope(parts.credential(), parts.time());
+    String request = canonical(exchange, query, names, parts);
+    String start = ALGORITHM + "\n" + parts.time() + "\n" + scope + "\n";
+    return new SignatureV4(
+        accessKey(parts.credential()),
+        scope,
+        parts.time(),
+        Lists.transform(
+            parts.payloads(),
+            payload -> start + Hashing.sha256().hashBytes((request + payload).getBytes(UTF_8))),
+        parts.signature(),
+        keys);
+  }
+
+  /** The signature of a form's policy, which has its own expiration. */
+  static SignatureV4 of(Form form, Cache<List<String>, HashFunction> keys) {
+    String signature = form.required(NAME);
+    String credential = form.required("X-Amz-Credential");
+    String time = form.required("X-Amz-Date");
+    return new SignatureV4(
+        accessKey(credential),
+        scope(credential, time),
+        time,
+        List.of(form.required(Form.POLICY)),
+        signature,
+        keys);
+  }
+
+  @Override
+  public Optional<Signer> signer(AccessToken token) {
+    List<String> name = List.of(token.secretKey(), scope);
+    HashFunction known = keys.getIfPresent(name);
+    HashFunction key = known == null ? Signer.key(token.secretKey(), scope) : known;
+    if (texts.stream().noneMatch(text -> Signer.isSame(Signer.sign(key, text), signature))) {
+      return Optional.empty();
+    }
+    if (known == null) {
+      keys.put(name, key);
+    }
+    return Optional.of(new Signer(Optional.of(token), key, time + "\n" + scope, signature));
+  }
+
+  private static String accessKey(String credential) {
+    return credential.substring(0, Math.max(0, credential.indexOf('/')));
+  }
+
+  private static String scope(String credential, String time) {
+    String scope = credential.substring(credential.indexOf('/') + 1);
+    int service = scope.length() - SERVICE.length();
+    if (!scope.regionMatches(0, time, 0, 8)
+        || !scope.startsWith("/", 8)
+        || !scope.endsWith(SERVICE)
+        || scope.indexOf('/', 9) != service
+        || scope.contains("\n")) {
+      throw S3Error.denied("The scope of the signature must be DATE/REGION/s3.");
+    }
+    return scope;
+  }
+
+  /** Refuses a request with unsigned fields, which may have been added on the network. */
+  private static void requireSigned(Exchange exchange, List<String> signed) {
+    boolean isWhole = signed.contains("host");
+    for (String name : exchange.headerNames()) {
+      if (Parameters.isOfAws(name) && !name.equalsIgnoreCase(Checks.SHA256)) {
+        isWhole &= signed.contains(Ascii.toLowerCase(name));
+      }
+    }
+    if (!isWhole) {
+      throw S3Error.denied("The signature must include Host and all fields x-amz-….");
+    }
+  }
+
+  private static Parts ofUrl(Parameters query) {
+    return new Parts(
+        query.text("X-Amz-Credential"),
+        query.text("X-Amz-SignedHeaders"),
+        query.text(NAME),
+        query.text("X-Amz-Date"),
+        List.of(Checks.UNSIGNED));
+  }
+
+  private static Parts ofHeader(Exchange exchange) {
+    String header = exchange.header("Authorization").orElse("");
+    if (!header.startsWith(ALGORITHM + " ")) {
+      throw S3Error.denied("Sign the request with " + ALGORITHM + " (signature version 4).");
+    }
+    Map<String, String> fields = new HashMap<>();
+    for (String field : header.substring(ALGORITHM.length()).split(",", -1)) {
+      int equals = field.indexOf('=');
+      fields.put(
+          field.substring(0, Math.max(0, equals)).strip(), field.substring(equals + 1).strip());
+    }
+    return new Parts(
+        fields.getOrDefault("Credential", ""),
+        fields.getOrDefault("SignedHeaders", ""),
+        fields.getOrDefault("Signature", ""),
+        exchange.header("X-Amz-Date").orElseGet(() -> ofDate(exchange)),
+        payloads(exchange));
+  }
+
+  private static List<String> payloads(Exchange exchange) {
+    return exchange
+        .header(Checks.SHA256)
+        .map(List::of)
+        .orElseGet(
+            () ->
+                CheckedBody.isSent(exchange)
+                    ? List.of(Checks.UNSIGNED)
+                    : List.of(Signer.NOTHING, Checks.UNSIGNED));
+  }
+
+  /** The time in the field Date, in the form that is signed. */
+  private static String ofDate(Exchange exchange) {
+    return CharMatcher.anyOf("-:")
+        .removeFrom(Signature.httpDate(exchange.header("Date").orElse("")).toString());
+  }
+
+  /** Reads a time such as 20260101T120000Z. A formatter takes longer than the signature itself. */
+  private static Instant instant(String time) {
+    if (time.length() != 16 || time.charAt(8) != 'T' || time.charAt(15) != 'Z') {
+      throw Signature.withoutTime();
+    }
+    try {
+      int day = Integer.parseUnsignedInt(time, 0, 8, 10);
+      int hour = Integer.parseUnsignedInt(time, 9, 15, 10);
+      return LocalDateTime.of(
+              day / 10_000, day / 100 % 100, day % 100, hour / 10_000, hour / 100 % 100, hour % 100)
+          .toInstant(ZoneOffset.UTC);
+    } catch (DateTimeException | NumberFormatException e) {
+      throw Signature.withoutTime();
+    }
+  }
+
+  private static Duration lifetime(Parameters query) {
+    Duration lifetime;
+    try {
+      lifetime = Duration.ofSeconds(Long.parseLong(query.text("X-Amz-Expires")));
+    } catch (NumberFormatException e) {
+      throw Signature.withoutTime();
+    }
+    if (lifetime.isNegative() || lifetime.compareTo(MAX_TTL) > 0) {
+      throw new S3Error(
+          403, "AuthorizationQueryParametersError", "A URL is valid for 7 days at most.");
+    }
+    return lifetime;
+  }
+
+  private static String canonical(
+      Exchange exchange, Parameters query, List<String> names, Parts parts) {
+    Map<String, String> sorted = new TreeMap<>();
+    query
+        .values()
+        .forEach(
+            (name, value) ->
+                sorted.put(PercentEncoding.encode(name), PercentEncoding.encode(value)));
+    sorted.remove(NAME);
+    StringBuilder text = new StringBuilder(512).append(exchange.method()).append('\n');
+    text.append(PercentEncoding.encodePath(PercentDecoding.decode(Target.path(exchange), "path")))
+        .append('\n');
+    Joiner.on('&').withKeyValueSeparator('=').appendTo(text, sorted).append('\n');
+    for (String name : names) {
+      text.append(name).append(':');
+      text.append(SPACE.collapseFrom(Signer.signedValue(exchange, name), ' ')).append('\n');
+    }
+    return text.append('\n').append(parts.headers()).append('\n').toString();
+  }
+}

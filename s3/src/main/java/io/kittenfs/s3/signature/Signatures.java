@@ -1,0 +1,95 @@
+package io.kittenfs.s3.signature;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.HashFunction;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.s3.body.Form;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Finds out who signed a request. Safe for use by many threads. */
+public final class Signatures {
+  /** One for each token that a cluster can have. */
+  private static final int KEPT_KEYS = 1_000;
+
+  /** The keys of valid signatures, by secret and scope: deriving one takes four HMACs. */
+  private final Cache<List<String>, HashFunction> keys =
+      CacheBuilder.newBuilder().maximumSize(KEPT_KEYS).build();
+
+  private final AccessControl control;
+  private final InstantSource clock;
+
+  public Signatures(AccessControl control, InstantSource clock) {
+    this.control = control;
+    this.clock = clock;
+  }
+
+  /**
+   * The signer of a request with a signature in its header fields or its URL.
+   *
+   * @throws S3Error when the signer is unknown, or the signature too old
+   */
+  public Signer of(Exchange exchange, Parameters parameters, Target target) {
+    if (control.isOpen()) {
+      return Signer.ANYBODY;
+    }
+    if (!SignatureV2.isIn(exchange, parameters) && !SignatureV4.isIn(exchange, parameters)) {
+      return Signer.NOBODY;
+    }
+    return signer(
+        exchange,
+        SignatureV2.isIn(exchange, parameters)
+            ? SignatureV2.of(exchange, parameters, target, clock.instant())
+            : SignatureV4.of(exchange, parameters, clock.instant(), keys));
+  }
+
+  /**
+   * The signer of a form's policy.
+   *
+   * @throws S3Error when the signer is unknown
+   */
+  public Signer of(Exchange exchange, Form form) {
+    if (control.isOpen()) {
+      return Signer.ANYBODY;
+    }
+    if (form.field(Form.POLICY).isEmpty()) {
+      throw S3Error.denied("The form needs a signed policy.");
+    }
+    return signer(
+        exchange, SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, keys));
+  }
+
+  private Signer signer(Exchange exchange, Signature signature) {
+    AccessToken token =
+        control
+            .signer(signature.accessKey())
+            .orElseThrow(
+                () ->
+                    counted(
+                        exchange,
+                        "InvalidAccessKeyId",
+                        "No valid token has the access key \""
+                            + signature.accessKey()
+                            + "\". `kittenfs token create` makes one, with its keys for S3."));
+    return signature
+        .signer(token)
+        .orElseThrow(
+            () ->
+                counted(
+                    exchange,
+                    "SignatureDoesNotMatch",
+                    "The request was changed, or signed with another secret key."));
+  }
+
+  private S3Error counted(Exchange exchange, String code, String message) {
+    control.countFailure(exchange);
+    return new S3Error(403, code, message);
+  }
+}

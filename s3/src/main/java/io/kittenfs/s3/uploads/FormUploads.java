@@ -1,0 +1,106 @@
+package io.kittenfs.s3.uploads;
+
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.s3.body.Form;
+import io.kittenfs.s3.operations.Buckets;
+import io.kittenfs.s3.operations.ObjectRoutes;
+import io.kittenfs.s3.operations.Unsupported;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.signature.Signatures;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Stores the file of an HTML form that is posted to a bucket. Safe for use by many threads. */
+public final class FormUploads {
+
+  private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
+  private final ObjectRoutes objects;
+  private final Buckets buckets;
+  private final Signatures signatures;
+  private final AccessControl control;
+  private final InstantSource clock;
+
+  public FormUploads(
+      ObjectRoutes objects,
+      Buckets buckets,
+      Signatures signatures,
+      AccessControl control,
+      InstantSource clock) {
+    this.objects = objects;
+    this.buckets = buckets;
+    this.signatures = signatures;
+    this.control = control;
+    this.clock = clock;
+  }
+
+  public static boolean isForm(Exchange exchange, Target target) {
+    return exchange.method().equals("POST")
+        && MediaTypes.of(exchange.header("Content-Type").orElse("")).equals(MediaTypes.MULTIPART)
+        && !target.isObject();
+  }
+
+  public void store(Exchange exchange, Target bucket) throws IOException {
+    Form form = new Form(exchange.body(), exchange.header("Content-Type").orElseThrow());
+    unknownSenders.run(form::readFields);
+    Target target = bucket.withObject(form.required("key").replace("${filename}", form.fileName()));
+    if (target.bucket().isEmpty() || !target.isObject()) {
+      throw S3Error.invalid("Post the form to a bucket, with a key that is not empty.");
+    }
+    Signer signer = signatures.of(exchange, form);
+    signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
+    Unsupported.refuseDemands(name -> form.field(name).isPresent());
+    buckets.require(exchange, bucket);
+    FormExchange put = new FormExchange(exchange, form, allowedLengths(form, target));
+    objects.put(put, signer, target.key());
+    put.answered().forEach(field -> exchange.header(field.getName(), field.getValue()));
+    answer(exchange, form, target, put.answered().get("ETag"));
+  }
+
+  private FormPolicy.Lengths allowedLengths(Form form, Target target) {
+    Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    fields.putAll(form.fields());
+    fields.put("bucket", target.bucket());
+    fields.put("key", target.object());
+    return form.field(Form.POLICY)
+        .map(policy -> FormPolicy.check(policy, fields, clock.instant()))
+        .orElse(FormPolicy.Lengths.ANY);
+  }
+
+  private static void answer(Exchange exchange, Form form, Target target, String etag)
+      throws IOException {
+    // As at AWS, a redirect that is no URL is ignored.
+    Optional<String> next =
+        form.field("success_action_redirect").filter(url -> url.matches("https?://[!-~]+"));
+    String status = form.field("success_action_status").orElse("");
+    exchange.header("Location", target.url(exchange));
+    if (next.isPresent()) {
+      String query =
+          "bucket=%s&key=%s&etag=%s"
+              .formatted(
+                  target.bucket(),
+                  PercentEncoding.encodePath(target.object()),
+                  PercentEncoding.encodePath(etag));
+      exchange.header("Location", next.get() + (next.get().contains("?") ? "&" : "?") + query);
+      exchange.status(303);
+    } else if (status.equals("201")) {
+      Xml.of("PostResponse")
+          .add("Location", target.url(exchange))
+          .add("Bucket", target.bucket())
+          .add("Key", target.object())
+          .add("ETag", etag)
+          .write(exchange, 201);
+    } else {
+      exchange.status(status.equals("200") ? 200 : 204);
+    }
+  }
+}

@@ -1,0 +1,435 @@
+package io.kittenfs.s3.uploads;
+
+import com.google.common.collect.Iterables;
+import com.google.common.hash.HashCode;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.CopiedValues;
+import io.kittenfs.keys.CopySteps;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Digests;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.body.Checks;
+import io.kittenfs.s3.operations.ObjectFields;
+import io.kittenfs.s3.operations.ObjectRoutes;
+import io.kittenfs.s3.operations.UploadIds;
+import io.kittenfs.s3.protocol.KeepAliveResponse;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Uploads in parts. The key {@code .s3/ID} holds the target of an upload and the fields of its
+ * value, {@code .s3/ID/00001-N} its first part, and {@code .s3/done/ID} the ETag of its value once
+ * it is complete. N puts the part into the slot of the target, whose owner joins the parts. All
+ * expire after a week. Safe for use by many threads.
+ */
+public final class MultipartUploads {
+  private static final Logger LOG = LoggerFactory.getLogger(MultipartUploads.class);
+
+  private static final String PLACE = PartKey.PREFIX;
+  private static final String COMPLETED = PLACE + "done/";
+
+  /** Follows the id in the mark of an upload that an earlier release completed. */
+  private static final String DONE = "/done";
+
+  private static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
+  private static final PutOptions TEMPORARY = PutOptions.ofType(MediaTypes.BYTES).withTtl(A_WEEK);
+
+  /** More than a key and an ETag take. */
+  private static final int MAX_TEXT_BYTES = 4096;
+
+  private static final int MAX_PARTS = 10_000;
+
+  private final ClusterKeys keys;
+  private final ObjectRoutes objects;
+  private final RandomGenerator random;
+  private final InstantSource clock;
+  private final Scheduler scheduler;
+  private final Executor cleanup;
+  private final PartChecksums partChecksums;
+
+  /** A part that was stored. */
+  private record Part(Key key, ListingEntry entry) {
+    int number() {
+      return PartKey.of(key).orElseThrow().number();
+    }
+
+    String etag() {
+      return ObjectFields.etag(entry);
+    }
+
+    ValuePart listed() {
+      return new ValuePart(key.text(), entry.etag());
+    }
+  }
+
+  /**
+   * @param random a secure source: anyone who knows the id of an upload can add parts
+   * @param cleanup deletes the parts of complete uploads
+   */
+  public MultipartUploads(
+      ClusterKeys keys,
+      ObjectRoutes objects,
+      RandomGenerator random,
+      InstantSource clock,
+      Scheduler scheduler,
+      Executor cleanup) {
+    this.cleanup = cleanup;
+    this.partChecksums = new PartChecksums(keys);
+    this.keys = keys;
+    this.objects = objects;
+    this.random = random;
+    this.clock = clock;
+    this.scheduler = scheduler;
+  }
+
+  private static Key part(String id, int number, Target target) {
+    return new PartKey(PLACE + id + "/", number).in(target.key().slot());
+  }
+
+  /** Begins an upload. */
+  public void begin(Exchange exchange, Signer signer, Target target) throws IOException {
+    String id = UploadIds.next(random, signer);
+    keys.put(
+        Key.of(PLACE + id),
+        ObjectFields.stored(exchange).withTtl(A_WEEK),
+        ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
+    Xml.of("InitiateMultipartUploadResult")
+        .add("Bucket", target.bucket())
+        .add("Key", target.object())
+        .add("UploadId", id)
+        .write(exchange, 200);
+  }
+
+  /**
+   * The header fields of an upload's value.
+   *
+   * @throws S3Error when there is no such upload for this target
+   */
+  private RepresentationFields fields(String id, Target target) {
+    if (UploadIds.isValid(id)) {
+      Optional<Value> upload = keys.get(Key.of(PLACE + id), ReadOptions.NONE);
+      if (upload.isPresent() && text(upload.get()).equals(target.text())) {
+        return upload.get().info().fields();
+      }
+    }
+    throw new S3Error(
+        404, "NoSuchUpload", "There is no upload " + id + ": it ended, or is older than a week.");
+  }
+
+  /** Stores a part, from the body or another object. */
+  public void put(Exchange exchange, Signer signer, Target target, String id) throws IOException {
+    int number = Parameters.of(exchange).number("partNumber", 0, 1, MAX_PARTS);
+    var unused = fields(id, target);
+    PutOptions options = TEMPORARY.withMd5(true);
+    if (!ObjectRoutes.isCopy(exchange)) {
+      Key part = part(id, number, target);
+      CheckedBody body = CheckedBody.of(exchange, signer);
+      WriteResult stored = keys.forRequest(exchange.requestId()).put(part, options, body);
+      partChecksums.save(part, stored.tags().etag(), body.checksums());
+      ObjectRoutes.answerStored(exchange, stored.tags());
+      return;
+    }
+    Target source = objects.source(exchange, signer);
+    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
+    try {
+      ValueInfo value =
+          CopySteps.source(keys, source.key(), ObjectFields.conditionsOnSource(exchange));
+      Optional<String> range = exchange.header("x-amz-copy-source-range");
+      CopiedValues body =
+          range.isPresent()
+              ? new CopiedValues(keys)
+                  .add(source.key(), value.etag(), range(range.get(), value.size()))
+              : new CopiedValues(keys).add(source.key(), value.etag(), value.size());
+      String etag =
+          ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
+      answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
+    } catch (S3Error | KittenException e) {
+      answer.refuse(S3Error.ofEither(e));
+    }
+  }
+
+  private static ByteRange.Part range(String range, long whole) {
+    if (range.matches("bytes=[0-9]{1,18}-[0-9]{1,18}")) {
+      String[] ends = range.substring("bytes=".length()).split("-", 2);
+      long first = Long.parseLong(ends[0]);
+      long last = Long.parseLong(ends[1]);
+      if (first <= last && last < whole) {
+        return new ByteRange.Part(first, last - first + 1);
+      }
+      throw new S3Error(416, "InvalidRange", "The source has " + whole + " bytes.");
+    }
+    throw S3Error.invalid("The range must have the form bytes=0-99.");
+  }
+
+  /** Joins the parts that the body lists. */
+  public void complete(Exchange exchange, Signer signer, Target target, String id)
+      throws IOException {
+    List<Map<String, String>> wanted =
+        XmlBody.read(
+            CheckedBody.document(exchange, signer, Checks.ofBody(exchange)),
+            "Part",
+            List.of("PartNumber", "ETag"),
+            MAX_PARTS);
+
+    Optional<String> done = etagOfComplete(id, target);
+    if (done.isPresent()) {
+      completed(exchange, target, done.get()).write(exchange, 200);
+      return;
+    }
+    RepresentationFields fields = fields(id, target).without(RepresentationFields.MD5);
+    ChangeOptions change = ObjectFields.ofPut(exchange, signer);
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
+    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
+    try {
+      List<Part> uploaded = parts(id);
+      List<Part> parts = chosen(uploaded, wanted);
+      PutOptions options = PutOptions.of(withMd5Of(parts, fields)).with(change);
+      long bytes = parts.stream().mapToLong(part -> part.entry().size()).sum();
+      Optional<String> size = exchange.header("x-amz-mp-object-size");
+      if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
+        throw new S3Error(400, "InvalidRequest", "The parts have " + bytes + " bytes.");
+      }
+      String etag =
+          answer.await(
+              () -> {
+                for (ObjectChecksum checksum : checksums) {
+                  checksum.verify(parts.stream().map(Part::entry).toList(), partChecksums);
+                }
+                String stored =
+                    ObjectFields.etag(join(cluster, parts, bytes, target.key(), options));
+                finish(id, stored + target.text(), uploaded);
+                return stored;
+              });
+      answer.end(completed(exchange, target, etag));
+    } catch (S3Error | KittenException e) {
+      answer.refuse(S3Error.ofEither(e));
+    }
+  }
+
+  /** Adds the ETag that clients compute from those of the parts. */
+  private static RepresentationFields withMd5Of(List<Part> parts, RepresentationFields fields) {
+    if (parts.stream().anyMatch(part -> part.entry().md5() == null)) {
+      return fields;
+    }
+    MessageDigest md5 = Digests.of("MD5");
+    parts.forEach(part -> md5.update(HashCode.fromString(part.entry().md5()).asBytes()));
+    return fields.with(
+        RepresentationFields.PARTS_MD5, HashCode.fromBytes(md5.digest()) + "-" + parts.size());
+  }
+
+  private static Xml completed(Exchange exchange, Target target, String etag) {
+    return Xml.of("CompleteMultipartUploadResult")
+        .add("Location", target.url(exchange))
+        .add("Bucket", target.bucket())
+        .add("Key", target.object())
+        .add("ETag", etag);
+  }
+
+  /** The ETag of an upload that an earlier request has completed: clients repeat such requests. */
+  private Optional<String> etagOfComplete(String id, Target target) {
+    if (!UploadIds.isValid(id)) {
+      return Optional.empty();
+    }
+    return text(Key.of(COMPLETED + id))
+        .or(() -> text(Key.of(PLACE + id + DONE)))
+        .filter(text -> text.endsWith('"' + target.text()))
+        .map(text -> text.substring(0, text.length() - target.text().length()));
+  }
+
+  /** The parts that a client lists, which must be there with these ETags. */
+  private static List<Part> chosen(List<Part> there, List<Map<String, String>> wanted) {
+    Map<Integer, Part> byNumber = new HashMap<>();
+    there.forEach(part -> byNumber.put(part.number(), part));
+    List<Part> chosen = new ArrayList<>();
+    int last = 0;
+    for (Map<String, String> each : wanted) {
+      int number = number(each.get("PartNumber"));
+      if (number <= last) {
+        throw new S3Error(400, "InvalidPartOrder", "List the parts in their order.");
+      }
+      last = number;
+      Part part = byNumber.get(number);
+      String etag = each.getOrDefault("ETag", "").replace("\"", "");
+      if (part == null || !part.etag().equals('"' + etag + '"')) {
+        throw new S3Error(
+            400, "InvalidPart", "Part " + number + " is missing, or has another ETag.");
+      }
+      chosen.add(part);
+    }
+    return chosen;
+  }
+
+  /** Stores parts under a key, one after the other. */
+  private WriteResult join(
+      ClusterKeys cluster, List<Part> parts, long bytes, Key key, PutOptions options) {
+    if (parts.stream().allMatch(part -> part.key().slot() == key.slot())) {
+      return cluster.join(key, options, parts.stream().map(Part::listed).toList(), bytes);
+    }
+    // An upload that an earlier release began: its parts are anywhere.
+    return cluster.put(key, options, read(parts));
+  }
+
+  private CopiedValues read(List<Part> parts) {
+    CopiedValues value = new CopiedValues(keys);
+    parts.forEach(part -> value.add(part.key(), part.entry().etag(), part.entry().size()));
+    return value;
+  }
+
+  private static int number(String text) {
+    if (text == null || !text.matches("[0-9]{1,5}")) {
+      throw new S3Error(400, "MalformedXML", "Each part needs a PartNumber.");
+    }
+    return Integer.parseInt(text);
+  }
+
+  /** Ends an upload without a value. */
+  public void abort(Exchange exchange, Target target, String id) throws IOException {
+    var unused = fields(id, target);
+    delete(id, parts(id));
+    exchange.status(204);
+  }
+
+  /**
+   * Marks an upload as complete and deletes it, as far as that is possible now. Its value is
+   * stored, so a failure here must not reach the client. Parts that stay expire.
+   */
+  private void finish(String id, String result, List<Part> parts) {
+    try {
+      keys.put(
+          Key.of(COMPLETED + id),
+          TEMPORARY,
+          ReplayableBody.of(result.getBytes(StandardCharsets.UTF_8)));
+    } catch (KittenException e) {
+      LOG.info("The completion of the upload {} cannot be repeated: {}", id, e.getMessage());
+    }
+    tryDelete(id, List.of(Key.of(PLACE + id)));
+    List<Key> left = parts.stream().map(Part::key).toList();
+    cleanup.execute(() -> tryDelete(id, left));
+  }
+
+  private void tryDelete(String id, List<Key> left) {
+    try {
+      left.forEach(key -> keys.delete(key, ChangeOptions.NONE, true));
+    } catch (KittenException e) {
+      LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());
+    }
+  }
+
+  /** The upload itself goes last, so that an abort can be repeated after a failure. */
+  private void delete(String id, List<Part> parts) {
+    for (Part part : parts) {
+      keys.delete(part.key(), ChangeOptions.NONE, true);
+    }
+    keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
+  }
+
+  /** The text of a key that describes an upload; empty if there is no such key. */
+  private Optional<String> text(Key key) {
+    return keys.get(key, ReadOptions.NONE).map(MultipartUploads::text);
+  }
+
+  private static String text(Value value) {
+    try (value) {
+      return new String(value.read(MAX_TEXT_BYTES), StandardCharsets.UTF_8);
+    }
+  }
+
+  private List<Part> parts(String id) throws IOException {
+    List<Part> parts = new ArrayList<>();
+    KeyListing listing = keys.list(ListScope.of(PLACE + id + "/"), Optional.empty(), MAX_PARTS);
+    for (Optional<ListedKey> part = listing.next(); part.isPresent(); part = listing.next()) {
+      if (PartKey.of(part.get().key()).isPresent()) {
+        parts.add(new Part(part.get().key(), part.get().entry()));
+      }
+    }
+    return parts;
+  }
+
+  /** Lists the parts of an upload. */
+  public void list(Exchange exchange, Target target, String id) throws IOException {
+    var unused = fields(id, target);
+    Parameters parameters = Parameters.of(exchange);
+    int after = parameters.number("part-number-marker", 0, 0, Integer.MAX_VALUE);
+    int limit = parameters.number("max-parts", MAX_PARTS, 0, Integer.MAX_VALUE);
+    List<Part> rest = parts(id).stream().filter(part -> part.number() > after).toList();
+    List<Part> page = rest.subList(0, Math.min(limit, rest.size()));
+    Xml answer =
+        UploadPages.addOwners(Xml.of("ListPartsResult"))
+            .add("Bucket", target.bucket())
+            .add("Key", target.object())
+            .add("UploadId", id)
+            .add("PartNumberMarker", after)
+            .add("NextPartNumberMarker", page.isEmpty() ? after : Iterables.getLast(page).number())
+            .add("MaxParts", limit)
+            .add("IsTruncated", rest.size() > limit);
+    for (Part part : page) {
+      answer
+          .begin("Part")
+          .add("PartNumber", part.number())
+          .add("LastModified", part.entry().modifiedAt())
+          .add("ETag", part.etag())
+          .add("Size", part.entry().size())
+          .end("Part");
+    }
+    answer.write(exchange, 200);
+  }
+
+  /** Lists the uploads of a bucket that have not ended. */
+  public void listAll(Exchange exchange, Target bucket) throws IOException {
+    List<UploadPages.Upload> all = new ArrayList<>();
+    String start = bucket.text() + Parameters.of(exchange).text("prefix");
+    KeyListing listing = keys.list(new ListScope(PLACE, "/"), Optional.empty(), MAX_PARTS);
+    for (Optional<ListedKey> entry = listing.next(); entry.isPresent(); entry = listing.next()) {
+      if (entry.get().isPrefix()) {
+        continue;
+      }
+      String text = text(entry.get().key()).orElse("");
+      if (text.startsWith(start) && !text.equals(bucket.text())) {
+        all.add(
+            new UploadPages.Upload(
+                Key.of(text.substring(bucket.text().length())),
+                entry.get().key().text().substring(PLACE.length()),
+                entry.get().entry().modifiedAt()));
+      }
+    }
+    UploadPages.page(bucket, Parameters.of(exchange), all).write(exchange, 200);
+  }
+}

@@ -1,0 +1,85 @@
+package io.kittenfs.s3.uploads;
+
+import com.google.common.base.Splitter;
+import com.google.common.hash.HashCode;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.CopiedValues;
+import io.kittenfs.model.Key;
+import io.kittenfs.s3.body.Checksum;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The checksums of the parts of uploads. Those that a client sent become tags of the part, since
+ * they may follow its body; others are computed by reading it. Safe for use by many threads.
+ */
+final class PartChecksums {
+  private static final Logger LOG = LoggerFactory.getLogger(PartChecksums.class);
+
+  private final ClusterKeys keys;
+
+  PartChecksums(ClusterKeys keys) {
+    this.keys = keys;
+  }
+
+  /** Saves the verified checksums of a part, by algorithm, if that is possible now. */
+  void save(Key part, String etag, Map<String, HashCode> checksums) {
+    if (checksums.isEmpty()) {
+      return;
+    }
+    try {
+      var unused =
+          keys.tag(
+              part,
+              checksums.entrySet().stream()
+                  .map(sum -> tag(sum.getKey(), etag) + sum.getValue())
+                  .collect(Collectors.joining("&")));
+    } catch (KittenException e) {
+      LOG.debug("The checksums of {} are not saved", part, e);
+    }
+  }
+
+  /** With the ETag, because the part may be replaced before it is tagged. */
+  private static String tag(String algorithm, String etag) {
+    return algorithm + "-" + etag.replace("\"", "") + "=";
+  }
+
+  /** The checksum of one part. */
+  byte[] of(ListingEntry part, String algorithm) throws IOException {
+    String name = tag(algorithm, part.etag());
+    String tags = keys.head(Key.of(part.key())).flatMap(value -> value.fields().tags()).orElse("");
+    for (String tag : Splitter.on('&').split(tags)) {
+      if (tag.startsWith(name)) {
+        return HashCode.fromString(tag.substring(name.length())).asBytes();
+      }
+    }
+    return read(List.of(part), algorithm);
+  }
+
+  /** Computes the checksum of the bytes of these parts. */
+  byte[] read(List<ListingEntry> parts, String algorithm) throws IOException {
+    Checksum sum = Checksum.of(algorithm);
+    CopiedValues bytes = new CopiedValues(keys);
+    parts.forEach(part -> bytes.add(Key.of(part.key()), part.etag(), part.size()));
+    bytes.writeTo(
+        new OutputStream() {
+          @Override
+          public void write(int value) {
+            write(new byte[] {(byte) value}, 0, 1);
+          }
+
+          @Override
+          public void write(byte[] piece, int offset, int length) {
+            sum.sink().update(piece, offset, length);
+          }
+        });
+    return sum.result().get();
+  }
+}

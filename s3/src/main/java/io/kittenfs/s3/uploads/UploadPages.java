@@ -1,0 +1,94 @@
+package io.kittenfs.s3.uploads;
+
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.s3.operations.Listings;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+
+/** Writes pages of the list of unfinished uploads. */
+final class UploadPages {
+  private static final int MAX_UPLOADS = 1_000;
+
+  private UploadPages() {}
+
+  /** An upload, with the key of its object in the bucket. */
+  record Upload(Key key, String id, Instant initiated) {}
+
+  /**
+   * The page that a request asks for. Uploads of one key are ordered by id, so a marker outlives
+   * its upload.
+   */
+  static Xml page(Target bucket, Parameters parameters, List<Upload> all) {
+    int limit =
+        Math.min(MAX_UPLOADS, parameters.number("max-uploads", MAX_UPLOADS, 1, Integer.MAX_VALUE));
+    ListScope scope = new ListScope(parameters.text("prefix"), parameters.text("delimiter"));
+    List<Upload> rest =
+        all.stream()
+            .map(
+                upload ->
+                    scope
+                        .beginning(upload.key())
+                        .map(folder -> new Upload(folder, "", Instant.EPOCH))
+                        .orElse(upload))
+            .distinct()
+            .filter(upload -> isAfterMarker(upload, parameters))
+            .sorted(Comparator.comparing(Upload::key).thenComparing(Upload::id))
+            .toList();
+    List<Upload> page = rest.subList(0, Math.min(limit, rest.size()));
+    Xml answer =
+        Xml.of("ListMultipartUploadsResult")
+            .add("Bucket", bucket.bucket())
+            .add("KeyMarker", parameters.text("key-marker"))
+            .add("UploadIdMarker", parameters.text("upload-id-marker"))
+            .add("Prefix", scope.prefix())
+            .add("MaxUploads", limit)
+            .add("IsTruncated", rest.size() > limit);
+    if (rest.size() > limit) {
+      answer
+          .add("NextKeyMarker", page.get(limit - 1).key().text())
+          .add("NextUploadIdMarker", page.get(limit - 1).id());
+    }
+    for (Upload upload : page) {
+      if (!upload.id().isEmpty()) {
+        addOwners(
+                answer
+                    .begin("Upload")
+                    .add("Key", upload.key().text())
+                    .add("UploadId", upload.id())
+                    .add("Initiated", upload.initiated()))
+            .end("Upload");
+      }
+    }
+    page.stream()
+        .filter(upload -> upload.id().isEmpty())
+        .forEach(
+            folder ->
+                answer
+                    .begin("CommonPrefixes")
+                    .add("Prefix", folder.key().text())
+                    .end("CommonPrefixes"));
+    return answer;
+  }
+
+  /** Adds what some clients require of each upload. */
+  static Xml addOwners(Xml answer) {
+    return Listings.addOwner(answer)
+        .begin("Initiator")
+        .add("ID", Listings.OWNER)
+        .add("DisplayName", Listings.OWNER)
+        .end("Initiator")
+        .add("StorageClass", "STANDARD");
+  }
+
+  private static boolean isAfterMarker(Upload upload, Parameters parameters) {
+    String key = parameters.text("key-marker");
+    String id = parameters.text("upload-id-marker");
+    int order = key.isEmpty() ? 1 : upload.key().compareTo(Key.of(key));
+    return order > 0 || (order == 0 && !id.isEmpty() && upload.id().compareTo(id) > 0);
+  }
+}
