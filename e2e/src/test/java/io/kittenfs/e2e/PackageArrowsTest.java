@@ -363,6 +363,10 @@ class PackageArrowsTest {
             "error")
         .from(
             "master",
+            "master.events",
+            "master.health",
+            "master.node",
+            "master.routes",
             "master.standby",
             "master.rebalance",
             "master.membership",
@@ -392,6 +396,7 @@ class PackageArrowsTest {
         .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
             "app.client",
+            "master.routes",
             "client",
             "client.internal",
             "master.registry",
@@ -409,6 +414,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "app.background",
+            "master.routes",
             "client",
             "client.internal",
             "master.rebalance",
@@ -447,6 +453,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "app.serve",
+            "master.node",
             "client",
             "client.internal",
             "app.client",
@@ -517,6 +524,72 @@ class PackageArrowsTest {
             "s3.protocol",
             "s3.signature",
             "tasks",
+            "wire")
+        .from(
+            "master.events",
+            "error",
+            "master.membership",
+            "master.rebalance",
+            "master.registry",
+            "master.standby",
+            "metrics",
+            "model",
+            "wire")
+        .from(
+            "master.health",
+            "cli",
+            "error",
+            "http",
+            "http.access",
+            "master.membership",
+            "master.rebalance",
+            "master.registry",
+            "master.standby",
+            "model",
+            "tls",
+            "transport",
+            "wire")
+        .from(
+            "master.node",
+            "error",
+            "files",
+            "http",
+            "http.server",
+            "keys",
+            "leveldb",
+            "log",
+            "master.events",
+            "master.health",
+            "master.membership",
+            "master.rebalance",
+            "master.registry",
+            "master.standby",
+            "model",
+            "tasks",
+            "transport",
+            "wire")
+        .from(
+            "master.routes",
+            "cluster",
+            "error",
+            "http",
+            "http.access",
+            "http.request",
+            "http.server",
+            "keys",
+            "kv",
+            "master.events",
+            "master.health",
+            "master.membership",
+            "master.node",
+            "master.plan",
+            "master.rebalance",
+            "master.registry",
+            "master.standby",
+            "model",
+            "tasks",
+            "tls",
+            "transport",
             "wire")
         .check(CLASSES);
   }

@@ -9,7 +9,9 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.master.routes.RebalanceRoutes;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
@@ -128,7 +130,7 @@ public final class Main implements Callable<Integer> {
    *
    * @param environment the environment variables
    */
-  public static MasterServer.Settings settings(Map<String, String> environment, String... flags) {
+  public static MasterSettings settings(Map<String, String> environment, String... flags) {
     Main main = new Main();
     commandLine(main, environment).parseArgs(flags);
     return main.settings();
@@ -141,7 +143,7 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    MasterServer.Settings settings = settings();
+    MasterSettings settings = settings();
     LoggerFactory.getLogger(Main.class).info(options.protection().describe(settings.http().host()));
     MasterServer server = MasterServer.start(settings, InstantSource.system());
     NodeProcess.closeAtExit(server);
@@ -150,9 +152,9 @@ public final class Main implements Callable<Integer> {
   }
 
   /** The settings that the flags give. */
-  MasterServer.Settings settings() {
+  MasterSettings settings() {
     options.check();
-    return new MasterServer.Settings(
+    return new MasterSettings(
         options.http(options.advertise().map(NodeUrl::host)),
         options.data(),
         options.engine(),

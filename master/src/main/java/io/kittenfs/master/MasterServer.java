@@ -13,21 +13,42 @@ import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.kv.KeyProtocols;
 import io.kittenfs.leveldb.Engine;
-import io.kittenfs.leveldb.EngineChoice;
-import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
-import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.events.EventHistory;
+import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.ConnectionFaults;
+import io.kittenfs.master.health.Readiness;
 import io.kittenfs.master.membership.WorkerProbe;
-import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.master.node.ExpirySweep;
+import io.kittenfs.master.node.Heartbeats;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterSettings;
+import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.registry.Registry;
-import io.kittenfs.master.standby.JoinSettings;
+import io.kittenfs.master.routes.AdminRoutes;
+import io.kittenfs.master.routes.Console;
+import io.kittenfs.master.routes.CredentialRoutes;
+import io.kittenfs.master.routes.EventRoutes;
+import io.kittenfs.master.routes.GroupRoutes;
+import io.kittenfs.master.routes.LiveFeeds;
+import io.kittenfs.master.routes.MasterProxy;
+import io.kittenfs.master.routes.MembershipRoutes;
+import io.kittenfs.master.routes.NewTokens;
+import io.kittenfs.master.routes.NodeLocalKeyRoutes;
+import io.kittenfs.master.routes.RebalanceRoutes;
+import io.kittenfs.master.routes.RuleRoutes;
+import io.kittenfs.master.routes.SettingsRoutes;
+import io.kittenfs.master.routes.StandbyRoutes;
+import io.kittenfs.master.routes.TokenRoutes;
+import io.kittenfs.master.routes.WorkerFanOut;
+import io.kittenfs.master.routes.WorkerListRoutes;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.model.WireName;
@@ -40,12 +61,10 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Traffic;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -75,79 +94,13 @@ public final class MasterServer implements Closeable {
   }
 
   /**
-   * How a master runs.
-   *
-   * @param http where it listens
-   * @param data the master's directory
-   * @param engine the LevelDB engine
-   * @param fsync when changes become durable
-   * @param minFree changes are refused while the disk has fewer free bytes than this
-   * @param times how long it waits for workers to report or join
-   * @param newCluster whether an empty registry means that the cluster never had a worker, so that
-   *     new workers are registered at once
-   * @param autoRebalance whether slots move automatically when workers join
-   * @param replaceAfter how long a member of a replicated group may be silent before it is replaced
-   * @param replicas how many copies of each value a new cluster keeps; empty for the default
-   * @param maxGroups the most replicated groups that the master creates
-   * @param keepDeleted how long deleted and replaced values can be brought back
-   * @param join how it finds the other masters
-   */
-  public record Settings(
-      HttpSettings http,
-      Path data,
-      EngineChoice engine,
-      Fsync fsync,
-      long minFree,
-      MasterTimes times,
-      boolean newCluster,
-      boolean autoRebalance,
-      Duration replaceAfter,
-      OptionalInt replicas,
-      int maxGroups,
-      Duration keepDeleted,
-      JoinSettings join) {
-    /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
-    public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
-
-    /** The default of {@code keepDeleted}. */
-    public static final Duration KEEP_DELETED = Duration.ofDays(1);
-
-    /** The same with other times. */
-    public Settings withTimes(MasterTimes other) {
-      return new Settings(
-          http,
-          data,
-          engine,
-          fsync,
-          minFree,
-          other,
-          newCluster,
-          autoRebalance,
-          replaceAfter,
-          replicas,
-          maxGroups,
-          keepDeleted,
-          join);
-    }
-
-    /** The flags that should be the same on all masters of a cluster. */
-    String sharedFlags() {
-      return "--keep-deleted=%ds --replace-after=%ds --max-groups=%s --auto-rebalance=%b"
-          .formatted(
-              keepDeleted.toSeconds(),
-              replaceAfter.toSeconds(),
-              maxGroups == RebalanceRules.DEFAULT_GROUPS ? "default" : maxGroups,
-              autoRebalance);
-    }
-  }
-
-  /**
    * Takes the port, opens the store and starts to answer.
    *
    * @throws IOException when the data directory cannot be used
    * @throws KittenException when another process uses the directory or the port
    */
-  public static MasterServer start(Settings settings, InstantSource clock) throws IOException {
+  public static MasterServer start(MasterSettings settings, InstantSource clock)
+      throws IOException {
     return start(settings, clock, new SystemMachine(), new LocalWorkers());
   }
 
@@ -157,7 +110,7 @@ public final class MasterServer implements Closeable {
    * @param local the workers in this process, whose stores it uses directly
    */
   public static MasterServer start(
-      Settings settings, InstantSource clock, Machine machine, LocalWorkers local)
+      MasterSettings settings, InstantSource clock, Machine machine, LocalWorkers local)
       throws IOException {
     Closer parts = Closer.create();
     try {
@@ -170,7 +123,11 @@ public final class MasterServer implements Closeable {
   }
 
   private static MasterServer start(
-      Settings settings, InstantSource clock, Machine machine, LocalWorkers local, Closer parts)
+      MasterSettings settings,
+      InstantSource clock,
+      Machine machine,
+      LocalWorkers local,
+      Closer parts)
       throws IOException {
     // First, so that a node that cannot listen leaves no directory behind.
     Port port = parts.register(machine.listen(settings.http()));

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.LogOutput;
+import io.kittenfs.master.events.ClusterEvents;
+import io.kittenfs.master.events.ClusterOverview;
+import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.membership.Clocks;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.ClusterFactsFixture;

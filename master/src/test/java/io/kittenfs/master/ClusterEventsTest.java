@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.fixture.Samples;
+import io.kittenfs.master.events.ClusterEvents;
+import io.kittenfs.master.events.ClusterOverview;
+import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.ChangeRebalance;
 import io.kittenfs.master.registry.Drain;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
+import io.kittenfs.master.events.EventHistory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,6 +7,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.SlotTable;
@@ -31,7 +32,7 @@ class FullDiskTest {
 
   private MasterServer start(Optional<ClusterSecret> secret) throws IOException {
     return MasterServer.start(
-        new MasterServer.Settings(
+        new MasterSettings(
             LoopbackSettings.anyPort().withSecret(secret),
             data,
             TestEngine.choice(),
@@ -40,10 +41,10 @@ class FullDiskTest {
             MasterTimes.DEFAULT.withGrace(Duration.ZERO),
             false,
             true,
-            MasterServer.Settings.REPLACE_AFTER,
+            MasterSettings.REPLACE_AFTER,
             OptionalInt.empty(),
             SlotTable.SLOTS,
-            MasterServer.Settings.KEEP_DELETED,
+            MasterSettings.KEEP_DELETED,
             JoinSettings.NONE),
         InstantSource.system());
   }

@@ -13,9 +13,16 @@ import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.SystemMachine;
+import io.kittenfs.master.events.EventHistory;
+import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.ConnectionFaults;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.ProcessProbe;
+import io.kittenfs.master.node.Heartbeats;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterSettings;
+import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.master.standby.Seeds;
 import io.kittenfs.model.SlotTable;
@@ -66,7 +73,7 @@ class HeartbeatsTest {
     node =
         new MasterNode(
             new MasterStore.Dependencies(
-                new MasterServer.Settings(
+                new MasterSettings(
                     LoopbackSettings.anyPort(),
                     data,
                     TestEngine.choice(),
@@ -75,10 +82,10 @@ class HeartbeatsTest {
                     MasterTimes.DEFAULT.withGrace(graceTime),
                     false,
                     true,
-                    MasterServer.Settings.REPLACE_AFTER,
+                    MasterSettings.REPLACE_AFTER,
                     OptionalInt.empty(),
                     SlotTable.SLOTS,
-                    MasterServer.Settings.KEEP_DELETED,
+                    MasterSettings.KEEP_DELETED,
                     JoinSettings.NONE),
                 Engine.choose(TestEngine.choice(), data.resolve("native")),
                 new SpaceGuard(() -> Long.MAX_VALUE, 0),

@@ -8,6 +8,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.SlotTable;
@@ -42,7 +43,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
   private boolean newCluster;
   private Optional<ClusterSecret> secret = Optional.empty();
   private OptionalInt replicas = OptionalInt.empty();
-  private Duration replaceAfter = MasterServer.Settings.REPLACE_AFTER;
+  private Duration replaceAfter = MasterSettings.REPLACE_AFTER;
   private MasterServer server;
 
   /** Starts a master without a grace period. */
@@ -121,7 +122,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
     HttpSettings settings = LoopbackSettings.anyPort().withSecret(secret);
     try {
       return MasterServer.start(
-          new MasterServer.Settings(
+          new MasterSettings(
               settings,
               data,
               TestEngine.choice(),
@@ -133,7 +134,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
               replaceAfter,
               replicas,
               SlotTable.SLOTS,
-              MasterServer.Settings.KEEP_DELETED,
+              MasterSettings.KEEP_DELETED,
               JoinSettings.NONE),
           clock);
     } catch (IOException e) {

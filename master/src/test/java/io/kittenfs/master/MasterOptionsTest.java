@@ -8,6 +8,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
@@ -35,7 +36,7 @@ class MasterOptionsTest {
   void defaults() {
     assertThat(settings(Map.of()))
         .isEqualTo(
-            new MasterServer.Settings(
+            new MasterSettings(
                 new HttpSettings("127.0.0.1", 3000, Set.of()),
                 Path.of("master-data"),
                 EngineChoice.AUTO,
@@ -44,16 +45,16 @@ class MasterOptionsTest {
                 MasterTimes.DEFAULT,
                 false,
                 true,
-                MasterServer.Settings.REPLACE_AFTER,
+                MasterSettings.REPLACE_AFTER,
                 OptionalInt.empty(),
                 RebalanceRules.DEFAULT_GROUPS,
-                MasterServer.Settings.KEEP_DELETED,
+                MasterSettings.KEEP_DELETED,
                 JoinSettings.NONE));
   }
 
   @Test
   void everyFlagIsHeard() {
-    MasterServer.Settings settings =
+    MasterSettings settings =
         settings(
             Map.of("KITTEN_PORT", "1"),
             "--host=0.0.0.0",
@@ -74,7 +75,7 @@ class MasterOptionsTest {
 
     assertThat(settings)
         .isEqualTo(
-            new MasterServer.Settings(
+            new MasterSettings(
                 new HttpSettings("0.0.0.0", 4000, Set.of("kitten", "master-1")),
                 Path.of("there"),
                 EngineChoice.JAVA,
@@ -86,7 +87,7 @@ class MasterOptionsTest {
                 Duration.ofSeconds(45),
                 OptionalInt.of(3),
                 2,
-                MasterServer.Settings.KEEP_DELETED,
+                MasterSettings.KEEP_DELETED,
                 new JoinSettings(
                     Optional.of(new NodeUrl("master-1", 4000)),
                     List.of(new NodeUrl("master-2", 4000)))));
@@ -94,7 +95,7 @@ class MasterOptionsTest {
 
   @Test
   void theEnvironmentIsHeard() {
-    MasterServer.Settings settings =
+    MasterSettings settings =
         settings(
             Map.of(
                 "KITTEN_PORT",
@@ -179,7 +180,7 @@ class MasterOptionsTest {
         .toList();
   }
 
-  private static MasterServer.Settings settings(Map<String, String> environment, String... flags) {
+  private static MasterSettings settings(Map<String, String> environment, String... flags) {
     Main main = new Main();
     Main.commandLine(main, environment).parseArgs(flags);
     return main.settings();

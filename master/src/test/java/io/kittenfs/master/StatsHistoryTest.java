@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.Samples;
+import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Traffic;
 import io.kittenfs.wire.UsageStats;

@@ -7,6 +7,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.tls.TlsFiles;
@@ -26,7 +27,7 @@ class StopOfAMasterTest {
 
   private MasterServer start() throws IOException {
     return MasterServer.start(
-        new MasterServer.Settings(
+        new MasterSettings(
             // An interrupted stop may wait for threads as long as these settings let it.
             new HttpSettings(
                 "127.0.0.1",
@@ -45,10 +46,10 @@ class StopOfAMasterTest {
             MasterTimes.DEFAULT.withGrace(Duration.ZERO),
             false,
             true,
-            MasterServer.Settings.REPLACE_AFTER,
+            MasterSettings.REPLACE_AFTER,
             OptionalInt.empty(),
             SlotTable.SLOTS,
-            MasterServer.Settings.KEEP_DELETED,
+            MasterSettings.KEEP_DELETED,
             JoinSettings.NONE),
         InstantSource.system());
   }

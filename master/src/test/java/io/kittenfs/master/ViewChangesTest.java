@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.fixture.Seeds;
+import io.kittenfs.master.node.ViewChanges;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;

@@ -11,7 +11,7 @@ import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.PageFiles;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.master.Console;
+import io.kittenfs.master.routes.Console;
 import io.kittenfs.model.NodeIdentity;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,7 +5,7 @@ import com.google.common.base.CharMatcher;
 import io.kittenfs.api.Token;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.client.KittenClient;
-import io.kittenfs.master.ClientSetup;
+import io.kittenfs.master.routes.ClientSetup;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.wire.WireJson;

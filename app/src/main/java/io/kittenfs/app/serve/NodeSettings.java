@@ -4,8 +4,8 @@ import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProtection;
-import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;
 import java.util.HashMap;
@@ -147,7 +147,7 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
    */
   ServerSettings server(Home.Node place, Optional<String> list, boolean isNew, boolean founds)
       throws IOException {
-    MasterServer.Settings master =
+    MasterSettings master =
         list.map(urls -> master(place, "--join=" + urls))
             .orElseGet(
                 () -> master(place, "--new-cluster=" + isNew).withTimes(MasterTimes.ONE_MACHINE));
@@ -160,7 +160,7 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
   /** A server that joins the master of another machine. */
   ServerSettings joiningServer(Placement placement, String master) throws IOException {
     List<WorkerSettings> workers = workers(placement.workerPort(), master);
-    Optional<MasterServer.Settings> standby =
+    Optional<MasterSettings> standby =
         placement.masterPort() != 0 && (flags.isOpen() || placement.isBeyondThisMachine())
             ? Optional.of(
                 master(flags.home().masters(placement.masterPort()).get(0), "--join=" + master))
@@ -175,7 +175,7 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
   /**
    * @param cluster the flag by which the master founds or joins a cluster
    */
-  MasterServer.Settings master(Home.Node place, String cluster) {
+  MasterSettings master(Home.Node place, String cluster) {
     return parse(() -> io.kittenfs.master.Main.settings(variables, flags.with(place, cluster)));
   }
 

@@ -1,7 +1,7 @@
 package io.kittenfs.app.serve;
 
-import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param workers at least one
  */
 public record ServerSettings(
-    Order order, Optional<MasterServer.Settings> master, List<WorkerSettings> workers) {
+    Order order, Optional<MasterSettings> master, List<WorkerSettings> workers) {
   /** The order in which the nodes start. */
   public enum Order {
     /** The workers ask this master before those in their settings. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ObjectArrays;
 import io.kittenfs.app.home.Home;
-import io.kittenfs.master.MasterServer;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ class FlagsOfServeTest {
             "--allowed-host=c",
             "--auto-rebalance=false",
             "--start-without-master");
-    MasterServer.Settings master = nodes.master(new Home.Node(directory, 0), "--new-cluster");
+    MasterSettings master = nodes.master(new Home.Node(directory, 0), "--new-cluster");
     WorkerSettings worker = worker(nodes);
 
     assertThat(master.keepDeleted()).isEqualTo(Duration.ofDays(14));

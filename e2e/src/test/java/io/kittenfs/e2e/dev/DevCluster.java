@@ -14,6 +14,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
@@ -58,7 +59,7 @@ public final class DevCluster implements AutoCloseable {
   /** How long a member is away before it is replaced, in clusters that replace members soon. */
   public static final Duration REPLACED_AFTER = Liveness.DOWN_AFTER;
 
-  private static final Duration REPLACE_AFTER = MasterServer.Settings.REPLACE_AFTER;
+  private static final Duration REPLACE_AFTER = MasterSettings.REPLACE_AFTER;
 
   /**
    * Half of the three seconds without new workers after which the master assigns the first slots.
@@ -79,7 +80,7 @@ public final class DevCluster implements AutoCloseable {
   private final InstantSource clock;
   private final IntSupplier ports;
   private final Optional<ClusterSecret> secret;
-  private final MasterServer.Settings masterSettings;
+  private final MasterSettings masterSettings;
   private final DevNode master;
 
   /** The first worker, if it shares a server with the master; set before the start. */
@@ -316,9 +317,9 @@ public final class DevCluster implements AutoCloseable {
         .toString();
   }
 
-  private MasterServer.Settings masterAt(
+  private MasterSettings masterAt(
       int port, int replicas, Duration replaceAfter, Duration keepDeleted) {
-    return new MasterServer.Settings(
+    return new MasterSettings(
         LoopbackSettings.at(port).withSecret(secret),
         directory.resolve("master"),
         TestEngine.choice(),

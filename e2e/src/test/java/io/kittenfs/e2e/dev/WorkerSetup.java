@@ -7,7 +7,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.SystemMachine;
-import io.kittenfs.master.MasterServer;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
@@ -162,7 +162,7 @@ public final class WorkerSetup {
   }
 
   /** The same with the master in that server. */
-  KittenServer startWith(MasterServer.Settings own, Consumer<String> mustStop) throws IOException {
+  KittenServer startWith(MasterSettings own, Consumer<String> mustStop) throws IOException {
     return start(
         new ServerSettings(
             ServerSettings.Order.MASTER_FIRST, Optional.of(own), List.of(settings())),

@@ -14,6 +14,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.raft.FakeLibrary;
@@ -133,8 +134,8 @@ final class SimulatedCluster {
         .withSecret(Optional.of(GuardedRoutes.CLUSTER));
   }
 
-  private MasterServer.Settings masterSettings(Host host) {
-    return new MasterServer.Settings(
+  private MasterSettings masterSettings(Host host) {
+    return new MasterSettings(
         http(host),
         host.disk().data(),
         EngineChoice.AUTO,
@@ -146,7 +147,7 @@ final class SimulatedCluster {
         REPLACE_AFTER,
         OptionalInt.of(copies),
         maxGroups,
-        MasterServer.Settings.KEEP_DELETED,
+        MasterSettings.KEEP_DELETED,
         new JoinSettings(Optional.of(host.url()), hasStandbys ? urlsOfMasters() : List.of()));
   }
 

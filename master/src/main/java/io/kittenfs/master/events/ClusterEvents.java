@@ -1,0 +1,389 @@
+package io.kittenfs.master.events;
+
+import com.google.common.collect.Sets;
+import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.rebalance.Obstacles;
+import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.master.standby.Role;
+import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.WireName;
+import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.WorkerStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.MessageFormatter;
+
+/**
+ * Reports changes of the cluster: compares the current overview with the previous one, and writes a
+ * line for each change to the log and to the event history. Safe for use by many threads.
+ */
+public final class ClusterEvents {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEvents.class);
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** The workers whose clocks are too far from the median. Guarded by this. */
+  private final Set<Integer> apart = new HashSet<>();
+
+  /** The workers whose disks are nearly full. Guarded by this. */
+  private final Set<Integer> nearlyFull = new HashSet<>();
+
+  /** How many damaged values each worker reported last, by index. Guarded by this. */
+  private final Map<Integer, Long> corrupt = new HashMap<>();
+
+  private ClusterOverview before;
+
+  private final EventHistory history;
+
+  /**
+   * Starts with the overview at the time when the store was opened.
+   *
+   * @param history stores the events
+   */
+  public ClusterEvents(ClusterOverview opened, EventHistory history) {
+    this.history = history;
+    before = opened;
+    info(
+        "master-opened",
+        "The master's store is open. Known workers: {}; slots with an owner: {} of {}",
+        opened.workers().size(),
+        opened.owned(),
+        SlotTable.SLOTS);
+    reportCopies(null, opened.missing());
+  }
+
+  private void info(String type, String format, Object... parts) {
+    String text = text(format, parts);
+    LOGGER.info("{}", text);
+    history.add(type, EventHistory.Level.INFO, text);
+  }
+
+  private void warn(String type, String format, Object... parts) {
+    String text = text(format, parts);
+    LOGGER.warn("{}", text);
+    history.add(type, EventHistory.Level.WARN, text);
+  }
+
+  private static String text(String format, Object... parts) {
+    return MessageFormatter.arrayFormat(format, parts).getMessage();
+  }
+
+  /** Reports what changed since the last call. */
+  public synchronized void observe(ClusterOverview now) {
+    if (!now.facts().session().equals(before.facts().session())) {
+      warn(
+          "master-cleared",
+          "The master was cleared: it forgot {} workers and the owners of {} slots, and learns them"
+              + " again from heartbeats",
+          before.workers().size(),
+          before.owned());
+      before = now.cleared();
+    }
+    before.workers().forEach((index, worker) -> left(index, worker, now));
+    now.workers().forEach((index, worker) -> workerChanged(index, worker, now));
+    apart.retainAll(now.workers().keySet());
+    nearlyFull.retainAll(now.workers().keySet());
+    corrupt.keySet().retainAll(now.workers().keySet());
+    slotsChanged(now);
+    reportCopies(before.missing(), now.missing());
+    rebalanceChanged(now);
+    List<Group> groups = now.facts().snapshot().view().groups();
+    groups.forEach(this::membersChanged);
+    groups.forEach(this::leaderChanged);
+    groups.forEach(
+        group ->
+            now.divergentSlots(group.id())
+                .ifPresent(slots -> divergenceChanged(group.id(), slots)));
+    before = now;
+  }
+
+  /** Continues with this overview, without reporting what another master has reported. */
+  public synchronized void startOver(ClusterOverview now) {
+    before = now;
+  }
+
+  /** Reports a new role of this master. */
+  public void entered(String self, Role role) {
+    switch (role.kind()) {
+      case ACTING -> info("master-acts", "The master at {} acts", self);
+      case WAITING -> info("master-waits", "No master acts. {}", role.reason());
+      default ->
+          LOGGER.info(
+              "This master is {}: {}",
+              WireName.of(role.kind()),
+              role.target() == null ? role.reason() : "it forwards to " + role.target());
+    }
+  }
+
+  /** Reports that the cluster adopted node-local keys of the worker with this index. */
+  public void adopted(int index, long keys, long bytes) {
+    info(
+        "keys-adopted",
+        "The cluster adopted {} node-local keys ({} bytes) of worker {}",
+        keys,
+        bytes,
+        index);
+  }
+
+  private void left(int index, WorkerStatus worker, ClusterOverview now) {
+    if (now.workers().containsKey(index)) {
+      return;
+    }
+    if (Discarded.of(worker).isNothing()
+        || (before.facts().snapshot().isReplaced(index)
+            && worker.slots() == 0
+            && worker.keys() == 0)) {
+      info("worker-removed", "Worker {} was removed", index);
+    } else {
+      warn(
+          "worker-removed", "Worker {} was removed with its data: {}", index, Discarded.of(worker));
+    }
+  }
+
+  private void workerChanged(int index, WorkerStatus worker, ClusterOverview now) {
+    WorkerStatus earlier = before.workers().get(index);
+    if (earlier == null) {
+      arrived(index, worker, now);
+    } else {
+      lifeChanged(before.facts().members().get(index), now.facts().members().get(index));
+      if (!worker.url().equals(earlier.url())) {
+        info(
+            "worker-moved",
+            "Worker {} has the new address {}; the old one was {}",
+            index,
+            worker.url(),
+            earlier.url());
+      }
+    }
+    drainChanged(index, earlier, worker, now);
+    now.facts().clocks().skew(index).ifPresent(skew -> clockChanged(index, skew));
+    DiskSpace disk = now.facts().members().get(index).disk();
+    if (disk != null) {
+      diskChanged(index, disk);
+      damageChanged(index, disk.corrupt());
+    }
+  }
+
+  private void diskChanged(int index, DiskSpace disk) {
+    long free = disk.free() / MEBIBYTE;
+    if (!disk.nearlyFull()) {
+      if (nearlyFull.remove(index)) {
+        info("disk-has-space", "The disk of worker {} has space again: {} MiB free", index, free);
+      }
+    } else if (nearlyFull.add(index)) {
+      warn(
+          "disk-nearly-full",
+          "The disk of worker {} is nearly full: {} MiB free. It refuses writes below --min-free:"
+              + " delete keys, or add a disk or a worker",
+          index,
+          free);
+    }
+  }
+
+  /** A lower number is ignored: a restarted worker first has to find the damaged values again. */
+  private void damageChanged(int index, long values) {
+    Long earlier = corrupt.put(index, values);
+    if (values > (earlier == null ? 0 : earlier)) {
+      warn(
+          "values-damaged",
+          "{} values on the disk of worker {} are damaged and have no other copy. The worker's log"
+              + " shows their keys and what to do",
+          values,
+          index);
+    }
+  }
+
+  private void clockChanged(int index, ClockSkew skew) {
+    if (!skew.isApart(apart.contains(index))) {
+      if (apart.remove(index)) {
+        info("clock-agrees", "The clock of worker {} agrees with the others again", index);
+      }
+    } else if (apart.add(index)) {
+      warn(
+          "clock-apart",
+          "The clock of worker {} is {} the median of the workers' clocks, so it does not lead"
+              + " replicated groups. Set it, for example with NTP",
+          index,
+          skew);
+    }
+  }
+
+  private void arrived(int index, WorkerStatus worker, ClusterOverview now) {
+    if (now.facts().members().get(index).isPending()) {
+      info(
+          "worker-known", "Worker {} at {} is known but has not reported yet", index, worker.url());
+    } else if (before.owned() == 0 && !now.hasAssigned() && worker.slots() > 0) {
+      info(
+          "worker-back",
+          "Worker {} at {} is back, with {} slots",
+          index,
+          worker.url(),
+          worker.slots());
+    } else {
+      info("worker-joined", "Worker {} joined at {}", index, worker.url());
+    }
+  }
+
+  private void lifeChanged(MemberFacts earlier, MemberFacts worker) {
+    if (worker.isPending() || (worker.state() == earlier.state() && !earlier.isPending())) {
+      return;
+    }
+    int index = worker.index();
+    String since =
+        Optional.ofNullable(worker.lastKnown().lastSeen())
+            .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
+            .orElse("this master started");
+    switch (worker.state()) {
+      case SUSPECT ->
+          warn("worker-suspect", "Worker {} is suspect: no heartbeat since {}", index, since);
+      case DOWN -> warn("worker-down", "Worker {} is down: no heartbeat since {}", index, since);
+      default ->
+          info(
+              "worker-up",
+              "Worker {} is up{}, at {}",
+              index,
+              earlier.isPending() ? "" : " again",
+              worker.member().url());
+    }
+  }
+
+  private void drainChanged(
+      int index, WorkerStatus earlier, WorkerStatus worker, ClusterOverview now) {
+    boolean drained = earlier != null && earlier.draining();
+    int slots = worker.slots();
+    if (worker.draining() && !drained) {
+      info("drain-started", "Worker {} is being drained of {} slots", index, slots);
+    } else if (drained && !worker.draining()) {
+      info("drain-stopped", "Draining of worker {} was cancelled; it has {} slots", index, slots);
+    }
+    boolean hadSlots = earlier != null && (!drained || earlier.slots() > 0);
+    if (worker.draining() && slots == 0 && hadSlots && now.owned() > 0) {
+      info("drain-ended", "Worker {} is drained: it owns no slots", index);
+    }
+  }
+
+  private void slotsChanged(ClusterOverview now) {
+    if (before.owned() == 0 && now.owned() > 0) {
+      if (now.hasAssigned()) {
+        info("slots-given", "{} slots were assigned to workers ({})", now.owned(), slots(now));
+      } else {
+        warn(
+            "slots-learned",
+            "The master had no slot map, and learned the owners of {} slots from the workers",
+            now.owned());
+      }
+    }
+    if (now.isClaimed() && !before.isClaimed()) {
+      info(
+          "slots-claimed",
+          "All {} slots are claimed by their owners ({})",
+          SlotTable.SLOTS,
+          slots(now));
+    } else if (before.isClaimed() && !now.isClaimed()) {
+      warn("slots-unclaimed", "{}", Obstacles.toAnyMove(now.facts()).orElse(null));
+    }
+  }
+
+  private void membersChanged(Group group) {
+    int id = group.id();
+    Optional<Group> earlier = before.facts().snapshot().view().group(id);
+    Set<PeerId> were = earlier.map(Group::peers).map(Set::copyOf).orElse(Set.of());
+    Set<PeerId> are = Set.copyOf(group.peers());
+    Set<PeerId> wereToCome = set(earlier.flatMap(Group::joining));
+    Set<PeerId> wereToGo = set(earlier.flatMap(Group::leaving));
+    Set<PeerId> areToCome = set(group.joining());
+    Set<PeerId> areToGo = set(group.leaving());
+    report(id, Sets.difference(were, are), "is no longer a member");
+    if (earlier.isPresent()) {
+      report(id, Sets.difference(are, were), "became a member");
+    }
+    report(id, Sets.difference(areToCome, wereToCome), "will become a member");
+    report(id, Sets.difference(areToGo, wereToGo), "will leave");
+    Set<PeerId> doNotCome = Sets.difference(Sets.difference(wereToCome, areToCome), are);
+    report(id, doNotCome, "will not become a member after all");
+    report(id, Sets.intersection(Sets.difference(wereToGo, areToGo), are), "remains a member");
+  }
+
+  private void leaderChanged(Group group) {
+    int id = group.id();
+    Optional<Integer> earlier = before.facts().snapshot().view().group(id).flatMap(Group::leader);
+    group
+        .leader()
+        .filter(leader -> !earlier.equals(Optional.of(leader)))
+        .ifPresent(leader -> info("group-leader", "Group {}: worker {} is the leader", id, leader));
+  }
+
+  private void divergenceChanged(int group, int slots) {
+    int earlier = before.divergentSlots(group).orElse(0);
+    if (slots > 0 && slots != earlier) {
+      warn(
+          "copies-differ",
+          "Group {}: its copies differ in {} slots. A copy that differs from the others is replaced"
+              + " automatically; GET /groups and the leader's log show which",
+          group,
+          slots);
+    } else if (slots == 0 && earlier > 0) {
+      info("copies-agree", "Group {}: its copies agree again", group);
+    }
+  }
+
+  private static Set<PeerId> set(Optional<PeerId> peer) {
+    return peer.map(Set::of).orElse(Set.of());
+  }
+
+  private void report(int group, Set<PeerId> peers, String what) {
+    peers.forEach(
+        peer -> info("group-members", "Group {}: worker {} {}", group, peer.worker(), what));
+  }
+
+  private void reportCopies(String earlier, String now) {
+    if (now != null && !now.equals(earlier)) {
+      warn("copies-missing", "{}", now);
+    } else if (now == null && earlier != null) {
+      info("copies-complete", "All values have all their copies again");
+    }
+  }
+
+  /** How many slots each worker has, such as "worker 0: 512, worker 1: 512". */
+  private static String slots(ClusterOverview now) {
+    return now.workers().entrySet().stream()
+        .map(it -> "worker " + it.getKey() + ": " + it.getValue().slots())
+        .collect(Collectors.joining(", "));
+  }
+
+  private void rebalanceChanged(ClusterOverview now) {
+    Instant start = now.rebalanceStart();
+    if (start == null) {
+      return;
+    }
+    Rebalance rebalance = now.facts().snapshot().rebalance();
+    boolean isNew = !start.equals(before.rebalanceStart());
+    if (isNew) {
+      info("rebalance-started", "A rebalance of {} slots started", rebalance.planned());
+    }
+    Instant end = now.rebalanceEnd();
+    if (end != null && (isNew || !end.equals(before.rebalanceEnd()))) {
+      info(
+          "rebalance-ended",
+          "The rebalance {}: {} of {} slots moved, {} bytes in {} s",
+          rebalance.state() == Rebalance.State.STOPPED ? "was stopped" : "ended",
+          rebalance.done(now.facts().table()),
+          rebalance.planned(),
+          now.bytesMoved(),
+          Duration.between(start, end).toMillis() / 1000.0);
+    }
+  }
+}

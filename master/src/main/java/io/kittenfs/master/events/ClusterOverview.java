@@ -1,0 +1,89 @@
+package io.kittenfs.master.events;
+
+import com.google.common.collect.Maps;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.rebalance.MissingReplicas;
+import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.master.registry.SlotAssignments;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.WorkerStatus;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The state of a cluster at one time, with what {@link ClusterEvents} compares. Immutable.
+ *
+ * @param workers the workers that are not removed, by index
+ * @param missing which copies of values are missing, human-readable; null when none is missing
+ * @param bytesMoved by the last rebalance, counted from the start of the master if that was later
+ */
+public record ClusterOverview(
+    ClusterFacts facts, Map<Integer, WorkerStatus> workers, String missing, long bytesMoved) {
+  public static ClusterOverview of(ClusterFacts facts, long bytesMoved) {
+    return new ClusterOverview(
+        facts,
+        Maps.uniqueIndex(facts.statuses(), WorkerStatus::index),
+        MissingReplicas.known(facts).orElse(null),
+        bytesMoved);
+  }
+
+  /** The overview of a master that knows nothing, in the same session. */
+  public ClusterOverview cleared() {
+    return new ClusterOverview(
+        new ClusterFacts(
+            facts.session(), facts.snapshot().cleared(), new TreeMap<>(), facts.clocks()),
+        Map.of(),
+        null,
+        0);
+  }
+
+  /** How many slots have an owner. */
+  int owned() {
+    return SlotTable.SLOTS - facts.table().count(SlotTable.NOBODY);
+  }
+
+  /** Whether all slots were claimed by their owners. */
+  boolean isClaimed() {
+    return facts.snapshot().slots().isComplete();
+  }
+
+  /** Whether slots were assigned to groups that have not claimed them yet. */
+  boolean hasAssigned() {
+    SlotAssignments slots = facts.snapshot().slots();
+    return slots.unclaimed().anyMatch(slots::isAssigned);
+  }
+
+  /** In how many slots the copies of a group differ; empty without a report of its leader. */
+  Optional<Integer> divergentSlots(int group) {
+    return facts
+        .snapshot()
+        .view()
+        .group(group)
+        .flatMap(facts::reportOfLeader)
+        .map(GroupReport::divergentSlots);
+  }
+
+  /** When the last rebalance started; null if it has nothing to move. */
+  Instant rebalanceStart() {
+    Rebalance rebalance = facts.snapshot().rebalance();
+    return rebalance.planned() == 0 ? null : rebalance.startedAt();
+  }
+
+  /**
+   * When it ended; null until every worker that is not down has sent a heartbeat since, because
+   * only then the figures are complete.
+   */
+  Instant rebalanceEnd() {
+    Instant end = facts.snapshot().rebalance().endedAt();
+    boolean isKnown =
+        end != null
+            && workers.values().stream()
+                .filter(worker -> worker.state() != MemberState.DOWN)
+                .allMatch(worker -> worker.lastSeen() != null && !worker.lastSeen().isBefore(end));
+    return isKnown ? end : null;
+  }
+}

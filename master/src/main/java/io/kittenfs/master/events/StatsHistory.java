@@ -1,0 +1,152 @@
+package io.kittenfs.master.events;
+
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Iterables;
+import io.kittenfs.metrics.Histogram;
+import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.wire.Traffic;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The requests and disks of the last hour, in steps of ten seconds, as the workers report them.
+ * Empty after each start of the process. Safe for use by many threads.
+ */
+public final class StatsHistory {
+  private static final long STEP_MILLIS = Duration.ofSeconds(10).toMillis();
+  private static final int MAX_STEPS = 360;
+
+  private final InstantSource clock;
+  private final Supplier<Traffic> ownTraffic;
+  private final EvictingQueue<Sum> sums = EvictingQueue.create(MAX_STEPS);
+
+  /** The last report of each worker, by its index. */
+  private final Map<Integer, Report> reports = new HashMap<>();
+
+  /** The same for each master, by its URL; empty text for this one. */
+  private final Map<String, Traffic> masters = new HashMap<>(Map.of("", Traffic.NONE));
+
+  private record Report(String process, Traffic traffic) {}
+
+  private static final class Sum {
+    private final Instant time;
+    private Traffic traffic = Traffic.NONE;
+    private double fullestDisk;
+
+    private Sum(Instant time) {
+      this.time = time;
+    }
+  }
+
+  /**
+   * Ten seconds.
+   *
+   * @param time their beginning
+   * @param reads how many requests read keys
+   * @param writes how many requests wrote keys
+   * @param failures how many of them failed because of this cluster, with a status from 500 on
+   * @param p50Ms the time in milliseconds within which half of them were answered; 0 for none
+   * @param p99Ms the same for 99 % of them
+   * @param fullestDisk the share of the fullest disk that is in use, from 0 to 1
+   */
+  record Step(
+      Instant time,
+      long reads,
+      long writes,
+      long failures,
+      double p50Ms,
+      double p99Ms,
+      double fullestDisk) {}
+
+  /**
+   * @param ownTraffic the requests that this node has answered, which count too
+   */
+  public StatsHistory(InstantSource clock, Supplier<Traffic> ownTraffic) {
+    this.clock = clock;
+    this.ownTraffic = ownTraffic;
+  }
+
+  /** Adds what a worker reports. */
+  public synchronized void add(Heartbeat heartbeat) {
+    Sum now = now();
+    add("", ownTraffic.get());
+    if (heartbeat.traffic() != null && heartbeat.index() != null) {
+      Report latest = new Report(heartbeat.process(), heartbeat.traffic());
+      Report before = reports.put(heartbeat.index(), latest);
+      now.traffic = now.traffic.plus(news(before, latest));
+    }
+    DiskSpace disk = heartbeat.disk();
+    if (disk != null && disk.total() > 0) {
+      now.fullestDisk = Math.max(now.fullestDisk, 1 - (double) disk.free() / disk.total());
+    }
+  }
+
+  /** Adds what a master has answered since its last report, unless it has restarted. */
+  public synchronized void add(String master, Traffic latest) {
+    Traffic before = masters.put(master, latest);
+    if (before != null && latest.reads() >= before.reads() && latest.writes() >= before.writes()) {
+      Sum now = now();
+      now.traffic = now.traffic.plus(latest.since(before));
+    }
+  }
+
+  /** The requests that this node has answered. */
+  public Traffic ownTraffic() {
+    return ownTraffic.get();
+  }
+
+  /** Forgets the last reports, because another master has had those since then. */
+  public synchronized void startOver() {
+    reports.clear();
+    masters.clear();
+  }
+
+  /** What a worker answered since its last report. What it did before the first is unknown. */
+  private static Traffic news(Report before, Report latest) {
+    if (before == null) {
+      return Traffic.NONE;
+    }
+    return before.process().equals(latest.process())
+        ? latest.traffic().since(before.traffic())
+        : latest.traffic();
+  }
+
+  private Sum now() {
+    long millis = clock.millis();
+    Instant step = Instant.ofEpochMilli(millis - Math.floorMod(millis, STEP_MILLIS));
+    Sum last = Iterables.getLast(sums, null);
+    // A clock that was set back changes nothing that is past.
+    if (last != null && !last.time.isBefore(step)) {
+      return last;
+    }
+    Sum next = new Sum(step);
+    sums.add(next);
+    return next;
+  }
+
+  /** The last hour, oldest first; without the steps in which no worker reported. */
+  public synchronized List<Step> steps() {
+    return sums.stream()
+        .map(
+            sum ->
+                new Step(
+                    sum.time,
+                    sum.traffic.reads(),
+                    sum.traffic.writes(),
+                    sum.traffic.failures(),
+                    millis(sum.traffic, 0.5),
+                    millis(sum.traffic, 0.99),
+                    Math.round(sum.fullestDisk * 1000) / 1000.0))
+        .toList();
+  }
+
+  private static double millis(Traffic traffic, double share) {
+    return Histogram.Scale.DURATIONS.percentile(traffic.times(), share) * 1000;
+  }
+}

@@ -1,0 +1,67 @@
+package io.kittenfs.master.health;
+
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.NodeUrl;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The workers that run but cannot call each other, by their heartbeats. */
+record BrokenLinks(ClusterFacts facts) {
+  /** Whether this worker answers some other worker, whether or not it sends heartbeats. */
+  boolean isAnswering(int worker) {
+    return facts.members().values().stream().anyMatch(caller -> caller.reaches(worker));
+  }
+
+  /** Whether most other members of a group cannot call its leader. */
+  boolean isLeaderCutOff(Group group) {
+    long members =
+        withoutLeader(group).stream().filter(it -> group.members().contains(it.index())).count();
+    return members > 0 && 2 * members >= group.members().size();
+  }
+
+  /** Why some machine cannot serve all keys, although others may; empty if none is known. */
+  Optional<String> unserved() {
+    return facts.groups().stream()
+        .filter(group -> facts.table().count(group.id()) > 0 && !withoutLeader(group).isEmpty())
+        .findFirst()
+        .map(
+            group ->
+                "The keys of group %d cannot be read or written through %s, for lack of a"
+                        .formatted(group.id(), names(withoutLeader(group)))
+                    + " connection to its leader.");
+  }
+
+  /** The problem that other workers cannot call this one; empty if all can. */
+  Optional<ClusterProblem> to(MemberFacts worker) {
+    List<MemberFacts> callers = failingCallers(worker);
+    if (callers.isEmpty()) {
+      return Optional.empty();
+    }
+    NodeUrl url = worker.member().address().url();
+    return Optional.of(
+        new ClusterProblem(
+            "link-down",
+            "Worker %d runs at %s, but %s cannot connect to it."
+                .formatted(worker.index(), url, names(callers)),
+            "Check the network between these machines, and that their firewalls let them reach port"
+                + " %d of %s.".formatted(url.port(), url.host())));
+  }
+
+  private List<MemberFacts> withoutLeader(Group group) {
+    return facts.leader(group.id()).map(this::failingCallers).orElse(List.of());
+  }
+
+  private List<MemberFacts> failingCallers(MemberFacts worker) {
+    return facts.members().values().stream().filter(it -> it.cannotCall(worker)).toList();
+  }
+
+  private static String names(List<MemberFacts> workers) {
+    return workers.stream()
+        .map(it -> "worker " + it.index() + " on " + it.member().address().url().host())
+        .collect(Collectors.joining(" and "));
+  }
+}

@@ -1,0 +1,406 @@
+package io.kittenfs.master.health;
+
+import com.google.common.base.Joiner;
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.cli.NodeVersion;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.rebalance.MissingReplicas;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.tls.CertificateDates;
+import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The current problems of a cluster and their remedies: the answer to {@code GET /problems}. */
+public final class ClusterProblems {
+  private static final long MEBIBYTE = 1 << 20;
+  private static final String REDIRECT =
+      "If the master has a new address, restart the workers with that in --join or --master."
+          + " Otherwise a firewall may keep them from its port; their logs name the cause.";
+
+  /** The only problem that a master knows while its store is closed. */
+  static final List<ClusterProblem> CLOSED_MASTER_PROBLEMS =
+      List.of(
+          new ClusterProblem(
+              "master-closed", "The master's store is closed.", "Restart the master to open it."));
+
+  private final ClusterFacts facts;
+  private final ConnectionFaults connections;
+  private final BrokenLinks links;
+  private final List<ClusterProblem> found = new ArrayList<>();
+
+  private ClusterProblems(ClusterFacts facts, ConnectionFaults connections) {
+    this.facts = facts;
+    this.connections = connections;
+    this.links = new BrokenLinks(facts);
+  }
+
+  /** All current problems, the worst first; empty when there are none. */
+  public static List<ClusterProblem> of(ClusterFacts facts, ConnectionFaults connections) {
+    ClusterProblems problems = new ClusterProblems(facts, connections);
+    connections
+        .foreigner()
+        .ifPresent(
+            address ->
+                problems.add(
+                    "other-cluster",
+                    "A node of another cluster, at " + address + ", takes this master for its own.",
+                    "If this machine replaces one of that cluster, it has founded a new one by mistake:"
+                        + " stop it, move its data away except the secret, and start it again."
+                        + " Otherwise correct the --join or --master of that node."));
+    Readiness.problem(facts)
+        .or(problems.links::unserved)
+        .or(() -> Readiness.stalledWrites(facts))
+        .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
+    facts.statuses().forEach(problems::check);
+    MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
+    facts.snapshot().view().groups().forEach(problems::compare);
+    connections
+        .certificateEnd()
+        .ifPresent(end -> problems.addCertificate("The certificate of the master", end));
+    problems.checkZones();
+    problems.compareVersions();
+    return problems.found;
+  }
+
+  private void add(String type, String text, String remedy) {
+    found.add(new ClusterProblem(type, text, remedy));
+  }
+
+  private void addMissingCopies(String text) {
+    boolean isAnyDown = facts.members().values().stream().anyMatch(ClusterProblems::isDown);
+    boolean isPlanned =
+        !isAnyDown
+            && facts.snapshot().rebalance().isRunning()
+            && facts.present() >= facts.snapshot().view().copies()
+            && facts.replicatedGroups().stream()
+                .allMatch(group -> group.members().size() >= group.copies());
+    found.add(
+        new ClusterProblem(
+            "copies-missing",
+            text,
+            isAnyDown
+                ? "A lost worker is replaced after the time in --replace-after, or at once if you drain it."
+                : "`kittenfs status --watch` shows the progress.",
+            isPlanned));
+  }
+
+  private String remedyOfUnready() {
+    if (facts.members().isEmpty()) {
+      return "Start a worker with --master.";
+    }
+    if (facts.members().values().stream().anyMatch(this::isStray)) {
+      return "Workers run, and may serve these keys, but do not report to this master. " + REDIRECT;
+    }
+    List<Group> broken =
+        facts.groups().stream()
+            .filter(group -> group.isReplicated() && !facts.hasMajority(group))
+            .toList();
+    if (!broken.isEmpty()) {
+      return "A group works while most of its workers run. Start "
+          + workers(worker -> broken.stream().anyMatch(it -> it.involves(worker.index())), " or ")
+          + " again."
+          + recovery(broken);
+    }
+    if (facts.members().values().stream().anyMatch(ClusterProblems::isDown)) {
+      return "Start the workers that are down.";
+    }
+    if (facts.snapshot().view().copies() > 1
+        && facts.members().values().stream()
+            .anyMatch(
+                worker -> worker.vote().isEmpty() && worker.member().url().startsWith("http:"))) {
+      return "Wait a few seconds. If it lasts: without TLS, workers on several machines keep copies"
+          + " only with KITTEN_INSECURE=true, and a firewall for their Raft ports. Their logs name"
+          + " other causes.";
+    }
+    List<DiskSpace> disks =
+        facts.members().values().stream()
+            .flatMap(worker -> Optional.ofNullable(worker.disk()).stream())
+            .toList();
+    if (disks.stream().anyMatch(DiskSpace::failed)) {
+      return "Restart the workers whose disks failed.";
+    }
+    return disks.stream().anyMatch(DiskSpace::full)
+        ? "Make room on the disks that are full."
+        : "Wait a few seconds, while a worker restarts or a group elects its leader. If it lasts,"
+            + " solve the other problems first.";
+  }
+
+  /** How to continue the first of these groups that has a copy left; empty text if none has. */
+  private String recovery(List<Group> broken) {
+    return broken.stream()
+        .flatMap(
+            group ->
+                group.members().stream()
+                    .filter(worker -> !facts.isDown(worker))
+                    .map(worker -> "`kittenfs cluster recover " + group.id() + " " + worker + "`"))
+        .findFirst()
+        .map(
+            target ->
+                " If their disks are lost, "
+                    + target
+                    + " shows what is left, and continues with it if you add --accept-loss."
+                    + " Repeat that for each group.")
+        .orElse("");
+  }
+
+  private String remedyOfLoss(int worker) {
+    return "start a new worker, and %s with `kittenfs cluster rm %d --discard`."
+        .formatted(facts.groupsWith(worker).isEmpty() ? "give up its keys" : "replace it", worker);
+  }
+
+  private boolean isStray(MemberFacts worker) {
+    return isDown(worker)
+        && ((worker.hasNeverReported() && connections.isStray(worker.index()))
+            || links.isAnswering(worker.index()));
+  }
+
+  private static boolean isDown(MemberFacts worker) {
+    return worker.state() == MemberState.DOWN;
+  }
+
+  /** The workers that are down and meet a condition, such as "worker 1 or 2". */
+  private String workers(Predicate<MemberFacts> condition, String separator) {
+    return "worker "
+        + Joiner.on(separator)
+            .join(
+                facts.members().values().stream()
+                    .filter(ClusterProblems::isDown)
+                    .filter(condition)
+                    .map(MemberFacts::index)
+                    .toList());
+  }
+
+  private void check(WorkerStatus worker) {
+    int index = worker.index();
+    MemberFacts known = facts.members().get(index);
+    if (facts.snapshot().isReplaced(index) && !facts.groupsWith(index).isEmpty()) {
+      add(
+          "worker-down",
+          "A new worker has taken the place of worker %d at %s.".formatted(index, worker.url()),
+          facts.groupsWith(index).stream().allMatch(facts::hasMajority)
+              ? "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
+                  .formatted(index)
+              : "It gets the copies only after their groups have a majority again, or were recovered.");
+    } else if (isStray(known)) {
+      add(
+          "worker-down",
+          "Worker %d at %s runs, but sends no heartbeats to this master."
+              .formatted(index, worker.url()),
+          REDIRECT);
+    } else if (isDown(known)) {
+      add(
+          "worker-down",
+          "Worker %d at %s is down%s."
+              .formatted(
+                  index,
+                  worker.url(),
+                  worker.lastSeen() == null ? "" : " since " + seconds(worker.lastSeen())),
+          "Start it again. If it runs, check that it has this master's address. If its disk is"
+              + " lost, "
+              + remedyOfLoss(index));
+    } else {
+      checkRunning(worker, known);
+    }
+    boolean isDrained =
+        worker.draining()
+            && worker.slots() == 0
+            && worker.keys() == 0
+            && facts.groupsWith(index).isEmpty();
+    if (known.disk() != null && !isDrained) {
+      check(index, known.disk());
+    }
+  }
+
+  private static Instant seconds(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private void checkRunning(WorkerStatus worker, MemberFacts known) {
+    int index = worker.index();
+    connections.of(index).ifPresent(cause -> addUnreachable(worker, cause));
+    if (connections.of(index).isEmpty() || links.isAnswering(index)) {
+      links.to(known).ifPresent(found::add);
+    }
+    if (!known.isPending() && !known.takesSlots()) {
+      add(
+          "store-closed",
+          "Worker " + index + " has closed its store.",
+          "Restart the worker to open it.");
+    }
+    List<GroupReport> stopped = known.stoppedCopies();
+    if (!stopped.isEmpty()) {
+      add(
+          "copies-stopped",
+          "Worker %d has stopped its copies of these groups: %s. %s"
+              .formatted(
+                  index,
+                  Joiner.on(", ").join(stopped.stream().map(GroupReport::group).toList()),
+                  stopped.get(0).problem()),
+          "It tries again within five minutes. If that fails, repair or replace its disk.");
+    }
+    if (!known.stalledCopies().isEmpty()) {
+      add(
+          "copies-stalled",
+          "Worker %d runs, but its copies of these groups make no progress: %s."
+              .formatted(index, Joiner.on(", ").join(known.stalledCopies())),
+          "Check that the other workers reach its Raft port"
+              + known.member().voting().map(vote -> ", " + vote.port()).orElse("")
+              + ". If they do, wait: the copies are replaced after --replace-after.");
+    }
+    facts
+        .clocks()
+        .skew(index)
+        .filter(skew -> skew.isApart(false))
+        .ifPresent(
+            skew ->
+                add(
+                    "clock-apart",
+                    "The clock of worker "
+                        + index
+                        + " is "
+                        + skew
+                        + " the median of the workers' clocks.",
+                    "Set it, for example with NTP."));
+    known
+        .certificateEndsAt()
+        .ifPresent(end -> addCertificate("The certificate of worker " + index, end));
+  }
+
+  private void addUnreachable(WorkerStatus worker, NodeUnreachableException cause) {
+    Optional<String> dates = CertificateDates.problem(cause);
+    if (dates.isPresent()) {
+      add(
+          "worker-unreachable",
+          "The master cannot connect to worker %d at %s, whose certificate %s."
+              .formatted(worker.index(), worker.url(), dates.get()),
+          CertificateDates.remedy());
+      return;
+    }
+    boolean isUntrusted =
+        cause.getCause() instanceof IOException failure
+            && NodeUnreachableException.isUntrusted(failure);
+    add(
+        "worker-unreachable",
+        "Worker %d runs, but other nodes cannot connect to %s%s."
+            .formatted(
+                worker.index(),
+                worker.url(),
+                isUntrusted ? ", because they do not accept its certificate" : ""),
+        isUntrusted
+            ? "Give it a certificate for this address from an authority in --tls-ca."
+            : "Open its port in the firewall, or set --advertise to an address that they reach.");
+  }
+
+  private void addCertificate(String whose, Instant end) {
+    add(
+        "certificate-ends",
+        whose + " ends at " + seconds(end) + ". Then no node or client connects to it.",
+        "Replace its files; a restart is not needed.");
+  }
+
+  private void check(int index, DiskSpace disk) {
+    if (disk.stalled()) {
+      add(
+          "disk-slow",
+          "A write has waited more than five seconds for the disk of worker " + index + ".",
+          "Check the load and the health of that disk. If it stays slow, run `kittenfs cluster drain %d`."
+              .formatted(index));
+    }
+    if (disk.failed()) {
+      add(
+          "disk-failed",
+          "The disk of worker " + index + " failed, so the worker refuses writes.",
+          "Its log shows the cause. Repair the disk, then restart the worker. If the log names"
+              + " corruption, replace the disk.");
+    }
+    if (disk.nearlyFull()) {
+      add(
+          "disk-nearly-full",
+          "The disk of worker "
+              + index
+              + " has "
+              + disk.free() / MEBIBYTE
+              + " MiB left"
+              + (disk.full() ? ", and refuses writes." : "."),
+          (disk.use() == null || disk.use().reclaiming() < MEBIBYTE
+                  ? ""
+                  : "Wait: about "
+                      + disk.use().reclaiming() / MEBIBYTE
+                      + " MiB of deleted values are being freed. If that is not enough: ")
+              + "Delete keys or other files until three times --min-free is free, or start a worker on"
+              + " another disk and run `kittenfs cluster drain "
+              + index
+              + "`.");
+    }
+    if (disk.corrupt() > 0) {
+      add(
+          "values-damaged",
+          disk.corrupt()
+              + " values on the disk of worker "
+              + index
+              + " are damaged, and have no other copy.",
+          "Its log names their keys. Delete them and store them again, or restore a backup. If"
+              + " that fails, replace the disk.");
+    }
+  }
+
+  private void compare(Group group) {
+    int slots = facts.reportOfLeader(group).map(GroupReport::divergentSlots).orElse(0);
+    if (slots > 0) {
+      add(
+          "copies-differ",
+          "The copies of group " + group.id() + " differ in " + slots + " slots.",
+          "A copy that differs from the majority is replaced automatically.");
+    }
+  }
+
+  /** A cluster in one zone is taken to be meant so. */
+  private void checkZones() {
+    RegistrySnapshot now = facts.snapshot();
+    List<Integer> groups =
+        facts.replicatedGroups().stream()
+            .filter(group -> group.members().size() == group.copies())
+            .filter(group -> now.zones(group.members()).size() < group.copies())
+            .map(Group::id)
+            .toList();
+    if (!groups.isEmpty() && now.zones(facts.members().keySet()).size() > 1) {
+      add(
+          "copies-share-zone",
+          "The groups " + groups + " have two copies in one zone, and stop if it fails.",
+          "Run workers on three machines, or in three zones with --zone. The copies then spread out.");
+    }
+  }
+
+  private void compareVersions() {
+    List<Integer> others =
+        facts.members().values().stream()
+            .filter(worker -> !isDown(worker))
+            .filter(
+                worker -> worker.version().filter(it -> !it.equals(NodeVersion.text())).isPresent())
+            .map(MemberFacts::index)
+            .toList();
+    if (!others.isEmpty()) {
+      add(
+          "versions-differ",
+          "The master has version %s, and %s another one."
+              .formatted(
+                  NodeVersion.text(),
+                  others.size() == 1
+                      ? "worker " + others.get(0) + " has"
+                      : "the workers " + Joiner.on(", ").join(others) + " have"),
+          "Install the same version on all nodes. Until then, use no new features.");
+    }
+  }
+}

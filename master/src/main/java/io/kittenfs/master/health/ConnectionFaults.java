@@ -1,0 +1,143 @@
+package io.kittenfs.master.health;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.Liveness;
+import io.kittenfs.master.standby.MasterPeers;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.wire.WorkerStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Faults that keep nodes from connecting to each other while all of them run. A worker that sends
+ * heartbeats may still not answer at its address: a firewall blocks the port, or its certificate
+ * does not name the address. Safe for use by many threads, except that one at a time calls {@link
+ * #poll}.
+ */
+public final class ConnectionFaults {
+  /** A worker that is busy or restarts may fail once. */
+  private static final int CERTAIN = 2;
+
+  private final Function<NodeAddress, CompletableFuture<?>> health;
+  private final Supplier<Optional<Instant>> certificateEnd;
+  private final LongSupplier nanoTime;
+  private final Duration pause;
+  private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
+
+  /** The workers that answer, although they are down. */
+  private final Set<Integer> strays = ConcurrentHashMap.newKeySet();
+
+  private volatile Foreigner foreigner;
+  private long lastLook;
+
+  /** The last node of another cluster that has called. */
+  private record Foreigner(String address, long time) {}
+
+  /** The last failure of a worker, and how many there were in a row. */
+  private record Failure(NodeUnreachableException cause, int times) {}
+
+  /**
+   * @param health asks a worker for its health
+   * @param certificateEnd when the certificate of this master ends, if that is soon
+   * @param nanoTime a clock for the pauses, as {@link System#nanoTime}
+   * @param pause between two requests to a worker
+   */
+  public ConnectionFaults(
+      Function<NodeAddress, CompletableFuture<?>> health,
+      Supplier<Optional<Instant>> certificateEnd,
+      LongSupplier nanoTime,
+      Duration pause) {
+    this.health = health;
+    this.certificateEnd = certificateEnd;
+    this.nanoTime = nanoTime;
+    this.pause = pause;
+    this.lastLook = nanoTime.getAsLong();
+  }
+
+  /** Notes a request that is meant for a node of another cluster. */
+  public void misdirected(Exchange exchange, AccessControl control) {
+    if (List.of("/heartbeat", MasterPeers.REPORTS).contains(exchange.rawPath())
+        && control.isOfNode(exchange)) {
+      foreigner = new Foreigner(exchange.remoteAddress(), nanoTime.getAsLong());
+    }
+  }
+
+  /** The address of a node of another cluster that takes this for one of its masters. */
+  Optional<String> foreigner() {
+    return Optional.ofNullable(foreigner)
+        .filter(last -> nanoTime.getAsLong() - last.time() < Liveness.DOWN_AFTER.toNanos())
+        .map(Foreigner::address);
+  }
+
+  /** Whether a worker runs, but sends its heartbeats elsewhere. */
+  boolean isStray(int worker) {
+    return strays.contains(worker);
+  }
+
+  /** When the certificate of this master ends, if that is soon. */
+  Optional<Instant> certificateEnd() {
+    return certificateEnd.get();
+  }
+
+  /** Why this master cannot connect to a worker; empty if it can, or if the worker is not up. */
+  Optional<NodeUnreachableException> of(int worker) {
+    return Optional.ofNullable(failures.get(worker))
+        .filter(failure -> failure.times() >= CERTAIN)
+        .map(Failure::cause);
+  }
+
+  /**
+   * Asks all workers that are up or have not reported, if the pause is over. Does not wait for
+   * their answers.
+   */
+  public void poll(ClusterFacts facts) {
+    long now = nanoTime.getAsLong();
+    if (now - lastLook < pause.toNanos()) {
+      return;
+    }
+    lastLook = now;
+    failures.keySet().removeIf(worker -> !facts.isUp(worker));
+    strays.removeIf(facts::isUp);
+    for (WorkerStatus worker : facts.statuses()) {
+      if (facts.members().get(worker.index()).hasNeverReported()) {
+        CompletableFuture<?> unused =
+            health
+                .apply(worker.address())
+                .handle(
+                    (answer, failure) ->
+                        failure == null
+                            ? strays.add(worker.index())
+                            : strays.remove(worker.index()));
+      }
+      if (worker.state() == MemberState.UP || worker.state() == MemberState.DRAINING) {
+        CompletableFuture<?> unused =
+            health
+                .apply(worker.address())
+                .whenComplete((answer, failure) -> answered(worker.index(), failure));
+      }
+    }
+  }
+
+  /** Any other failure is an answer, too. */
+  private void answered(int worker, Throwable failure) {
+    if (failure instanceof NodeUnreachableException cause) {
+      failures.merge(
+          worker, new Failure(cause, 1), (before, first) -> new Failure(cause, before.times() + 1));
+    } else {
+      failures.remove(worker);
+    }
+  }
+}

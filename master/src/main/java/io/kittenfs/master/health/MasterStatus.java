@@ -1,0 +1,83 @@
+package io.kittenfs.master.health;
+
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.api.ClusterStatus.Reservation;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.registry.MemberRecord;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.model.WireName;
+import io.kittenfs.wire.Masters;
+import io.kittenfs.wire.WorkerStatus;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Makes the answer of a master to {@code GET /}. */
+public final class MasterStatus {
+  public static final ClusterStatus CLOSED =
+      new ClusterStatus(
+          "master",
+          "closed",
+          null,
+          null,
+          null,
+          null,
+          null,
+          ClusterProblems.CLOSED_MASTER_PROBLEMS,
+          null,
+          null,
+          null,
+          null);
+
+  private MasterStatus() {}
+
+  /** The status of an open store. */
+  public static ClusterStatus of(
+      ClusterFacts facts, List<ClusterProblem> problems, Election election, Duration keepDeleted) {
+    RegistrySnapshot snapshot = facts.snapshot();
+    return new ClusterStatus(
+        "master",
+        "open",
+        snapshot.view().cluster(),
+        snapshot.view().nextIndex(),
+        snapshot.view().copies(),
+        count(facts.statuses()),
+        snapshot.reservations().stream().map(MasterStatus::reservation).toList(),
+        problems,
+        snapshot.masters().map(masters -> roles(masters, election)).orElse(null),
+        snapshot
+            .masters()
+            .map(masters -> masters.group() != null && masters.urls().size() > 1)
+            .orElse(null),
+        UsableSpace.of(facts).orElse(null),
+        keepDeleted.toSeconds());
+  }
+
+  private static Map<String, String> roles(Masters masters, Election election) {
+    Map<String, String> roles = new TreeMap<>();
+    masters.urls().forEach(url -> roles.put(url, "down"));
+    election
+        .peers()
+        .live()
+        .forEach(peer -> roles.put(peer.report().url(), WireName.of(peer.report().role())));
+    roles.put(election.self(), WireName.of(election.role().kind()));
+    return roles;
+  }
+
+  private static Map<String, Long> count(List<WorkerStatus> statuses) {
+    Map<String, Long> counts = new LinkedHashMap<>();
+    for (MemberState state : MemberState.values()) {
+      counts.put(state.wireName(), statuses.stream().filter(each -> each.state() == state).count());
+    }
+    return counts;
+  }
+
+  private static Reservation reservation(MemberRecord reserved) {
+    return new Reservation(reserved.index(), reserved.url());
+  }
+}

@@ -1,0 +1,90 @@
+package io.kittenfs.master.health;
+
+import com.google.common.base.Joiner;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.DiskSpace;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Whether every key of the cluster can be read and written now, as far as the master knows. */
+public final class Readiness {
+  private final ClusterFacts facts;
+  private final SlotTable table;
+
+  private Readiness(ClusterFacts facts) {
+    this.facts = facts;
+    this.table = facts.table();
+  }
+
+  /** The reason why not, human-readable; empty when all can. */
+  public static Optional<String> problem(ClusterFacts facts) {
+    return new Readiness(facts).problem();
+  }
+
+  /** Why writes may time out although the cluster is ready; empty if no cause is known. */
+  static Optional<String> stalledWrites(ClusterFacts facts) {
+    return new Readiness(facts)
+        .about(
+            group ->
+                facts
+                    .leader(group.id())
+                    .map(MemberFacts::disk)
+                    .filter(DiskSpace::stalled)
+                    .isPresent(),
+            "have writes that may time out: the disk is very slow where %s is led.");
+  }
+
+  private Optional<String> problem() {
+    int unowned = table.count(SlotTable.NOBODY);
+    if (unowned > 0) {
+      return Optional.of(
+          (facts.snapshot().mayBootstrapMap() ? "The cluster is starting: " : "")
+              + unowned
+              + " of "
+              + SlotTable.SLOTS
+              + " slots have no owner yet. The master assigns them once enough workers are ready.");
+    }
+    return about(
+            group -> !facts.isReached(group),
+            "cannot be reached, nor can their keys: no worker answers for %s.")
+        .or(
+            () ->
+                about(
+                    new BrokenLinks(facts)::isLeaderCutOff,
+                    "cannot be reached: most members cannot connect to the leader of %s."))
+        .or(
+            () ->
+                about(
+                    facts::lacksSpace,
+                    "take no writes: the disk is full where %s is stored. Reads still work."))
+        .or(
+            () ->
+                about(
+                    facts::hasFailedDisk,
+                    "take no writes: the disk failed where %s is led. Reads still work."));
+  }
+
+  private static String names(List<Integer> groups) {
+    String ids = Joiner.on(", ").join(groups);
+    return (groups.size() == 1 ? "group " : "the groups ") + ids;
+  }
+
+  /** The problem of all groups that own slots and meet the condition; empty when there are none. */
+  private Optional<String> about(Predicate<Group> condition, String problem) {
+    List<Integer> groups =
+        facts.groups().stream()
+            .filter(group -> table.count(group.id()) > 0)
+            .filter(condition)
+            .map(Group::id)
+            .toList();
+    int slots = groups.stream().mapToInt(table::count).sum();
+    return groups.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            slots + " of " + SlotTable.SLOTS + " slots " + problem.formatted(names(groups)));
+  }
+}

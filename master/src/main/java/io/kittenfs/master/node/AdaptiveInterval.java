@@ -1,0 +1,51 @@
+package io.kittenfs.master.node;
+
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/**
+ * The pauses between the steps of a master: short while something is in progress and for a while
+ * after the last change, longer when idle, to save CPU time. Used by one thread.
+ */
+final class AdaptiveInterval {
+  /** How many times longer the pause is when idle. A change ends the pause. */
+  private static final int QUIET = 5;
+
+  /** For how many steps after a change the pauses stay short: ten seconds, with the usual pause. */
+  private static final int POLLS_BEFORE_IDLE = 50;
+
+  private final Duration active;
+  private Object lastSeen;
+  private boolean busy;
+  private int pollsSinceChange;
+
+  /**
+   * @param active the short pause
+   */
+  AdaptiveInterval(Duration active) {
+    this.active = active;
+  }
+
+  /** The short pause. */
+  Duration active() {
+    return active;
+  }
+
+  /**
+   * The pause before the next step. Call this after each step.
+   *
+   * @param state the current state, a new object after each change
+   * @param isBusy whether something is in progress in a state; called once for each state
+   */
+  @SuppressWarnings("ReferenceEquality")
+  <S> Duration pause(S state, Predicate<S> isBusy) {
+    if (state != lastSeen) {
+      lastSeen = state;
+      busy = isBusy.test(state);
+      pollsSinceChange = 0;
+    } else if (!busy) {
+      pollsSinceChange++;
+    }
+    return pollsSinceChange < POLLS_BEFORE_IDLE ? active : active.multipliedBy(QUIET);
+  }
+}

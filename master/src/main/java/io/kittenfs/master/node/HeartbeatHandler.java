@@ -1,0 +1,239 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.master.membership.Clocks;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberDirectory;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.membership.ProbeResult;
+import io.kittenfs.master.membership.Registrar;
+import io.kittenfs.master.rebalance.GroupOrders;
+import io.kittenfs.master.rebalance.MemberPlan;
+import io.kittenfs.master.rebalance.Orders;
+import io.kittenfs.master.rebalance.StalledGroups;
+import io.kittenfs.master.registry.RegisterOutcome;
+import io.kittenfs.master.registry.RegistrationRefusedException;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.GroupOrder;
+import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Starts;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Answers heartbeats from an open store. Safe for use by many threads. */
+final class HeartbeatHandler {
+  private final Registry registry;
+  private final MemberDirectory directory;
+  private final Registrar registrar;
+  private final Orders orders;
+  private final MemberPlan members;
+  private final Duration keepDeleted;
+  private final LongSupplier nanoTime;
+  private final StalledGroups stalled;
+  private final Election election;
+  private volatile ViewChanges views = new ViewChanges();
+
+  /**
+   * @param keepDeleted how long stores keep deleted and replaced values
+   * @param clock measures how long groups make no progress
+   * @param nanoTime a monotonic clock, in nanoseconds, with which workers compare theirs
+   */
+  record Settings(Duration keepDeleted, InstantSource clock, LongSupplier nanoTime) {}
+
+  /**
+   * @param members decides which members of replicated groups are replaced
+   */
+  HeartbeatHandler(
+      Registry registry,
+      MemberDirectory directory,
+      Registrar registrar,
+      Orders orders,
+      MemberPlan members,
+      Election election,
+      Settings settings) {
+    this.election = election;
+    this.registry = registry;
+    this.directory = directory;
+    this.registrar = registrar;
+    this.orders = orders;
+    this.members = members;
+    this.keepDeleted = settings.keepDeleted();
+    this.nanoTime = settings.nanoTime();
+    this.stalled = new StalledGroups(settings.clock());
+  }
+
+  /**
+   * Registers a worker, or records that it is alive.
+   *
+   * @param probed the result of the probe that an earlier answer to this heartbeat asked for; empty
+   *     at first
+   * @throws RegistrationRefusedException when it may not register; nothing has changed
+   */
+  HeartbeatOutcome answer(Heartbeat heartbeat, Optional<ProbeResult> probed) {
+    // A reply that crosses a clear carries the old session, so that the worker sends everything
+    // again.
+    String session = directory.session();
+    boolean sameSession = heartbeat.heard() != null && heartbeat.heard().session().equals(session);
+    if (heartbeat.view() == null && !sameSession) {
+      return withoutIndex(null, session);
+    }
+    requireCheckableStart(heartbeat);
+    RegistrySnapshot before = registry.snapshot();
+    Heartbeat whole = whole(heartbeat).withGroups(before::isPresent);
+    RegisterOutcome outcome = registrar.register(whole, probed);
+    if (outcome instanceof RegisterOutcome.Probe process) {
+      return new HeartbeatOutcome.Probe(process);
+    }
+    if (outcome instanceof RegisterOutcome.Registered registered) {
+      return new HeartbeatOutcome.Reply(reply(registered.index(), whole, session, sameSession));
+    }
+    return withoutIndex(registry.snapshot().view(), session);
+  }
+
+  private void requireCheckableStart(Heartbeat heartbeat) {
+    boolean waitsToVote =
+        heartbeat.starts() != null
+            && heartbeat.vote() == null
+            && !registry.snapshot().groups().isEmpty();
+    if (waitsToVote && !election.canCheckStartOf(heartbeat.url())) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "No other machine of the cluster answers. " + Starts.WAITING_COPIES);
+    }
+  }
+
+  /** Forgets the views that workers have, because the registry may have been replaced. */
+  void startOver() {
+    views = new ViewChanges();
+  }
+
+  private HeartbeatOutcome withoutIndex(ClusterView view, String session) {
+    return new HeartbeatOutcome.Reply(
+        new HeartbeatReply(
+            null,
+            view,
+            null,
+            session,
+            null,
+            null,
+            null,
+            null,
+            null,
+            clock(new Clocks(Map.of(), null)),
+            null,
+            null,
+            List.of(),
+            false));
+  }
+
+  private HeartbeatReply.Clock clock(Clocks clocks) {
+    return new HeartbeatReply.Clock(
+        TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()), clocks.median(), clocks.isAgreed());
+  }
+
+  private HeartbeatReply reply(int index, Heartbeat whole, String session, boolean sameSession) {
+    boolean isActing = election.isActing();
+    Orders.Given given =
+        isActing
+            ? orders.give(index, whole)
+            : new Orders.Given(registry.snapshot(), Optional.empty(), List.of());
+    RegistrySnapshot now = given.snapshot();
+    List<SlotRange> claims = whole.slots() == null ? List.of() : whole.slots().owned();
+    Clocks clocks = directory.recentClocks();
+    ViewChanges.News news =
+        views.news(sameSession ? Optional.of(whole.heard()) : Optional.empty(), now.view());
+    return new HeartbeatReply(
+        index,
+        news.view(),
+        news.since(),
+        session,
+        given.group().map(led -> assignments(now, led.id(), claims)).orElse(List.of()),
+        given.group().map(led -> now.slots().revoked(led.id(), claims)).orElse(List.of()),
+        given.orders(),
+        directory.down(),
+        isActing ? groupOrders(now, index, whole, clocks) : List.of(),
+        clock(clocks),
+        directory.keepDeleted() ? keepDeleted.toMillis() : null,
+        directory.commonFormat().orElse(null),
+        fullGroups(now, whole),
+        !isActing);
+  }
+
+  private List<Integer> fullGroups(RegistrySnapshot now, Heartbeat heartbeat) {
+    return heartbeat.groups().stream()
+        .flatMap(report -> now.view().group(report.group()).stream())
+        .filter(group -> MemberFacts.noMajorityHasRoom(group, directory::member))
+        .map(Group::id)
+        .toList();
+  }
+
+  /** Elections come last, because the leader steps down for them. */
+  private List<GroupOrder> groupOrders(
+      RegistrySnapshot now, int index, Heartbeat heartbeat, Clocks clocks) {
+    List<GroupOrder> usual =
+        new GroupOrders(
+                now,
+                index,
+                heartbeat,
+                this::copy,
+                clocks,
+                group -> members.remainingMembersAreCaughtUp(directory.facts(), group),
+                this::outdated,
+                worker -> directory.member(worker).filter(MemberFacts::wasRecentlyFull).isPresent())
+            .all();
+    Stream<GroupOrder> elections =
+        heartbeat.groups().stream()
+            .filter(GroupReport::leads)
+            .flatMap(report -> now.view().group(report.group()).stream())
+            .filter(group -> group.isReplicated() && group.isLedBy(index))
+            .flatMap(group -> stalled.election(group, member -> copy(member, group.id())).stream());
+    return Stream.concat(usual.stream(), elections).toList();
+  }
+
+  private Optional<GroupReport> copy(int worker, int group) {
+    return directory.member(worker).flatMap(known -> known.copyOf(group));
+  }
+
+  /**
+   * The slots that a solo group should take. They include those of which it has older data, which
+   * happens when its worker was restored from a backup.
+   */
+  private List<SlotRange> assignments(RegistrySnapshot now, int group, List<SlotRange> claims) {
+    return Stream.concat(
+            now.slots().assignmentsOf(group).stream(), outdated(group, claims).stream())
+        .toList();
+  }
+
+  /**
+   * Like {@link ClusterFacts#outdated}, but collects the facts only in the rare case that a claim
+   * is outdated.
+   */
+  private List<SlotRange> outdated(int group, List<SlotRange> claims) {
+    return registry.snapshot().slots().outdated(group, claims).isEmpty()
+        ? List.of()
+        : directory.consistentFacts().outdated(group, claims);
+  }
+
+  /** The heartbeat, with an empty view of this cluster if it has none. */
+  private Heartbeat whole(Heartbeat heartbeat) {
+    if (heartbeat.view() != null) {
+      return heartbeat;
+    }
+    return heartbeat.withView(
+        new ClusterView(registry.snapshot().view().cluster(), 0, 0, List.of()));
+  }
+}

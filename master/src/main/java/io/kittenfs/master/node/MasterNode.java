@@ -1,0 +1,177 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.tasks.Openable;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.WorkerFormat;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The master's store, open or closed. Safe for use by many threads. */
+public final class MasterNode implements Closeable {
+  private final Openable<MasterStore> store;
+
+  /** The registry that was opened last. It is still read after the store was closed. */
+  private volatile Registry lastKnown;
+
+  private volatile Election lastElection;
+
+  /** A node whose store is closed. */
+  public MasterNode(MasterStore.Dependencies dependencies) {
+    this.store =
+        new Openable<>(
+            () -> {
+              MasterStore opened = MasterStore.open(dependencies);
+              lastKnown = opened.registry();
+              lastElection = opened.election();
+              return opened;
+            },
+            dependencies.scheduler());
+  }
+
+  /** Opens the store unless it is open. */
+  public void open() throws IOException {
+    store.open();
+  }
+
+  /**
+   * Calls a function with the store, which stays open meanwhile.
+   *
+   * @throws KittenException UNAVAILABLE when it is closed
+   */
+  public <R> R use(Function<MasterStore, R> use) {
+    return find(use)
+        .orElseThrow(
+            () ->
+                new KittenException(
+                    ErrorCode.UNAVAILABLE,
+                    "The master's store is closed. Restart the master to open it. POST / does that, too."));
+  }
+
+  /**
+   * Answers a request with the JSON of what a function of the store returns; refuses as {@link
+   * #use}.
+   */
+  public void answer(Exchange exchange, Function<MasterStore, ?> document) throws IOException {
+    Json.write(exchange, 200, use(document));
+  }
+
+  /**
+   * Calls a function with the store, which stays open meanwhile; empty when the store is closed.
+   */
+  public <R> Optional<R> find(Function<MasterStore, R> use) {
+    return store.ask(use);
+  }
+
+  /** The current view of the cluster, or the last one when the store is closed. */
+  public ClusterView view() {
+    Registry known = lastKnown;
+    return known == null ? ClusterView.EMPTY : known.snapshot().view();
+  }
+
+  /** Gives an existing cluster time to make itself known, counted from now. */
+  public void beginGraceIfEmpty() throws IOException {
+    boolean unused =
+        store.use(
+            open -> {
+              if (open.registry().snapshot().isEmpty()) {
+                open.registrar().beginGrace();
+              }
+            });
+  }
+
+  /** Since when a worker is down; empty while it is not, or the store is closed. */
+  public Optional<Instant> downSince(int worker) {
+    return find(store -> store.downSince(worker)).flatMap(since -> since);
+  }
+
+  /**
+   * The tokens. Refuses with UNAVAILABLE while they are unknown, because clients repeat no denied
+   * request.
+   */
+  public List<AccessToken> tokens() {
+    requireRegistry();
+    return view().tokens();
+  }
+
+  /**
+   * The rules for prefixes. Refuses like {@link #tokens} if they open something that may be private
+   * by now.
+   */
+  public PrefixRules rules() {
+    PrefixRules rules = view().prefixRules();
+    if (!rules.open().equals(PublicPrefixes.NONE)) {
+      requireRegistry();
+    }
+    return rules;
+  }
+
+  /** Refuses something while a worker is known to run a release without this format. */
+  public void requireFormat(int format, String what) {
+    if (use(MasterStore::facts).members().values().stream()
+        .anyMatch(worker -> worker.format() > 0 && worker.format() < format)) {
+      throw WorkerFormat.tooOld(what);
+    }
+  }
+
+  /** The time to store with a decision. Refuses as {@link #use}. */
+  public Instant now() {
+    return Instant.ofEpochMilli(use(MasterStore::time).forDating());
+  }
+
+  /** Whether this master acts. */
+  boolean isActing() {
+    return store.isOpen() && lastElection.isActing();
+  }
+
+  /** Refuses with UNAVAILABLE while this master is joining its cluster, or cannot follow it. */
+  public void requireRegistry() {
+    if ((!store.isOpen() || lastKnown.hasFailed()) && !lastElection.isActing()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "This master's store is closed or has failed, so it may not know the latest tokens."
+              + " Use another machine. Restart this one, or send it POST / with the secret.");
+    }
+    if (!lastElection.hasRegistry()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "This machine is still joining its cluster. Try again, or use another one.");
+    }
+  }
+
+  /** Whether this master has the latest events and moves, so that its feeds may go on. */
+  public boolean answersItself() {
+    return lastElection.role().answersItself();
+  }
+
+  /**
+   * The identity of this master. It has no cluster id while no worker has registered since it was
+   * new or cleared, because the first worker may bring the id along.
+   */
+  public NodeIdentity self() {
+    Registry known = lastKnown;
+    RegistrySnapshot now = known == null ? null : known.snapshot();
+    return NodeIdentity.ofMaster(
+        now == null || now.isEmpty() ? Optional.empty() : Optional.of(now.view().cluster()));
+  }
+
+  /** Waits until the store is no longer in use, then closes it. Idempotent. */
+  @Override
+  public void close() throws IOException {
+    store.close();
+  }
+}

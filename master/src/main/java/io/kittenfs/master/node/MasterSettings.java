@@ -1,0 +1,78 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.log.Fsync;
+import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.master.standby.JoinSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.OptionalInt;
+
+/**
+ * How a master runs.
+ *
+ * @param http where it listens
+ * @param data the master's directory
+ * @param engine the LevelDB engine
+ * @param fsync when changes become durable
+ * @param minFree changes are refused while the disk has fewer free bytes than this
+ * @param times how long it waits for workers to report or join
+ * @param newCluster whether an empty registry means that the cluster never had a worker, so that
+ *     new workers are registered at once
+ * @param autoRebalance whether slots move automatically when workers join
+ * @param replaceAfter how long a member of a replicated group may be silent before it is replaced
+ * @param replicas how many copies of each value a new cluster keeps; empty for the default
+ * @param maxGroups the most replicated groups that the master creates
+ * @param keepDeleted how long deleted and replaced values can be brought back
+ * @param join how it finds the other masters
+ */
+public record MasterSettings(
+    HttpSettings http,
+    Path data,
+    EngineChoice engine,
+    Fsync fsync,
+    long minFree,
+    MasterTimes times,
+    boolean newCluster,
+    boolean autoRebalance,
+    Duration replaceAfter,
+    OptionalInt replicas,
+    int maxGroups,
+    Duration keepDeleted,
+    JoinSettings join) {
+  /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
+  public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
+
+  /** The default of {@code keepDeleted}. */
+  public static final Duration KEEP_DELETED = Duration.ofDays(1);
+
+  /** The same with other times. */
+  public MasterSettings withTimes(MasterTimes other) {
+    return new MasterSettings(
+        http,
+        data,
+        engine,
+        fsync,
+        minFree,
+        other,
+        newCluster,
+        autoRebalance,
+        replaceAfter,
+        replicas,
+        maxGroups,
+        keepDeleted,
+        join);
+  }
+
+  /** The flags that should be the same on all masters of a cluster. */
+  String sharedFlags() {
+    return "--keep-deleted=%ds --replace-after=%ds --max-groups=%s --auto-rebalance=%b"
+        .formatted(
+            keepDeleted.toSeconds(),
+            replaceAfter.toSeconds(),
+            maxGroups == RebalanceRules.DEFAULT_GROUPS ? "default" : maxGroups,
+            autoRebalance);
+  }
+}

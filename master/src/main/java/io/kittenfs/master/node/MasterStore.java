@@ -1,0 +1,451 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.log.LocalLog;
+import io.kittenfs.master.events.ClusterEvents;
+import io.kittenfs.master.events.ClusterOverview;
+import io.kittenfs.master.events.EventHistory;
+import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.ClusterProblems;
+import io.kittenfs.master.health.ConnectionFaults;
+import io.kittenfs.master.health.MasterProblems;
+import io.kittenfs.master.health.MasterStatus;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.Liveness;
+import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.membership.MemberDirectory;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.membership.Registrar;
+import io.kittenfs.master.membership.StatsPersister;
+import io.kittenfs.master.rebalance.MemberPlan;
+import io.kittenfs.master.rebalance.Orders;
+import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.master.rebalance.Rebalancer;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.registry.RegistryStateMachine;
+import io.kittenfs.master.registry.SavedFigures;
+import io.kittenfs.master.registry.SetReplicas;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.master.standby.MasterReport;
+import io.kittenfs.master.standby.RegistryGroup;
+import io.kittenfs.master.standby.Role;
+import io.kittenfs.master.standby.Seeds;
+import io.kittenfs.model.CheckedTime;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.wire.ClusterView;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The master's open store: database, log, registry, and the job that saves the workers' figures and
+ * plans the moves of slots.
+ */
+public final class MasterStore implements Closeable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(MasterStore.class);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+  private final Database database;
+  private final LocalLog log;
+  private final InstantSource clock;
+  private final Scheduler scheduler;
+  private final Registry registry;
+  private final MemberDirectory directory;
+  private final StatsPersister persister;
+  private final Registrar registrar;
+  private final HeartbeatHandler heartbeats;
+  private final Rebalancer rebalancer;
+  private final ClusterEvents events;
+  private final ConnectionFaults connections;
+  private final TaskQueue queue;
+  private final Job steps;
+  private final AdaptiveInterval interval;
+  private final Election election;
+  private final String flags;
+  private final Duration keepDeleted;
+
+  /** Keeps a new session from looking like a clear in the events. */
+  private final Mutex observing;
+
+  private final OptionalInt askedCopies;
+  private boolean toldOfCopies;
+
+  private MasterStore(Dependencies parts, Database database, LocalLog log) {
+    MasterSettings settings = parts.settings();
+    MasterTimes times = settings.times();
+    this.database = database;
+    this.log = log;
+    this.clock = parts.clock();
+    this.scheduler = parts.scheduler();
+    this.connections = parts.connections();
+    this.interval = new AdaptiveInterval(times.pause());
+    this.queue = new TaskQueue(parts.scheduler(), "master-steps");
+    this.steps = queue.job(interval.active(), this::step);
+    this.observing = new Mutex(parts.scheduler());
+    this.flags = settings.sharedFlags();
+    this.keepDeleted = settings.keepDeleted();
+    RegistryGroup group = new RegistryGroup(parts.seeds(), parts.client().http());
+    registry =
+        new Registry(
+            database,
+            log,
+            parts.space(),
+            () -> steps.wakeWithin(interval.active()),
+            group,
+            parts.scheduler());
+    election =
+        new Election(parts.seeds(), registry, group, parts.client().http(), new Elected(parts));
+    Map<Integer, SavedFigures> saved = registry.savedFigures();
+    Liveness liveness = new Liveness(parts.clock(), saved);
+    directory = new MemberDirectory(registry, liveness, parts.newUuid(), parts.scheduler());
+    persister = new StatsPersister(parts.clock(), registry, directory, saved);
+    registrar =
+        new Registrar(
+            registry,
+            directory,
+            persister,
+            parts.clock(),
+            times.grace(),
+            settings.newCluster(),
+            parts.newUuid());
+    Orders orders = new Orders(registry, liveness, parts.scheduler());
+    MemberPlan members =
+        new MemberPlan(parts.clock(), settings.replaceAfter(), settings.autoRebalance());
+    heartbeats =
+        new HeartbeatHandler(
+            registry,
+            directory,
+            registrar,
+            orders,
+            members,
+            election,
+            new HeartbeatHandler.Settings(
+                settings.keepDeleted(), parts.clock(), parts.scheduler()::nanoTime));
+    rebalancer =
+        new Rebalancer(
+            registry,
+            directory,
+            registrar,
+            orders,
+            members,
+            new Rebalancer.Settings(
+                parts.clock(),
+                new RebalanceRules(settings.autoRebalance(), settings.maxGroups(), times),
+                parts::requestHeartbeat,
+                parts.newUuid(),
+                parts.scheduler()));
+    askedCopies = settings.replicas();
+    beginWithCopies(
+        settings.join().seeds().stream().distinct().count() >= 3
+            ? OptionalInt.of(askedCopies.orElse(3))
+            : askedCopies);
+    events = new ClusterEvents(overview(), parts.history());
+    steps.start(interval.active());
+    election.start();
+  }
+
+  /** What the election needs of this store. */
+  private final class Elected implements Election.Master {
+    private final Dependencies parts;
+
+    Elected(Dependencies parts) {
+      this.parts = parts;
+    }
+
+    @Override
+    public ClusterFacts facts() {
+      return directory.facts();
+    }
+
+    @Override
+    public MasterReport.Details details() {
+      return new MasterReport.Details(
+          flags,
+          election.role().answersItself() ? directory.down() : Map.of(),
+          parts.figures().ownTraffic());
+    }
+
+    @Override
+    public void startOver() {
+      observing.run(
+          () -> {
+            heartbeats.startOver();
+            registrar.startOver();
+            events.startOver(overview());
+          });
+      parts.figures().startOver();
+      if (registry.snapshot().registryGroup().isEmpty()) {
+        // Without a group, workers may know later indices.
+        registrar.beginGrace();
+      }
+    }
+
+    @Override
+    public void entered(Role before, Role now) {
+      events.entered(election.self(), now);
+      if (!Objects.equals(before.target(), now.target())) {
+        parts.targetChanged().run();
+      }
+      if (now.answersItself()) {
+        registry.snapshot().workers().forEach(worker -> parts.requestHeartbeat(worker.address()));
+      }
+    }
+  }
+
+  /**
+   * The dependencies of a store; the same each time it is opened.
+   *
+   * @param engine the LevelDB engine
+   * @param space refuses changes while the disk is nearly full
+   * @param clock the wall clock, which decides when a worker is down
+   * @param newUuid creates the ids of clusters and replicated groups
+   * @param history stores the events of the cluster
+   * @param targetChanged called when requests must be forwarded to another master, or to none
+   * @param connections finds workers to which nobody can connect
+   */
+  public record Dependencies(
+      MasterSettings settings,
+      Engine engine,
+      SpaceGuard space,
+      InstantSource clock,
+      Supplier<UUID> newUuid,
+      EventHistory history,
+      StatsHistory figures,
+      Seeds seeds,
+      NodeClient client,
+      Runnable targetChanged,
+      ConnectionFaults connections,
+      Scheduler scheduler) {
+    /** Asks a worker for a heartbeat now, without waiting. */
+    void requestHeartbeat(NodeAddress worker) {
+      Future<?> unused = client.requestHeartbeat(worker);
+    }
+  }
+
+  /**
+   * Opens the store.
+   *
+   * @throws IOException when the directory cannot be used
+   * @throws KittenException UNAVAILABLE when another process has it open
+   */
+  static MasterStore open(Dependencies parts) throws IOException {
+    Database database =
+        Registry.openDatabase(parts.settings().data().resolve("registry"), parts.engine());
+    try {
+      LocalLog log =
+          new LocalLog(
+              database,
+              new RegistryStateMachine(),
+              parts.settings().fsync(),
+              "master-log",
+              parts.scheduler());
+      return new MasterStore(parts, database, log);
+    } catch (RuntimeException e) {
+      database.close();
+      throw e;
+    }
+  }
+
+  public Registry registry() {
+    return registry;
+  }
+
+  /** The current facts. */
+  public ClusterFacts facts() {
+    return directory.facts();
+  }
+
+  /** The present time, compared with the clocks of the workers. */
+  CheckedTime time() {
+    return facts()
+        .clocks()
+        .check(clock.millis(), TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime()));
+  }
+
+  public MemberDirectory directory() {
+    return directory;
+  }
+
+  public Registrar registrar() {
+    return registrar;
+  }
+
+  HeartbeatHandler heartbeats() {
+    return heartbeats;
+  }
+
+  public Rebalancer rebalancer() {
+    return rebalancer;
+  }
+
+  public Election election() {
+    return election;
+  }
+
+  /** Since when a worker is down, according to the master that gets its heartbeats. */
+  Optional<Instant> downSince(int worker) {
+    Role role = election.role();
+    return role.answersItself()
+        ? directory.member(worker).flatMap(MemberFacts::downSince)
+        : election
+            .peers()
+            .lastReport(role.target())
+            .map(report -> report.details().down().get(worker));
+  }
+
+  public ClusterEvents events() {
+    return events;
+  }
+
+  /** Bytes that the store occupies on the disk. */
+  public long diskBytes() {
+    return database.diskBytes();
+  }
+
+  private void beginWithCopies(OptionalInt copies) {
+    RegistrySnapshot now = registry.snapshot();
+    boolean isNew = now.view().cluster() == null;
+    if (isNew && copies.isPresent() && copies.getAsInt() != now.view().copies()) {
+      registry.change(new SetReplicas(copies.getAsInt()));
+    }
+    warnOfCopies();
+  }
+
+  /**
+   * Also called later, because a master without state learns the number of copies from its workers.
+   */
+  private void warnOfCopies() {
+    ClusterView view = registry.snapshot().view();
+    boolean differs = askedCopies.isPresent() && askedCopies.getAsInt() != view.copies();
+    if (differs && view.cluster() != null && !toldOfCopies) {
+      toldOfCopies = true;
+      LOGGER.warn(
+          "--replicas {} is ignored: it is for new clusters, and this one keeps {} of each value."
+              + " Change that with PUT /replicas?n={}",
+          askedCopies.getAsInt(),
+          view.copies() == 1 ? "one copy" : view.copies() + " copies",
+          askedCopies.getAsInt());
+    }
+  }
+
+  private void saveFigures() {
+    try {
+      persister.save(false);
+    } catch (RuntimeException | Error e) {
+      // Errors too: the rest of the step must run anyway.
+      LOGGER.warn("The workers' figures could not be saved; trying again", e);
+    }
+  }
+
+  /** The current problems of the cluster, the worst first. */
+  public List<ClusterProblem> problems() {
+    return problems(directory.consistentFacts());
+  }
+
+  private List<ClusterProblem> problems(ClusterFacts now) {
+    return Stream.concat(
+            ClusterProblems.of(now, connections).stream(),
+            MasterProblems.of(election, now, flags).stream())
+        .toList();
+  }
+
+  /** A short status of the open store. */
+  public ClusterStatus status() {
+    ClusterFacts now = directory.consistentFacts();
+    return MasterStatus.of(now, problems(now), election, keepDeleted);
+  }
+
+  private ClusterOverview overview() {
+    // Not facts(): in the middle of a clear all workers would seem to be removed.
+    return ClusterOverview.of(directory.consistentFacts(), rebalancer.moved().bytes());
+  }
+
+  private static boolean isBusy(RegistrySnapshot now) {
+    return now.rebalance().isRunning()
+        || !now.slots().isComplete()
+        || now.view().groups().stream().anyMatch(group -> group.change() != null);
+  }
+
+  private Duration step() {
+    warnOfCopies();
+    if (election.role().answersItself()) {
+      saveFigures();
+      rebalance();
+      observe();
+      connections.poll(facts());
+    }
+    return interval.pause(registry.snapshot(), MasterStore::isBusy);
+  }
+
+  private void rebalance() {
+    try {
+      if (election.isActing()) {
+        rebalancer.step();
+      }
+    } catch (KittenException e) {
+      boolean isLeaseLost =
+          !election.isActing()
+              || (registry.snapshot().registryGroup().isPresent()
+                  && (e.code() == ErrorCode.UNAVAILABLE || e.code() == ErrorCode.OUTCOME_UNKNOWN));
+      if (!isLeaseLost) {
+        throw e;
+      }
+      LOGGER.info("A step is left to the next acting master: {}", e.getMessage());
+    }
+  }
+
+  private void observe() {
+    observing.run(() -> events.observe(overview()));
+  }
+
+  /**
+   * Saves the latest figures, then closes. The caller ensures that the store is no longer in use.
+   */
+  @Override
+  public void close() throws IOException {
+    try (database;
+        log) {
+      // A running step may use the log, which is closed next.
+      election.close();
+      queue.close(CLOSE_TIMEOUT);
+      if (election.role().answersItself()) {
+        saveLastFigures();
+      }
+    }
+  }
+
+  private void saveLastFigures() {
+    try {
+      observe();
+      persister.save(true);
+    } catch (RuntimeException e) {
+      LOGGER.warn("The workers' last figures could not be saved", e);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.kittenfs.master.node;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MasterTimes;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.MasterPeers;
+import io.kittenfs.model.Member;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.NodeClient;
+import java.time.Duration;
+import java.util.concurrent.Future;
+
+/**
+ * Makes workers and standbys fetch the master's view at once, and waits until they have it.
+ * Thread-safe.
+ */
+public final class ViewPropagation {
+  /** Longer than a silent node counts as up. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** For a worker that is not known to be up, as after a takeover. */
+  private static final Duration PROBE_DEADLINE = Duration.ofSeconds(1);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+  private final NodeClient client;
+  private final Scheduler scheduler;
+
+  public ViewPropagation(NodeClient client, Scheduler scheduler) {
+    this.client = client;
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * Changes the registry and waits for the nodes, because S3 clients do not repeat a denied
+   * request.
+   */
+  @CanIgnoreReturnValue
+  public <R> R change(MasterNode node, RegistryCommand<R> command) {
+    record Changed<T>(T answer, ClusterFacts facts) {}
+    awaitGrace(node);
+    MasterPeers standbys = node.use(MasterStore::election).peers();
+    Changed<R> changed =
+        node.use(store -> new Changed<>(store.registry().change(command), store.facts()));
+    await(changed.facts(), standbys);
+    return changed.answer();
+  }
+
+  /**
+   * Returns once all nodes that answer have the view in these facts, or after the timeout. Others
+   * get it with their next heartbeat.
+   */
+  private void await(ClusterFacts facts, MasterPeers standbys) {
+    long end = scheduler.nanoTime() + TIMEOUT.toNanos();
+    RegistrySnapshot now = facts.snapshot();
+    standbys.askNow();
+    for (Member worker : now.workers()) {
+      Future<?> unused = client.requestHeartbeat(worker.address());
+    }
+    for (Member worker : now.workers()) {
+      while (!facts.isDown(worker.index()) && mayCatchUp(worker, facts, end)) {
+        scheduler.sleepUninterruptibly(POLL_INTERVAL);
+      }
+    }
+    while (scheduler.nanoTime() - end < 0
+        && standbys.live().stream().anyMatch(peer -> peer.report().decided() < now.decided())) {
+      standbys.askNow();
+      scheduler.sleepUninterruptibly(POLL_INTERVAL);
+    }
+  }
+
+  /**
+   * An emptied master may be about to copy the registry of another one, and would lose the change.
+   */
+  private void awaitGrace(MasterNode node) {
+    long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();
+    while (scheduler.nanoTime() - end < 0
+        && node.use(
+            store ->
+                store.registry().snapshot().isEmpty()
+                    && store.registrar().settledFor().isEmpty())) {
+      scheduler.sleepUninterruptibly(POLL_INTERVAL);
+    }
+  }
+
+  /** Whether a worker answers in time, and with an older view. */
+  private boolean mayCatchUp(Member worker, ClusterFacts facts, long end) {
+    Duration left = Duration.ofNanos(end - scheduler.nanoTime());
+    try {
+      return left.toMillis() > 0
+          && client
+                  .map(worker.address(), facts.isUp(worker.index()) ? left : PROBE_DEADLINE)
+                  .version()
+              < facts.snapshot().view().version();
+    } catch (KittenException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The running master: its store, heartbeats and periodic work. */
+package io.kittenfs.master.node;

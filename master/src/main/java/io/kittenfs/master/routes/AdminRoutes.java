@@ -1,0 +1,282 @@
+package io.kittenfs.master.routes;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.MasterStatus;
+import io.kittenfs.master.health.Readiness;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.rebalance.MissingReplicas;
+import io.kittenfs.master.rebalance.RebalanceStatus;
+import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.model.SpaceUse;
+import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.UsageStats;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The routes for the master itself: status, readiness, metrics, open, close and clear. */
+public final class AdminRoutes {
+  private static final Logger LOGGER = LoggerFactory.getLogger(AdminRoutes.class);
+
+  private static final String FIGURES = "/local/figures";
+
+  private final MasterNode node;
+  private final MasterProxy proxy;
+  private final StatsHistory history;
+  private final InstantSource clock;
+  private final Instant started;
+  private final String engine;
+  private final String fsync;
+
+  /**
+   * Creates the routes. The uptime is counted from here.
+   *
+   * @param engine the LevelDB engine, as shown in {@code /stats}
+   * @param fsync the fsync mode, as shown in {@code /stats}
+   */
+  public AdminRoutes(
+      MasterNode node,
+      MasterProxy proxy,
+      StatsHistory history,
+      InstantSource clock,
+      String engine,
+      String fsync) {
+    this.node = node;
+    this.proxy = proxy;
+    this.history = history;
+    this.clock = clock;
+    this.started = clock.instant();
+    this.engine = engine;
+    this.fsync = fsync;
+  }
+
+  public void addTo(Routes routes) {
+    routes.command("/", this::open);
+    routes.changingGet("/close", this::close);
+    routes
+        .openTo(Access.EVERYBODY)
+        .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
+    routes
+        .openTo(Access.READERS)
+        .getOrPage("/", this::status, () -> Console.PATH)
+        .getMetrics("/metrics", this::clusterFigures);
+    Routes forwarded = routes.wrappedBy(proxy::toActing);
+    forwarded
+        .delete("/clear", this::clear)
+        .get(FIGURES, exchange -> node.answer(exchange, this::figures));
+    forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
+    forwarded
+        .openTo(Access.READERS)
+        .get("/problems", exchange -> node.answer(exchange, MasterStore::problems))
+        .get("/history", exchange -> Json.write(exchange, 200, history.steps()))
+        .get("/stats", exchange -> node.answer(exchange, this::stats));
+  }
+
+  /** Null while the store is closed. */
+  private Object clusterFigures() {
+    try {
+      return node.answersItself() ? node.find(this::figures).orElse(null) : proxy.fetch(FIGURES);
+    } catch (KittenException e) {
+      return Map.of("master_acts", false);
+    }
+  }
+
+  /** The answer to {@code GET /health}: sent whether or not the store is open. */
+  record Health(String node, String status) {}
+
+  /**
+   * The answer to {@code GET /ready} when every key can be read and written.
+   *
+   * @param shortOf missing copies of values, human-readable; null when none is missing
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Ready(boolean ready, @JsonProperty("short") String shortOf) {}
+
+  private void ready(Exchange exchange) throws IOException {
+    node.answer(
+        exchange,
+        store -> {
+          ClusterFacts facts = store.facts();
+          Readiness.problem(facts)
+              .ifPresent(
+                  why -> {
+                    throw new KittenException(ErrorCode.UNAVAILABLE, why);
+                  });
+          return new Ready(true, MissingReplicas.of(facts).orElse(null));
+        });
+  }
+
+  private void status(Exchange exchange) throws IOException {
+    proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
+  }
+
+  private ClusterStatus statusNow() {
+    return node.find(MasterStore::status).orElse(MasterStatus.CLOSED);
+  }
+
+  private void open(Exchange exchange) throws IOException {
+    try {
+      node.open();
+    } catch (IOException e) {
+      LOGGER.error("The master's store could not be opened", e);
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "The master's store cannot be opened. Fix the error that the master's log shows, then"
+              + " POST / again.",
+          e);
+    }
+    status(exchange);
+  }
+
+  private void close(Exchange exchange) throws IOException {
+    node.close();
+    Json.write(exchange, 200, MasterStatus.CLOSED);
+  }
+
+  private void clear(Exchange exchange) throws IOException {
+    node.answer(
+        exchange,
+        store -> {
+          store.registrar().clear();
+          return store.status();
+        });
+  }
+
+  /**
+   * The answer to {@code GET /stats}.
+   *
+   * @param status a short status
+   * @param engine the LevelDB engine
+   * @param fsync the fsync mode
+   * @param uptimeSeconds since the process started
+   * @param storeSize bytes that the registry occupies on the disk
+   * @param total sums over all workers, as of their last heartbeats
+   * @param space what takes the space on all their disks
+   */
+  record Stats(
+      ClusterStatus status,
+      String engine,
+      String fsync,
+      long uptimeSeconds,
+      long storeSize,
+      UsageStats total,
+      SpaceUse space) {}
+
+  private Stats stats(MasterStore store) {
+    List<WorkerStatus> workers = store.facts().statuses();
+    return new Stats(
+        store.status(),
+        engine,
+        fsync,
+        Duration.between(started, clock.instant()).toSeconds(),
+        store.diskBytes(),
+        total(workers),
+        workers.stream()
+            .map(WorkerStatus::space)
+            .filter(Objects::nonNull)
+            .reduce(SpaceUse.NONE, SpaceUse::plus));
+  }
+
+  /**
+   * The figures of the cluster for {@code GET /metrics}.
+   *
+   * @param masterActs whether any master acts
+   * @param ready whether every key can be read and written
+   * @param copiesMissing whether a value has fewer copies than configured
+   * @param slotsToMove how many slots the current rebalance still has to move
+   * @param workers the figures of each worker
+   */
+  record Figures(
+      boolean masterActs,
+      boolean ready,
+      boolean copiesMissing,
+      long uptimeSeconds,
+      long storeSize,
+      UsageStats total,
+      int slotsToMove,
+      List<WorkerFigures> workers) {}
+
+  /**
+   * The figures of one worker, as of its last heartbeat. {@code up} is also true while it is
+   * drained.
+   */
+  record WorkerFigures(
+      int worker,
+      boolean up,
+      boolean draining,
+      int slots,
+      long keys,
+      long clusterKeys,
+      long clusterBytes,
+      long workerSize,
+      Long clockSkewMs,
+      Long diskFree,
+      Long diskTotal,
+      SpaceUse space,
+      Boolean diskNearlyFull,
+      Long corrupt) {
+    static WorkerFigures of(WorkerStatus status, DiskSpace disk) {
+      return new WorkerFigures(
+          status.index(),
+          status.state() == MemberState.UP || status.state() == MemberState.DRAINING,
+          status.draining(),
+          status.slots(),
+          status.keys(),
+          status.clusterKeys(),
+          status.clusterBytes(),
+          status.workerSize(),
+          status.clockSkewMs(),
+          status.diskFree(),
+          status.diskTotal(),
+          status.space(),
+          disk == null ? null : disk.nearlyFull(),
+          disk == null ? null : disk.corrupt());
+    }
+  }
+
+  private Figures figures(MasterStore store) {
+    ClusterFacts facts = store.facts();
+    RebalanceStatus rebalance = store.rebalancer().status();
+    boolean moves = rebalance.state() == Rebalance.State.RUNNING;
+    Stats stats = stats(store);
+    return new Figures(
+        store.election().isActing(),
+        Readiness.problem(facts).isEmpty(),
+        MissingReplicas.of(facts).isPresent(),
+        stats.uptimeSeconds(),
+        stats.storeSize(),
+        stats.total(),
+        moves ? rebalance.slotsTotal() - rebalance.slotsDone() : 0,
+        facts.statuses().stream()
+            .map(worker -> WorkerFigures.of(worker, facts.members().get(worker.index()).disk()))
+            .toList());
+  }
+
+  private static UsageStats total(List<WorkerStatus> workers) {
+    return new UsageStats(
+        workers.stream().mapToLong(WorkerStatus::keys).sum(),
+        workers.stream().mapToLong(WorkerStatus::bytes).sum(),
+        workers.stream().mapToLong(WorkerStatus::workerSize).sum(),
+        workers.stream().mapToLong(WorkerStatus::clusterKeys).sum(),
+        workers.stream().mapToLong(WorkerStatus::clusterBytes).sum());
+  }
+}

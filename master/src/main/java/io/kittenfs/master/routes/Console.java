@@ -1,0 +1,24 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.http.server.PageFiles;
+import io.kittenfs.http.server.Routes;
+import java.util.Map;
+
+/** The console for browsers: {@code GET /ui}. Its pages load their data from the other routes. */
+public final class Console {
+  /** The path of the console. */
+  public static final String PATH = "/ui";
+
+  private static final String CHARTS = "META-INF/resources/webjars/uplot/1.6.30/dist/";
+
+  private Console() {}
+
+  /** Adds the files of the console. */
+  public static void addTo(Routes routes) {
+    PageFiles.addTo(
+        routes,
+        PATH,
+        "io/kittenfs/master/ui",
+        Map.of("uplot.js", CHARTS + "uPlot.esm.js", "uplot.css", CHARTS + "uPlot.min.css"));
+  }
+}

@@ -1,0 +1,85 @@
+package io.kittenfs.master.routes;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.tls.NodeTls;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+
+/** Tells a client what its credentials allow, and which authority to trust. */
+public final class CredentialRoutes {
+  private final AccessControl control;
+  private final NodeTls tls;
+
+  public CredentialRoutes(AccessControl control, NodeTls tls) {
+    this.control = control;
+    this.tls = tls;
+  }
+
+  /**
+   * The answer to {@code GET /whoami}.
+   *
+   * @param kind {@code token}, {@code secret}, or {@code anybody} in a cluster without a secret
+   * @param name of the token; omitted without one
+   * @param prefixes empty for all keys
+   * @param hasCa whether there is a {@code /ca.pem}
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Sender(
+      String kind,
+      String name,
+      List<AccessToken.Right> rights,
+      List<String> prefixes,
+      boolean hasCa) {}
+
+  public void addTo(Routes routes) {
+    routes
+        .openTo(Access.KNOWN)
+        .get("/whoami", exchange -> Json.write(exchange, 200, sender(exchange)));
+    routes.openTo(Access.EVERYBODY).get("/ca.pem", this::sendAuthorities);
+  }
+
+  private Sender sender(Exchange exchange) {
+    return control
+        .tokenOf(exchange)
+        .map(token -> new Sender("token", token.name(), token.rights(), token.prefixes(), hasCa()))
+        .orElseGet(
+            () ->
+                new Sender(
+                    control.isOpen() ? "anybody" : "secret",
+                    null,
+                    List.of(AccessToken.Right.ADMIN),
+                    List.of(),
+                    hasCa()));
+  }
+
+  private boolean hasCa() {
+    return tls.isServed() && tls.hasOwnAuthorities();
+  }
+
+  /** Not the file of {@code --tls-ca} itself, which may also hold a private key. */
+  private void sendAuthorities(Exchange exchange) throws IOException {
+    if (!hasCa()) {
+      throw new KittenException(
+          ErrorCode.NOT_FOUND, "This node has no certificate authority of its own.");
+    }
+    exchange.begin(200, "application/x-pem-file");
+    JcaPEMWriter pem =
+        new JcaPEMWriter(new OutputStreamWriter(exchange.output(), StandardCharsets.US_ASCII));
+    for (X509Certificate authority : tls.trusted().getAcceptedIssuers()) {
+      pem.writeObject(authority);
+    }
+    pem.flush();
+  }
+}

@@ -1,0 +1,55 @@
+package io.kittenfs.master.routes;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.master.events.EventHistory;
+import java.io.IOException;
+
+/** The route {@code GET /events}: the latest events as a list, or a live feed. */
+public final class EventRoutes {
+  private static final String LAST_ID = "Last-Event-ID";
+
+  private final EventHistory history;
+  private final LiveFeeds feeds;
+
+  public EventRoutes(EventHistory history, LiveFeeds feeds) {
+    this.history = history;
+    this.feeds = feeds;
+  }
+
+  public void addTo(Routes routes) {
+    routes.openTo(Access.READERS).get("/events", this::send);
+  }
+
+  private void send(Exchange exchange) throws IOException {
+    long last = lastId(exchange);
+    if (!LiveFeeds.areAskedFor(exchange)) {
+      Json.write(exchange, 200, history.after(last));
+      return;
+    }
+    long[] told = {last};
+    feeds.run(
+        exchange,
+        feed -> {
+          for (EventHistory.Event event : history.after(told[0])) {
+            feed.send(event.id(), event);
+            told[0] = event.id();
+          }
+          return true;
+        });
+  }
+
+  /** The last event that the client has; browsers send its id when they reconnect. */
+  private static long lastId(Exchange exchange) {
+    String id = exchange.header(LAST_ID).orElse("0");
+    if (!id.matches("[0-9]{1,18}")) {
+      throw invalid(
+          LAST_ID + " must be the id of an event, which is a number. Omit it to get all events.");
+    }
+    return Long.parseLong(id);
+  }
+}

@@ -1,0 +1,148 @@
+package io.kittenfs.master.routes;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.GroupSummary;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.rebalance.GroupRecovery;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.wire.ReplicaContents;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The routes for groups: list them, choose a leader, compare copies, recover a group. */
+public final class GroupRoutes {
+  private static final Duration DEADLINE = Duration.ofSeconds(5);
+
+  private final MasterNode node;
+
+  private final NodeClient client;
+
+  public GroupRoutes(MasterNode node, NodeClient client) {
+    this.node = node;
+    this.client = client;
+  }
+
+  public void addTo(Routes routes) {
+    routes
+        .openTo(Access.READERS)
+        .get(
+            "/groups", exchange -> node.answer(exchange, store -> GroupSummary.all(store.facts())));
+    routes.command("/groups/{group}/lead", this::lead, "worker");
+    routes.command("/groups/{group}/scrub", this::scrub);
+    routes.command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
+  }
+
+  /** The leader compares the copies and reports the result in its heartbeats. */
+  private void scrub(Exchange exchange) throws IOException {
+    int id = NamedIds.groupInPath(exchange);
+    ClusterFacts now = node.use(MasterStore::facts);
+    Group group =
+        now.snapshot()
+            .view()
+            .group(id)
+            .filter(known -> known.isReplicated() && !known.isDissolved())
+            .orElseThrow(
+                () ->
+                    new KittenException(
+                        ErrorCode.NOT_FOUND,
+                        "There is no replicated group " + id + ". GET /groups lists all."));
+    NodeAddress leader =
+        now.leader(id)
+            .map(worker -> worker.member().address())
+            .orElseThrow(
+                () ->
+                    new KittenException(
+                        ErrorCode.UNAVAILABLE,
+                        "Group " + id + " has no leader at the moment. Try again."));
+    client.scrub(leader, id, DEADLINE);
+    Json.write(exchange, 202, GroupSummary.of(now, group));
+  }
+
+  private void recover(Exchange exchange) throws IOException {
+    int group = NamedIds.groupInPath(exchange);
+    int worker =
+        worker(exchange, "Set ?worker=INDEX to the worker whose copy the group continues with.");
+    boolean acceptLoss = exchange.query().flag("accept_loss");
+    Optional<ReplicaContents> copy = contents(group, worker);
+    node.answer(
+        exchange,
+        store -> {
+          GroupRecovery examined = store.rebalancer().recover(group, worker, copy, false);
+          if (!acceptLoss) {
+            return examined;
+          }
+          store
+              .registry()
+              .snapshot()
+              .registryGroup()
+              .ifPresent(keeper -> prepareRecovery(store.election(), keeper.id(), group));
+          return store.rebalancer().recover(group, worker, copy, true);
+        });
+  }
+
+  /** The recovery of the group that keeps the registry cannot be saved in it. */
+  private static void prepareRecovery(Election election, int keeper, int group) {
+    if (group == keeper) {
+      election.takeOverAlone();
+    } else if (!election.isActing()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "No master acts. First start the workers of group "
+              + keeper
+              + ", or recover it: it keeps the registry.");
+    }
+  }
+
+  /** The contents of a worker's copy of a group; empty when it does not report a copy. */
+  private Optional<ReplicaContents> contents(int group, int worker) {
+    Optional<NodeAddress> address =
+        node.use(MasterStore::facts)
+            .member(worker)
+            .filter(known -> known.state() != MemberState.DOWN)
+            .map(known -> known.member().address());
+    try {
+      return address.map(where -> client.contents(where, group, DEADLINE));
+    } catch (NodeRefusedException | NodeUnreachableException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void lead(Exchange exchange) throws IOException {
+    int group = NamedIds.groupInPath(exchange);
+    int worker = worker(exchange, "Set ?worker=INDEX to the member that should lead the group.");
+    node.answer(
+        exchange,
+        store -> {
+          store.rebalancer().prefer(group, worker);
+          ClusterFacts now = store.facts();
+          return GroupSummary.of(now, now.snapshot().view().group(group).orElseThrow());
+        });
+  }
+
+  private static int worker(Exchange exchange, String otherwise) {
+    return exchange
+        .query()
+        .wholeNumber("worker")
+        .filter(index -> index <= Member.MAX_INDEX)
+        .orElseThrow(() -> invalid(otherwise))
+        .intValue();
+  }
+}

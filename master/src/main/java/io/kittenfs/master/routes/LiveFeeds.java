@@ -1,0 +1,129 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.Accept;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.WireJson;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Streams server-sent events to clients. Closing ends all streams. Safe for use by many threads.
+ */
+public final class LiveFeeds implements Closeable {
+  private static final String TYPE = "text/event-stream";
+
+  /** After so many seconds without an event, a comment is sent to detect a client that is gone. */
+  private static final int SILENT_SECONDS = 15;
+
+  private final int most;
+  private final BooleanSupplier isCurrent;
+  private final Semaphore free;
+  private final Scheduler scheduler;
+  private final CompletableFuture<Void> closing = new CompletableFuture<>();
+
+  /**
+   * @param most how many feeds may be open at a time
+   * @param isCurrent feeds end once this is false, so that clients connect to the acting master
+   */
+  public LiveFeeds(int most, BooleanSupplier isCurrent, Scheduler scheduler) {
+    this.isCurrent = isCurrent;
+    this.scheduler = scheduler;
+    this.most = most;
+    this.free = new Semaphore(most);
+  }
+
+  /** Whether the client asks for an event stream. */
+  static boolean areAskedFor(Exchange exchange) {
+    return Accept.of(exchange).asksFor(TYPE);
+  }
+
+  /** Where the events of a feed come from. */
+  interface Source {
+    /** Sends new events, if there are any. Called every second; returns whether more may follow. */
+    boolean writeTo(Feed feed) throws IOException;
+  }
+
+  /** The feed of one client. */
+  static final class Feed {
+    private final OutputStream out;
+    private int silentSeconds;
+
+    private Feed(OutputStream out) {
+      this.out = out;
+    }
+
+    /** Sends an event without an id. */
+    void send(Object event) throws IOException {
+      write("data: " + new String(WireJson.write(event), StandardCharsets.UTF_8) + "\n\n");
+    }
+
+    /** Sends an event with an id, after which the client continues when it reconnects. */
+    void send(long id, Object event) throws IOException {
+      write("id: " + id + "\n");
+      send(event);
+    }
+
+    private void write(String text) throws IOException {
+      out.write(text.getBytes(StandardCharsets.UTF_8));
+      silentSeconds = 0;
+    }
+
+    private void send() throws IOException {
+      if (++silentSeconds > SILENT_SECONDS) {
+        write(":\n\n");
+      }
+      out.flush();
+    }
+  }
+
+  /** Sends events until the source has no more, or this is closed. */
+  void run(Exchange exchange, Source source) throws IOException {
+    exchange.begin(200, TYPE);
+    // nginx would keep events until its buffer is full.
+    exchange.header("X-Accel-Buffering", "no");
+    if (exchange.method().equals("HEAD")) {
+      // No event would be sent, so a client that is gone would never be detected.
+      return;
+    }
+    if (!free.tryAcquire()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          most
+              + " live feeds of this kind are open, which is the limit. Send the request without"
+              + " Accept: text/event-stream.");
+    }
+    try {
+      Feed feed = new Feed(exchange.output());
+      boolean goesOn;
+      do {
+        goesOn = source.writeTo(feed);
+        feed.send();
+      } while (goesOn && !closesWithinASecond() && isCurrent.getAsBoolean());
+    } finally {
+      free.release();
+    }
+  }
+
+  private boolean closesWithinASecond() {
+    try {
+      return scheduler.await(closing, Duration.ofSeconds(1));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return true;
+    }
+  }
+
+  @Override
+  public void close() {
+    closing.complete(null);
+  }
+}

@@ -1,0 +1,266 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.BufferedExchange;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Route;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.standby.Election;
+import io.kittenfs.master.standby.Role;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.RequestId;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.transport.Timeouts;
+import java.io.Closeable;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.Request;
+
+/**
+ * Forwards requests about the cluster to the master that answers them, with the client's
+ * credentials. A change is never sent twice. Thread-safe.
+ */
+public final class MasterProxy implements Closeable {
+  /** How often a request was forwarded. */
+  private static final String HOPS = "Kitten-Hops";
+
+  private static final List<String> REQUEST_FIELDS =
+      List.of("Authorization", "Accept", "Content-Type", "Last-Event-ID", "Kitten-Console");
+  private static final List<String> RESPONSE_FIELDS =
+      List.of(
+          "Content-Type",
+          "Cache-Control",
+          "X-Content-Type-Options",
+          "X-Accel-Buffering",
+          "Retry-After",
+          "WWW-Authenticate");
+  private static final int MAX_BODY_BYTES = 32 << 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+  private final MasterNode node;
+  private final NodeHttp http;
+  private final Bulkhead waiting = Bulkhead.forActingMaster();
+
+  /** They have no time limit, and are aborted when this master's role changes. */
+  private final Set<Request> running = Collections.synchronizedSet(new LinkedHashSet<>());
+
+  private volatile boolean isClosed;
+
+  public MasterProxy(MasterNode node, NodeHttp http) {
+    this.node = node;
+    this.http = http;
+  }
+
+  /** A route whose requests wait for a takeover. */
+  public Route toActing(Route route) {
+    return exchange -> answer(exchange, route, true);
+  }
+
+  /** A route whose requests do not, because the takeover may need them. */
+  public Route atOnce(Route route) {
+    return exchange -> answer(exchange, route, false);
+  }
+
+  private void answer(Exchange exchange, Route route, boolean waits) throws IOException {
+    if (node.find(MasterStore::election).map(Election::isActing).orElse(true)) {
+      route.handle(exchange);
+    } else {
+      waiting.run(
+          () ->
+              dispatch(
+                  new BufferedExchange(
+                      exchange,
+                      JsonBodies.body(exchange, MAX_BODY_BYTES, "The body is too large.")),
+                  route,
+                  waits));
+    }
+  }
+
+  private void dispatch(BufferedExchange exchange, Route route, boolean waits) throws IOException {
+    long end = http.scheduler().nanoTime() + (waits ? TIMEOUT : SHORT_TIMEOUT).toNanos();
+    while (true) {
+      Election election = node.use(MasterStore::election);
+      Role role = election.role();
+      boolean isLast = isClosed || http.scheduler().nanoTime() - end >= 0;
+      if (isLast || !election.isSettling() || (!waits && role.kind() != Role.Kind.STARTING)) {
+        if (role.answersItself()) {
+          route.handle(exchange);
+          return;
+        }
+        if (role.target() == null) {
+          throw unavailable("This master cannot answer now. " + role.reason());
+        }
+        if (tryForward(exchange, election, role.target())) {
+          return;
+        }
+        if (isLast) {
+          throw unavailable("The master at " + role.target() + " does not answer. Try again.");
+        }
+      }
+      http.scheduler().sleepUninterruptibly(RETRY_PAUSE);
+    }
+  }
+
+  /** Returns false if the request may be sent again. */
+  private boolean tryForward(BufferedExchange exchange, Election election, String target)
+      throws IOException {
+    Request request = request(exchange, target);
+    try {
+      NodeStream response;
+      try {
+        response =
+            http.exchange(
+                request,
+                Timeouts.idle(Duration.ofHours(1)),
+                begun -> {
+                  running.add(begun);
+                  if (isClosed || !target.equals(election.role().target())) {
+                    abort(begun);
+                  }
+                });
+      } catch (IOException e) {
+        if (isRepeatable(exchange) || NodeHttp.sent(request, e) == NodeHttp.Sent.NOTHING) {
+          return false;
+        }
+        throw brokenOff(exchange, target);
+      }
+      try (response) {
+        relay(response, exchange, target);
+      }
+      return true;
+    } finally {
+      running.remove(request);
+    }
+  }
+
+  private static boolean isRepeatable(Exchange exchange) {
+    return List.of("GET", "HEAD").contains(exchange.method())
+        || exchange.rawPath().equals("/heartbeat");
+  }
+
+  private Request request(BufferedExchange exchange, String target) {
+    Optional<String> hops = exchange.header(HOPS);
+    if (hops.filter(count -> !count.equals("1")).isPresent()) {
+      throw unavailable("Another master is taking over. Nothing was changed; try again.");
+    }
+    String query = exchange.query().raw();
+    Request request =
+        http.request(
+            NodeAddress.ofMaster(NodeUrl.parse(target)),
+            exchange.method(),
+            RequestTarget.of(exchange.rawPath() + (query.isEmpty() ? "" : "?" + query)));
+    request.headers(
+        fields -> {
+          // Without a value, this removes the field, and with it the credentials of this node.
+          REQUEST_FIELDS.forEach(name -> fields.put(name, exchange.header(name).orElse(null)));
+          fields.put(RequestId.HEADER, exchange.requestId());
+          fields.put(HOPS, hops.isEmpty() ? "1" : "2");
+        });
+    return exchange.bytes().length == 0
+        ? request
+        : request.body(new BytesRequestContent((String) null, exchange.bytes()));
+  }
+
+  private static void relay(NodeStream response, Exchange exchange, String target)
+      throws IOException {
+    exchange.status(response.status());
+    RESPONSE_FIELDS.forEach(
+        name ->
+            Optional.ofNullable(response.header(name))
+                .ifPresent(value -> exchange.header(name, value)));
+    OutputStream out = exchange.output();
+    response.copyTo(
+        LiveFeeds.areAskedFor(exchange) ? flushing(out) : out,
+        failure -> brokenOff(exchange, target));
+  }
+
+  private static OutputStream flushing(OutputStream events) throws IOException {
+    events.flush();
+    return new FilterOutputStream(events) {
+      @Override
+      public void write(byte[] bytes, int from, int length) throws IOException {
+        out.write(bytes, from, length);
+        out.flush();
+      }
+    };
+  }
+
+  private static KittenException brokenOff(Exchange exchange, String target) {
+    String what = "The master at " + target + " stopped answering.";
+    return isRepeatable(exchange)
+        ? unavailable(what + " Try again.")
+        : new KittenException(
+            ErrorCode.OUTCOME_UNKNOWN, what + " The change may or may not have been made.");
+  }
+
+  private static KittenException unavailable(String detail) {
+    return new KittenException(ErrorCode.UNAVAILABLE, detail);
+  }
+
+  /**
+   * The JSON at a path of the master to which this one forwards. Throws as {@link NodeHttp#call}.
+   */
+  public Object fetch(String path) {
+    String target = node.use(MasterStore::election).role().target();
+    if (target == null) {
+      throw unavailable("No other master answers.");
+    }
+    return http.call(
+        http.request(NodeAddress.ofMaster(NodeUrl.parse(target)), "GET", RequestTarget.of(path)),
+        SHORT_TIMEOUT,
+        Object.class);
+  }
+
+  /** Changes rules at another master, and gives up when this one's role changes. */
+  RuleChanges rulesAt(String target) {
+    return new RemoteRules(
+        http,
+        () -> Optional.of(NodeUrl.parse(target)),
+        (request, deadline) -> {
+          running.add(request);
+          try {
+            if (!target.equals(node.use(MasterStore::election).role().target())) {
+              throw unavailable("Another master is taking over. Nothing was changed; try again.");
+            }
+            byte[] unused = http.call(request, deadline);
+          } finally {
+            running.remove(request);
+          }
+        });
+  }
+
+  /** Aborts the requests that are on their way. */
+  public void abortAll() {
+    List.copyOf(running).forEach(MasterProxy::abort);
+  }
+
+  private static void abort(Request request) {
+    Future<?> unused = request.abort(new IOException("the role of this master has changed"));
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    abortAll();
+  }
+}

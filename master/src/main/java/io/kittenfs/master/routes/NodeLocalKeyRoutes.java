@@ -1,0 +1,76 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.Problem;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.util.List;
+
+/** The routes that list and delete node-local keys on all workers. */
+public final class NodeLocalKeyRoutes {
+  private static final int DEFAULT_LIMIT = 100;
+  private static final int MAX_LIMIT = 1000;
+
+  private final MasterNode node;
+  private final WorkerFanOut fanOut;
+
+  public NodeLocalKeyRoutes(MasterNode node, WorkerFanOut fanOut) {
+    this.node = node;
+    this.fanOut = fanOut;
+  }
+
+  public void addTo(Routes routes) {
+    routes.get("/gets", this::gets);
+    routes
+        .openTo(Access.PER_KEY)
+        .deleteKey("/delete", (exchange, key) -> delete(exchange, key, routes.control()));
+  }
+
+  private void gets(Exchange exchange) throws IOException {
+    int limit = exchange.query().number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
+    Json.write(exchange, 200, fanOut.entries(workers(), limit));
+  }
+
+  /** The answer to a delete that reached every worker. */
+  record Deleted(List<Integer> deletedFrom) {}
+
+  /**
+   * Clients that may use all keys can also give the hash of a key. For others that would get around
+   * their prefixes.
+   */
+  private void delete(Exchange exchange, Key key, AccessControl control) throws IOException {
+    Conditions.refuse(exchange);
+    boolean mayBeHash = KeyHash.isHex(key.text()) && control.isForAllKeys(exchange);
+    WorkerFanOut.Deletion deletion = fanOut.delete(workers(), key.text(), mayBeHash);
+    if (!deletion.unreachable().isEmpty()) {
+      Problem.of(
+              ErrorCode.BAD_GATEWAY,
+              "Workers that may have the key cannot be reached: "
+                  + deletion.unreachable()
+                  + ". Repeat the request when they run again.")
+          .with("deleted_from", deletion.deletedFrom())
+          .with("unreachable", deletion.unreachable())
+          .write(exchange);
+    } else if (deletion.deletedFrom().isEmpty()) {
+      throw new KittenException(
+          ErrorCode.NOT_FOUND, "No worker has this node-local key. GET /gets lists the keys.");
+    } else {
+      Json.write(exchange, 200, new Deleted(deletion.deletedFrom()));
+    }
+  }
+
+  private List<WorkerStatus> workers() {
+    node.requireRegistry();
+    return node.use(store -> store.facts().statuses());
+  }
+}

@@ -1,0 +1,67 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.registry.ChangeRules;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.wire.WorkerFormat;
+
+/**
+ * Changes the rules for prefixes, for other nodes and for this master's own clients. Thread-safe.
+ */
+public final class RuleRoutes implements RuleChanges {
+  private static final int MAX_BODY_BYTES = 200_000;
+
+  private final MasterNode node;
+  private final MasterProxy proxy;
+  private final ViewPropagation nodes;
+  private final Runnable changed;
+
+  /**
+   * @param changed called after each change that this master has decided
+   */
+  public RuleRoutes(MasterNode node, MasterProxy proxy, ViewPropagation nodes, Runnable changed) {
+    this.node = node;
+    this.proxy = proxy;
+    this.nodes = nodes;
+    this.changed = changed;
+  }
+
+  public void addTo(Routes forwarded) {
+    forwarded.post(
+        RemoteRules.PATH,
+        exchange -> {
+          decide(
+              JsonBodies.read(
+                  exchange,
+                  PrefixRules.Change.class,
+                  MAX_BODY_BYTES,
+                  "These rules are too many, or malformed."));
+          exchange.status(204);
+        });
+  }
+
+  @Override
+  public void apply(PrefixRules.Change change) {
+    String other = node.use(MasterStore::election).role().target();
+    if (other == null) {
+      decide(change);
+    } else {
+      proxy.rulesAt(other).apply(change);
+    }
+  }
+
+  private void decide(PrefixRules.Change change) {
+    if (change.open() != null && !change.open().equals(PublicPrefixes.NONE)) {
+      node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
+    }
+    nodes.change(node, new ChangeRules(change, node.now()));
+    changed.run();
+  }
+}

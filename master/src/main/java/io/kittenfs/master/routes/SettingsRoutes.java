@@ -1,0 +1,143 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterSettings;
+import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.registry.RestoreSettings;
+import io.kittenfs.master.registry.RestoreSettings.Failure;
+import io.kittenfs.master.registry.RestoreSettings.Report;
+import io.kittenfs.master.registry.RestoreSettings.SavedTokens;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.SavedSettings;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.WorkerFormat;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * The routes with which admins save and restore tokens, public folders and lifecycle rules.
+ *
+ * @param rulesChanged called after each change
+ * @param random must be unpredictable
+ */
+public record SettingsRoutes(
+    MasterNode node,
+    MasterSettings master,
+    ClusterKeys keys,
+    ViewPropagation nodes,
+    Runnable rulesChanged,
+    RandomGenerator random) {
+  /** Enough for the most tokens and tombstones that a cluster can have. */
+  private static final int MAX_BODY_BYTES = 12 << 20;
+
+  public void addTo(Routes routes) {
+    routes
+        .get("/settings:backup", this::save)
+        .post("/settings:restore", this::restore, "force", "dry_run");
+  }
+
+  private RegistrySnapshot snapshot() {
+    return node.use(store -> store.registry().snapshot());
+  }
+
+  private void save(Exchange exchange) throws IOException {
+    ClusterView view = snapshot().view();
+    byte[] tokens = WireJson.write(new SavedTokens(view.cluster(), node.now(), view.tokens()));
+    Optional<ClusterSecret> secret = master.http().secret().filter(any -> !view.tokens().isEmpty());
+    Json.write(
+        exchange,
+        200,
+        new SavedSettings(
+            secret.map(it -> it.seal(tokens, random)).orElse(null),
+            view.prefixRules().open(),
+            view.prefixRules().expiries()));
+  }
+
+  private void restore(Exchange exchange) throws IOException {
+    boolean isForced = exchange.query().flag("force");
+    boolean isDryRun = exchange.query().flag("dry_run");
+    SavedSettings saved =
+        JsonBodies.read(
+            exchange,
+            SavedSettings.class,
+            MAX_BODY_BYTES,
+            "Send the answer of GET /settings:backup.");
+    if (!saved.publicFolders().equals(PublicPrefixes.NONE)) {
+      node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
+    }
+    List<Failure> failures = new ArrayList<>();
+    RestoreSettings command =
+        new RestoreSettings(
+            usableTokens(saved, failures),
+            saved.publicFolders(),
+            saved.lifecycleRules(),
+            isForced || isEmpty(),
+            isForced,
+            node.now());
+    RegistrySnapshot before = snapshot();
+    RegistryCommand.Applied<Report> planned = command.applyTo(before);
+    Report report = planned.answer();
+    if (!isDryRun && planned.state() != before) {
+      report = nodes.change(node, command);
+      rulesChanged.run();
+    }
+    if (saved.sealedTokens() != null && master.http().secret().isEmpty()) {
+      report = report.leavingOut("tokens (this cluster has no secret, and lets everybody in)");
+    }
+    Json.write(exchange, 200, report.with(failures, command.mayChange()));
+  }
+
+  private boolean isEmpty() throws IOException {
+    return keys.list(new ListScope("", "", ListScope.Kind.PRESENT, true), Optional.empty(), 1)
+        .next()
+        .isEmpty();
+  }
+
+  private SavedTokens usableTokens(SavedSettings saved, List<Failure> failures) throws IOException {
+    SavedTokens none = new SavedTokens(null, node.now(), List.of());
+    if (saved.sealedTokens() == null || master.http().secret().isEmpty()) {
+      return none;
+    }
+    Optional<byte[]> plain = master.http().secret().get().unseal(saved.sealedTokens());
+    if (plain.isEmpty()) {
+      failures.add(
+          new Failure(
+              "tokens",
+              "They are sealed with another secret than this cluster has. Restart it with the secret"
+                  + " of the time of the backup."));
+      return none;
+    }
+    SavedTokens tokens = WireJson.read(plain.get(), SavedTokens.class);
+    Set<String> known =
+        snapshot().view().tokens().stream().map(AccessToken::id).collect(Collectors.toSet());
+    List<AccessToken> usable = new ArrayList<>();
+    for (AccessToken token : tokens.all()) {
+      try {
+        if (!token.wasDeleted() && !token.isExpired(node.now()) && !known.contains(token.id())) {
+          TokenRoutes.requireUsable(token, master, node);
+        }
+        usable.add(token);
+      } catch (KittenException e) {
+        failures.add(new Failure(RestoreSettings.nameOf(token), e.getMessage()));
+      }
+    }
+    return new SavedTokens(tokens.cluster(), tokens.savedAt(), usable);
+  }
+}

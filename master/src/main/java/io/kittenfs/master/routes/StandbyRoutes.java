@@ -1,0 +1,85 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.registry.RegistryCodec;
+import io.kittenfs.master.standby.MasterPeers;
+import io.kittenfs.master.standby.MasterReport;
+import java.io.IOException;
+
+/** The routes by which masters find each other, and by which an operator makes one act. */
+public final class StandbyRoutes {
+  private static final int MAX_REPORT_BYTES = 4 << 20;
+
+  private final MasterNode node;
+  private final StatsHistory history;
+
+  public StandbyRoutes(MasterNode node, StatsHistory history) {
+    this.node = node;
+    this.history = history;
+  }
+
+  /**
+   * Adds the routes.
+   *
+   * @param forwarded for the routes that a standby forwards
+   */
+  public void addTo(Routes own, Routes forwarded) {
+    own.post(MasterPeers.REPORTS, this::exchangeReports)
+        .get(MasterPeers.REGISTRY, this::sendRegistry)
+        .get(
+            "/local/acting",
+            exchange -> node.answer(exchange, store -> store.election().role().reachesActing()));
+    forwarded.command("/takeover", this::takeOver, "accept_loss");
+  }
+
+  private void exchangeReports(Exchange exchange) throws IOException {
+    MasterReport other =
+        JsonBodies.read(
+            exchange,
+            MasterReport.class,
+            MAX_REPORT_BYTES,
+            "The body is not a report. Only masters use this route.");
+    history.add(other.url(), other.details().traffic());
+    node.answer(
+        exchange,
+        store -> {
+          if (other.hasCluster()
+              && store.registry().snapshot().view().cluster() == null
+              && store.registry().snapshot().masters().isEmpty()) {
+            // Otherwise a new worker would found a second cluster before the registry is copied.
+            store.registrar().beginGrace();
+          }
+          return store.election().exchange(other);
+        });
+  }
+
+  private void sendRegistry(Exchange exchange) throws IOException {
+    byte[] registry = RegistryCodec.encode(node.use(store -> store.registry().snapshot()));
+    exchange.begin(200, "application/gzip");
+    exchange.output().write(registry);
+  }
+
+  private void takeOver(Exchange exchange) throws IOException {
+    if (!exchange.query().flag("accept_loss")) {
+      throw KittenException.invalid(
+          "The last changes of the former master, such as a deleted token, may be lost. If it is gone"
+              + " for good, add ?accept_loss=true.");
+    }
+    node.answer(
+        exchange,
+        store -> {
+          if (store.election().isActing()) {
+            throw new KittenException(
+                ErrorCode.CONFLICT, "The master at " + store.election().self() + " acts already.");
+          }
+          store.election().takeOverAlone();
+          return store.status();
+        });
+  }
+}

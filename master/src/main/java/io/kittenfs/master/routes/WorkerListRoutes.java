@@ -1,0 +1,158 @@
+package io.kittenfs.master.routes;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.Problem;
+import io.kittenfs.http.Query;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.NamedIds;
+import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.node.Heartbeats;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.registry.RegistrationRefusedException;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The routes that register workers, and that show them and the map. */
+public final class WorkerListRoutes {
+  private static final int HEARTBEAT_LIMIT = 32 << 20;
+  private static final int ADD_WORKER_LIMIT = 64 << 10;
+  private static final Duration STATS_DEADLINE = Duration.ofSeconds(5);
+  private static final Duration RESERVATION_PAUSE = Duration.ofMillis(50);
+  private static final String NO_HEARTBEAT =
+      "The body is not a heartbeat. Only workers use this route; start one with --master.";
+  private static final String NO_URL =
+      "The body is not a JSON object with a url. Send {\"url\": \"http://host:port\"}, or give"
+          + " ?url=http://host:port.";
+
+  private final MasterNode node;
+  private final Heartbeats heartbeats;
+  private final StatsHistory history;
+  private final NodeClient client;
+  private final Bulkhead questions = Bulkhead.forQuestions();
+
+  public WorkerListRoutes(
+      MasterNode node, Heartbeats heartbeats, StatsHistory history, NodeClient client) {
+    this.node = node;
+    this.heartbeats = heartbeats;
+    this.history = history;
+    this.client = client;
+  }
+
+  /**
+   * Adds the routes.
+   *
+   * @param atOnce for the routes that workers need while no master acts
+   */
+  public void addTo(Routes routes, Routes atOnce) {
+    atOnce.post("/heartbeat", this::heartbeat);
+    atOnce
+        .openTo(Access.READERS)
+        .get(
+            "/map",
+            exchange ->
+                node.answer(exchange, store -> ClusterMap.of(store.registry().snapshot().view())));
+    routes.changingGetOrBody("/add_worker", this::addWorker, "url");
+    routes
+        .openTo(Access.READERS)
+        .get("/workers", exchange -> node.answer(exchange, store -> store.facts().statuses()))
+        .get(
+            "/workers/{index}",
+            exchange -> {
+              int index = NamedIds.workerInPath(exchange);
+              node.answer(exchange, store -> store.facts().status(index));
+            })
+        .get("/workers/{index}/stats", this::stats);
+  }
+
+  private void stats(Exchange exchange) throws IOException {
+    int index = NamedIds.workerInPath(exchange);
+    WorkerStatus worker = node.use(store -> store.facts().status(index));
+    questions.run(
+        () -> {
+          byte[] answer = client.stats(worker.address(), STATS_DEADLINE);
+
+          Json.writeBytes(exchange, 200, answer);
+        });
+  }
+
+  private void heartbeat(Exchange exchange) throws IOException {
+    Heartbeat heartbeat = JsonBodies.read(exchange, Heartbeat.class, HEARTBEAT_LIMIT, NO_HEARTBEAT);
+    try {
+      Json.write(exchange, 200, heartbeats.answer(heartbeat));
+      history.add(heartbeat);
+    } catch (RegistrationRefusedException e) {
+      Problem.of(e).with("reason", e.rejection().reason()).write(exchange);
+    }
+  }
+
+  /** The answer to a reservation. */
+  record Reserved(int index, String url) {}
+
+  private void addWorker(Exchange exchange) throws IOException {
+    String url = NodeUrl.parse(url(exchange)).toString();
+    Json.write(exchange, 200, new Reserved(reserve(url), url));
+  }
+
+  /** Tries until new indices are assigned. The store can be closed between two attempts. */
+  private int reserve(String url) {
+    while (true) {
+      Optional<Integer> index = node.use(store -> store.registrar().reserve(url));
+      if (index.isPresent()) {
+        return index.get();
+      }
+      pause();
+    }
+  }
+
+  private void pause() {
+    try {
+      client.http().scheduler().sleep(RESERVATION_PAUSE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "The master is stopping. Repeat this when it runs again.", e);
+    }
+  }
+
+  private String url(Exchange exchange) throws IOException {
+    Optional<String> parameter = exchange.query().get("url");
+    byte[] body =
+        exchange.method().equals("POST")
+            ? JsonBodies.body(exchange, ADD_WORKER_LIMIT, NO_URL)
+            : new byte[0];
+    if (parameter.isPresent() && body.length > 0) {
+      throw invalid("Send the url in the query or in the body, not in both.");
+    }
+    return body.length == 0 ? parameter.orElse(null) : url(body);
+  }
+
+  private String url(byte[] body) {
+    String text = JsonBodies.text(body, NO_URL);
+    if (text.startsWith("url=")) {
+      Query form = new Query(text);
+      form.requireOnly(List.of("url"));
+      return form.get("url").orElse(null);
+    }
+    Map<?, ?> members = JsonBodies.parse(body, Map.class, NO_URL);
+    if (members.size() == 1 && members.get("url") instanceof String url) {
+      return url;
+    }
+    throw invalid(NO_URL);
+  }
+}

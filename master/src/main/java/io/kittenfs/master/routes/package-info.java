@@ -1,0 +1,2 @@
+/** The HTTP routes of a master. */
+package io.kittenfs.master.routes;
