@@ -20,7 +20,7 @@
     <module>client</module>
     <module>common/base</module>
     <module>common/log</module>
-    <module>common/store</module>
+    <module>store</module>
     <module>common/http</module>
     <module>common/cluster</module>
     <module>common/cli</module>

@@ -9,7 +9,7 @@ mkdir -p "$root/target"
 scratch=$(mktemp -d "$root/target/threshold.XXXXXX")
 trap 'rm -rf "$scratch"' EXIT
 
-mvn -q -B -pl common/store -am test-compile dependency:build-classpath -Dmdep.outputFile="$scratch/classpath" >&2
+mvn -q -B -pl store -am test-compile dependency:build-classpath -Dmdep.outputFile="$scratch/classpath" >&2
 "${JAVA_HOME:+$JAVA_HOME/bin/}java" ${JAVA_OPTS:+"$JAVA_OPTS"} -Dbench.dir="$scratch" \
-  -cp "common/store/target/test-classes:common/store/target/classes:$(cat "$scratch/classpath")" \
+  -cp "store/target/test-classes:store/target/classes:$(cat "$scratch/classpath")" \
   io.kittenfs.store.InlineThresholdBenchmark
