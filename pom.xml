@@ -27,11 +27,12 @@
     <module>raft</module>
     <module>kv</module>
     <module>s3</module>
+    <module>console</module>
     <module>worker</module>
     <module>master</module>
     <module>app</module>
     <module>junit</module>
-    <module>browser</module>
+    <module>console/browser</module>
     <module>e2e</module>
   </modules>
 
@@ -93,6 +94,11 @@
       <dependency>
         <groupId>io.kittenfs</groupId>
         <artifactId>kittenfs-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,10 +23,8 @@
 
   <dependencies>
     <dependency>
-      <!-- Console and package.json have the same version. -->
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-      <version>1.6.30</version>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-console</artifactId>
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>

@@ -18,7 +18,7 @@ public final class Console {
     PageFiles.addTo(
         routes,
         PATH,
-        "io/kittenfs/master/ui",
+        "io/kittenfs/console/ui",
         Map.of("uplot.js", CHARTS + "uPlot.esm.js", "uplot.css", CHARTS + "uPlot.min.css"));
   }
 }

@@ -8,6 +8,7 @@
     <groupId>io.kittenfs</groupId>
     <artifactId>kittenfs</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>kittenfs-browser</artifactId>
