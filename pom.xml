@@ -20,10 +20,10 @@
     <module>client</module>
     <module>common/base</module>
     <module>common/log</module>
-    <module>store</module>
     <module>common/http</module>
     <module>common/cluster</module>
     <module>common/cli</module>
+    <module>store</module>
     <module>raft</module>
     <module>kv</module>
     <module>s3</module>

@@ -13,11 +13,31 @@
   <artifactId>kittenfs-kv</artifactId>
   <name>KittenFS key-value API</name>
 
-  <properties>
-    <forkCount>1</forkCount>
-  </properties>
-
   <dependencies>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-store</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-log</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-cluster</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp-tls</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-cluster</artifactId>

@@ -17,6 +17,10 @@
   <dependencies>
     <dependency>
       <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-log</artifactId>
     </dependency>
     <dependency>

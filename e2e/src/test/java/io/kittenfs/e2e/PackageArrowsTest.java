@@ -191,7 +191,7 @@ class PackageArrowsTest {
             "model",
             "error")
         .from(
-            "worker.values",
+            "store.keys",
             "keys",
             "http.request",
             "http",
@@ -205,7 +205,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker.groups.storage",
-            "worker.values",
+            "store.keys",
             "worker.registration",
             "raft.ratis",
             "raft",
@@ -227,7 +227,7 @@ class PackageArrowsTest {
         .from(
             "worker.groups",
             "worker.groups.storage",
-            "worker.values",
+            "store.keys",
             "worker.registration",
             "store",
             "store.transfer",
@@ -243,7 +243,7 @@ class PackageArrowsTest {
             "worker.groups.lifecycle",
             "worker.groups",
             "worker.groups.storage",
-            "worker.values",
+            "store.keys",
             "worker.registration",
             "raft",
             "store",
@@ -277,7 +277,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker.moves",
-            "worker.values",
+            "store.keys",
             "kv",
             "cluster",
             "transport",
@@ -300,7 +300,7 @@ class PackageArrowsTest {
             "worker.groups.lifecycle",
             "worker.groups",
             "worker.groups.storage",
-            "worker.values",
+            "store.keys",
             "worker.registration",
             "launch",
             "s3",

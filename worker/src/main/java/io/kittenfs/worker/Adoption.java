@@ -17,7 +17,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
-import io.kittenfs.worker.values.StoreAccess;
+import io.kittenfs.store.keys.StoreAccess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.model.NodeUrl;
-import io.kittenfs.worker.values.BodyRules;
+import io.kittenfs.store.keys.BodyRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

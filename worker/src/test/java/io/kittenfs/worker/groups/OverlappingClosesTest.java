@@ -3,8 +3,8 @@ package io.kittenfs.worker.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.model.Group;
+import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.tasks.VirtualScheduler;
-import io.kittenfs.worker.values.BodyRules;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

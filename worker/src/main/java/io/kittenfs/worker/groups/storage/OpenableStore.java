@@ -4,9 +4,9 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.store.Store;
+import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.tasks.Openable;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.worker.values.StoreAccess;
 import java.io.IOException;
 
 /** A store of a worker, open or closed. Safe for use by many threads. */

@@ -1,0 +1,127 @@
+package io.kittenfs.store.keys;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.DigestClaims;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.model.Digests;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.blob.ValueWriter;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.security.DigestInputStream;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * Checks one body, and the value in it, against the digests in the request's header fields. Used by
+ * one thread.
+ */
+final class DigestCheck implements AutoCloseable {
+  private final DigestClaims claims;
+  private final Map<DigestClaims.Claim, Supplier<byte[]>> digests = new LinkedHashMap<>();
+
+  private final ValueWriter writer;
+  private final Optional<HashCode> knownMd5;
+  private final boolean wantsMd5;
+  private final Semaphore cores;
+
+  /** Null unless the request wants it. */
+  private ParallelDigest md5;
+
+  /**
+   * @param writer of the value, which computes its SHA-256
+   * @param knownMd5 that of the value, if the source of the body checks it
+   */
+  DigestCheck(
+      PutOptions options, ValueWriter writer, Optional<HashCode> knownMd5, Semaphore cores) {
+    this.writer = writer;
+    this.knownMd5 = knownMd5;
+    this.cores = cores;
+    this.claims = options.digests();
+    this.wantsMd5 = options.wantsMd5();
+  }
+
+  /** Wraps the body to compute its digests. It must be read to its end. */
+  InputStream body(InputStream body) {
+    InputStream watched = body;
+    for (DigestClaims.Claim claim : claims.ofBody()) {
+      watched = new DigestInputStream(watched, begin(claim));
+    }
+    return watched;
+  }
+
+  /** The same for the destination of a body that is the value. */
+  OutputStream body(OutputStream value) {
+    OutputStream watched = value;
+    for (DigestClaims.Claim claim : claims.ofBody()) {
+      watched = new DigestOutputStream(watched, begin(claim));
+    }
+    return watched;
+  }
+
+  /** Wraps the destination of the value to compute the value's digests. */
+  OutputStream value(OutputStream value) {
+    OutputStream watched = value;
+    for (DigestClaims.Claim claim : claims.ofValue()) {
+      if (claim.algorithm().equals("SHA-256")) {
+        digests.put(claim, writer::sha256);
+      } else {
+        watched = new DigestOutputStream(watched, begin(claim));
+      }
+    }
+    if (!wantsMd5 || knownMd5.isPresent()) {
+      return watched;
+    }
+    md5 = new ParallelDigest(watched, Digests.of("MD5"), cores);
+    return md5;
+  }
+
+  private MessageDigest begin(DigestClaims.Claim claim) {
+    MessageDigest digest = Digests.of(claim.algorithm());
+    digests.put(claim, digest::digest);
+    return digest;
+  }
+
+  /**
+   * Compares the digests, once everything has been read.
+   *
+   * @return the fields of the value, with its MD5 if the request wants it
+   * @throws KittenException INVALID_REQUEST when a digest differs from the claimed one
+   */
+  RepresentationFields verify(RepresentationFields fields) {
+    digests.forEach(
+        (claim, digest) -> {
+          byte[] found = digest.get();
+          if (!Arrays.equals(found, claim.digest().asBytes())) {
+            throw invalid(
+                "The received bytes do not match the "
+                    + claim.field()
+                    + ": their "
+                    + claim.algorithm()
+                    + " is "
+                    + Base64.getEncoder().encodeToString(found)
+                    + ". Nothing was stored; send them again.");
+          }
+        });
+    return wantsMd5
+        ? fields.withMd5(knownMd5.orElseGet(() -> HashCode.fromBytes(md5.digest())))
+        : fields;
+  }
+
+  @Override
+  public void close() {
+    if (md5 != null) {
+      md5.release();
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.kittenfs.store.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kittenfs.http.request.MediaTypes;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+import org.eclipse.jetty.http.MimeTypes;
+
+/**
+ * Guesses the content type of a value from the extension of its key and from its first bytes, which
+ * pass through this stream. Used by one thread.
+ */
+final class GuessedType extends FilterOutputStream {
+  private static final int SNIFFED_BYTES = 512;
+  private static final String UTF_8 = "; charset=utf-8";
+
+  private final ByteBuffer first = ByteBuffer.allocate(SNIFFED_BYTES);
+
+  GuessedType(OutputStream value) {
+    super(value);
+  }
+
+  @Override
+  public void write(int each) throws IOException {
+    out.write(each);
+    if (first.hasRemaining()) {
+      first.put((byte) each);
+    }
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    out.write(bytes, offset, length);
+    first.put(bytes, offset, Math.min(length, first.remaining()));
+  }
+
+  /** The content type of what was written, for a key or file name such as {@code notes/todo.md}. */
+  String of(String name) {
+    String byName = MimeTypes.DEFAULTS.getMimeByExtension(name);
+    if (byName == null) {
+      return first.position() > 0 && isText() ? MediaTypes.TEXT : MediaTypes.BYTES;
+    }
+    // Without a charset, browsers assume one by the language of their user.
+    return byName.startsWith("text/") && byName.indexOf(';') < 0 && isText()
+        ? byName + UTF_8
+        : byName;
+  }
+
+  /** Whether the first bytes are UTF-8 text. */
+  private boolean isText() {
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    CharBuffer text = CharBuffer.allocate(SNIFFED_BYTES);
+    // More may follow, so an incomplete character at the end is no error.
+    boolean isUtf8 = !decoder.decode(first.duplicate().flip(), text, false).isError();
+    return isUtf8 && text.flip().chars().noneMatch(GuessedType::isBinary);
+  }
+
+  /** Whether this is a control character other than white space and ESC, which begins a colour. */
+  private static boolean isBinary(int character) {
+    return character < ' ' && "\t\n\f\r\u001b".indexOf(character) < 0;
+  }
+}

@@ -1,0 +1,42 @@
+package io.kittenfs.store.keys;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Key;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+
+/** Values of a store that are copied into one, in their order, because they cannot be linked. */
+final class JoinedParts extends ReplayableBody {
+  private final Store store;
+  private final List<ValuePart> parts;
+
+  JoinedParts(Store store, List<ValuePart> parts) {
+    this.store = store;
+    this.parts = parts;
+  }
+
+  @Override
+  public long contentLength() {
+    return -1;
+  }
+
+  /**
+   * Writes all of them.
+   *
+   * @throws KittenException UNAVAILABLE when one has changed or is gone
+   */
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    for (ValuePart part : parts) {
+      try (OpenValue value = store.get(Key.of(part.key())).orElseThrow(part::changed)) {
+        part.require(value.metadata());
+        value.writeTo(out, 0, value.metadata().size());
+      }
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.kittenfs.store.keys;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Computes the digest of what is written, for a large value on another core: an MD5 takes as long
+ * as receiving and storing. If no core is free, the writer computes it. Used by one thread.
+ */
+final class ParallelDigest extends FilterOutputStream {
+  /** So much is digested in one task. The first block is digested at once, without a buffer. */
+  private static final int BLOCK_BYTES = 256 << 10;
+
+  private final MessageDigest digest;
+  private final Semaphore cores;
+  private long digestedAtOnce;
+
+  /** The block that is being filled, and the one that the task reads. Null without a core. */
+  private byte[] filling;
+
+  private byte[] digesting;
+  private int filled;
+
+  /** Null before the first one. */
+  private ForkJoinTask<?> task;
+
+  /**
+   * @param cores limits how many values have buffers at a time; see {@link #release}
+   */
+  ParallelDigest(OutputStream out, MessageDigest digest, Semaphore cores) {
+    super(out);
+    this.cores = cores;
+    this.digest = digest;
+  }
+
+  @Override
+  public void write(int value) throws IOException {
+    write(new byte[] {(byte) value}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    if (filling == null && digestedAtOnce >= BLOCK_BYTES && cores.tryAcquire()) {
+      filling = new byte[BLOCK_BYTES];
+      digesting = new byte[BLOCK_BYTES];
+    }
+    if (filling == null) {
+      digest.update(bytes, offset, length);
+      digestedAtOnce += length;
+    } else {
+      collect(bytes, offset, length);
+    }
+    out.write(bytes, offset, length);
+  }
+
+  private void collect(byte[] bytes, int offset, int length) {
+    for (int done = 0; done < length; ) {
+      int count = Math.min(length - done, BLOCK_BYTES - filled);
+      System.arraycopy(bytes, offset + done, filling, filled, count);
+      filled += count;
+      done += count;
+      if (filled == BLOCK_BYTES) {
+        awaitTask();
+        byte[] full = filling;
+        filling = digesting;
+        digesting = full;
+        filled = 0;
+        task = ForkJoinTask.adapt(() -> digest.update(full)).fork();
+      }
+    }
+  }
+
+  /** Runs the task on this thread if no other has begun it. */
+  private void awaitTask() {
+    if (task != null) {
+      task.join();
+    }
+  }
+
+  /** The digest, after the last write. */
+  byte[] digest() {
+    awaitTask();
+    if (filling != null) {
+      digest.update(filling, 0, filled);
+    }
+    return digest.digest();
+  }
+
+  /** Leaves the core to another value. Call it once at the end, also after a failure. */
+  void release() {
+    if (filling != null) {
+      cores.release();
+    }
+  }
+}

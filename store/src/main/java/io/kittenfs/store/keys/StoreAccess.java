@@ -1,0 +1,35 @@
+package io.kittenfs.store.keys;
+
+import io.kittenfs.store.Store;
+import io.kittenfs.tasks.Openable;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Gives access to a store that may be closed and opened again while the node runs. Safe for use by
+ * many threads.
+ */
+@FunctionalInterface
+public interface StoreAccess {
+  /**
+   * Uses the store, which stays open until the use returns.
+   *
+   * @throws io.kittenfs.error.KittenException UNAVAILABLE while it is closed
+   * @throws IOException what the use throws
+   */
+  void with(Openable.Use<Store> use) throws IOException;
+
+  /** A use of a store that has a result. */
+  @FunctionalInterface
+  interface Call<R> {
+    /** Uses it; the store stays open until this returns. */
+    R with(Store store) throws IOException;
+  }
+
+  /** As {@link #with}, with the result of the use. */
+  default <R> R call(Call<R> call) throws IOException {
+    AtomicReference<R> result = new AtomicReference<>();
+    with(store -> result.set(call.with(store)));
+    return result.get();
+  }
+}

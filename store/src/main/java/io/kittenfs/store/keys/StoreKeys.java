@@ -1,0 +1,272 @@
+package io.kittenfs.store.keys;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.SlotFrozenException;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.NotModifiedException;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.keys.WriteReceipt;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.store.PutRequest;
+import io.kittenfs.store.StaleView;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.OpenInlineValue;
+import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.record.StagedValue;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+
+/** The keys of one store. Safe for use by many threads. */
+public final class StoreKeys implements KeyOperations {
+  private final StoreAccess stores;
+  private final BodyRules bodies;
+  private final FrozenSlots frozen;
+  private final IntSupplier worker;
+
+  /** The keys of a store that is nobody's copy. */
+  public StoreKeys(StoreAccess stores, BodyRules bodies) {
+    this(stores, bodies, new FrozenSlots(), () -> SlotTable.NOBODY);
+  }
+
+  private StoreKeys(StoreAccess stores, BodyRules bodies, FrozenSlots frozen, IntSupplier worker) {
+    this.stores = stores;
+    this.bodies = bodies;
+    this.frozen = frozen;
+    this.worker = worker;
+  }
+
+  /** The same keys as the copy of a worker, whose index stale reads report. */
+  public StoreKeys onWorker(IntSupplier index) {
+    return new StoreKeys(stores, bodies, frozen, index);
+  }
+
+  @Override
+  public Optional<Value> get(Key key, ReadOptions options) {
+    return call(
+        store -> {
+          if (options.source() instanceof ReadSource.Stale stale) {
+            return getStale(store.staleView(stale.maxAge()), key, options, stale.listener());
+          }
+          if (options.source() instanceof ReadSource.Held) {
+            return store.getHeld(key).map(found -> open(found, options));
+          }
+          return options.wantsContent()
+              ? store.get(key).map(found -> open(found, options))
+              : store.metadata(key).map(found -> describe(found, options));
+        });
+  }
+
+  /** The age is taken after the read, which may have waited for the file of the value. */
+  private Optional<Value> getStale(
+      StaleView view, Key key, ReadOptions options, ReadSource.Listener listener) {
+    Optional<OpenValue> value = options.wantsContent() ? view.get(key) : Optional.empty();
+    Optional<Metadata> metadata = options.wantsContent() ? Optional.empty() : view.metadata(key);
+    try {
+      listener.answeredBy(worker.getAsInt(), view.age());
+    } catch (RuntimeException e) {
+      value.ifPresent(OpenValue::close);
+      throw e;
+    }
+    return value
+        .map(found -> open(found, options))
+        .or(() -> metadata.map(found -> describe(found, options)));
+  }
+
+  private static Value describe(Metadata found, ReadOptions options) {
+    ValueInfo info = ValueInfo.of(found);
+    var unused = options.select(info);
+    return Value.withoutContent(info);
+  }
+
+  private static Value open(OpenValue found, ReadOptions options) {
+    try {
+      ValueInfo info = ValueInfo.of(found.metadata());
+      Optional<ByteRange.Part> range = options.select(info);
+      return new Value(
+          info,
+          range,
+          range
+              .map(part -> found.read(part.first(), part.length()))
+              .orElseGet(() -> found.read(0, info.size())),
+          false);
+    } catch (RuntimeException e) {
+      found.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
+    if (!(options.source() instanceof ReadSource.Current)
+        || !(call(store -> store.tryGet(key)).orElse(null) instanceof OpenInlineValue found)) {
+      return CompletableFuture.completedFuture(false);
+    }
+    ValueInfo info = ValueInfo.of(found.metadata());
+    Optional<ByteRange.Part> range;
+    try {
+      range = options.select(info);
+    } catch (KittenException | NotModifiedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    ByteBuffer bytes =
+        range
+            .map(part -> found.buffer(part.first(), part.length()))
+            .orElseGet(() -> found.buffer(0, options.wantsContent() ? info.size() : 0));
+    return receiver.foundInMemory(info, range, bytes).thenApply(done -> true);
+  }
+
+  @Override
+  public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
+    return call(store -> result(store(store, key, options, body)));
+  }
+
+  @Override
+  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+
+    boolean needsBytes =
+        options.wantsMd5()
+            || !options.digests().ofValue().isEmpty()
+            || options.fields().contentType().isEmpty();
+    Optional<Stored> linked =
+        needsBytes
+            ? Optional.empty()
+            : call(
+                store -> {
+                  checkPut(store, key, options.change());
+                  return store
+                      .join(parts, bodies::checkSize)
+                      .map(value -> commit(store, key, request(value, options.fields(), options)));
+                });
+    return linked
+        .map(StoreKeys::result)
+        .orElseGet(
+            () -> call(store -> result(store(store, key, options, new JoinedParts(store, parts)))));
+  }
+
+  private Stored store(Store store, Key key, PutOptions options, ReplayableBody body)
+      throws IOException {
+    // Before the body is requested: it may be large, and after a refusal it can go to another
+    // worker.
+    checkPut(store, key, options.change());
+    try (ValueWriter writer = store.newValue()) {
+      RepresentationFields fields = bodies.write(key, options, body, writer);
+      return commit(store, key, request(writer.finish(), fields, options));
+    }
+  }
+
+  /** A repeated request may have met its condition the first time. */
+  private static void checkPut(Store store, Key key, ChangeOptions change) {
+    store.checkPut(
+        key, change.idempotencyKey().isPresent() ? new Precondition.None() : change.condition());
+  }
+
+  private Stored commit(Store store, Key key, PutRequest request) {
+    try {
+      return frozen.write(store.slots(), () -> store.put(key, request));
+    } catch (SlotFrozenException e) {
+      store.discard(request.value());
+      throw e;
+    }
+  }
+
+  @Override
+  public CompletableFuture<Optional<WriteReceipt>> tryPut(
+      Key key, PutOptions options, byte[] value) {
+    return call(
+        store -> {
+          if (value.length > store.inlineMax() || options.isForm() || options.change().holds()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+          }
+          try (ValueWriter writer = store.newValue()) {
+            RepresentationFields fields =
+                bodies.write(key, options, ReplayableBody.of(value), writer);
+            return store
+                .tryPut(key, request(writer.finish(), fields, options))
+                .thenApply(stored -> Optional.of(result(stored)));
+          }
+        });
+  }
+
+  private static PutRequest request(
+      StagedValue value, RepresentationFields fields, PutOptions options) {
+    ChangeOptions change = options.change();
+    return new PutRequest(
+        value,
+        fields,
+        change.condition(),
+        options.ttl(),
+        change.idempotencyKey(),
+        options.times(),
+        change.holds());
+  }
+
+  private static WriteResult result(Stored stored) {
+    return WriteResult.of(stored.metadata(), stored.created());
+  }
+
+  @Override
+  public boolean delete(Key key, ChangeOptions options, boolean forever) {
+    return change(
+            store ->
+                options.holds()
+                    ? store.deleteAndHold(key, options.condition(), options.idempotencyKey())
+                    : store.delete(key, options.condition(), forever, options.idempotencyKey()))
+        .isPresent();
+  }
+
+  @Override
+  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
+    return change(store -> store.touch(key, options.condition(), ttl, options.idempotencyKey()));
+  }
+
+  @Override
+  public Optional<WriteResult> undo(Key key, ChangeOptions options) {
+    return change(store -> store.undo(key, options.condition(), options.idempotencyKey()));
+  }
+
+  @Override
+  public boolean forgetHeld(Key key) {
+    return call(store -> frozen.write(store.slots(), () -> store.forgetHeld(key)));
+  }
+
+  @Override
+  public boolean tag(Key key, String tags) {
+    return change(store -> store.tag(key, tags)).isPresent();
+  }
+
+  private Optional<WriteResult> change(Function<Store, Optional<Metadata>> change) {
+    return call(store -> frozen.write(store.slots(), () -> change.apply(store)))
+        .map(changed -> WriteResult.of(changed, false));
+  }
+
+  private <T> T call(StoreAccess.Call<T> call) {
+    try {
+      return stores.call(call);
+    } catch (IOException e) {
+      throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e);
+    }
+  }
+}
