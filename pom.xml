@@ -33,6 +33,7 @@
     <module>app</module>
     <module>junit</module>
     <module>console/browser</module>
+    <module>simulation</module>
     <module>e2e</module>
   </modules>
 
@@ -66,6 +67,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
 
+    <awssdk.version>2.59.7</awssdk.version>
     <jackson.version>2.22.4</jackson.version>
     <okhttp.version>5.5.1</okhttp.version>
     <slf4j.version>2.0.20</slf4j.version>

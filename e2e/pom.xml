@@ -17,10 +17,16 @@
     <worker.jar>${maven.multiModuleProjectDirectory}/worker/target/kittenfs-worker.jar</worker.jar>
     <master.jar>${maven.multiModuleProjectDirectory}/master/target/kittenfs-master.jar</master.jar>
     <exec.skip>false</exec.skip>
-    <awssdk.version>2.59.7</awssdk.version>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-simulation</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

@@ -3,7 +3,7 @@
 # faults for each seed. Checks every response, and ends at the first seed with an error.
 # usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE]
 # Runs 100 seeds from 1 on by default. A seed repeats its run exactly, as long as the sources are the same.
-# --patch tests the sources with a patch, such as those in e2e/src/test/planted. Exits with 3 if it found an error.
+# --patch tests the sources with a patch, such as those in simulation/src/test/planted. Exits with 3 if it found an error.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/lib.sh
@@ -61,9 +61,9 @@ if [ -n "$patch" ]; then
   classpath=$scratch/classes:$classpath
 fi
 
-# The journals of failed seeds go to e2e/target/simulations.
-cd "$ROOT/e2e"
+# The journals of failed seeds go to simulation/target/simulations.
+cd "$ROOT/simulation"
 # A large young generation outlasts most of what a seed allocates; less inlining saves compile time.
 "$java" -XX:+UseParallelGC -Xmn700m -Xmx1500m -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
   -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages \
-  -cp "$classpath" io.kittenfs.e2e.simulation.ManyRuns "$scratch" "$seed" "$seeds"
+  -cp "$classpath" io.kittenfs.simulation.ManyRuns "$scratch" "$seed" "$seeds"

@@ -4,7 +4,7 @@
 # usage: torture.sh [--minutes M] [--seed N] [--replicas 1|3] [--patch FILE]
 # Runs for 5 minutes by default. The output names the seed of each cluster; --seed N repeats most of its faults.
 # Clusters keep three copies of each value and one in turn; --replicas selects one of the two. --patch tests a copy of
-# the sources with a patch, such as those in e2e/src/test/planted, and ends at the first error.
+# the sources with a patch, such as those in simulation/src/test/planted, and ends at the first error.
 # As root on Linux, processes, networks, disks and power can fail; elsewhere it lists what cannot.
 # Affects nothing else on this machine. Do not build while it runs. Exits with 3 if it found an error.
 set -euo pipefail

@@ -150,7 +150,7 @@ jobs:
       - run: scripts/simulate.sh --seed "$(date +%s)" --seeds 3000
       - name: Find each planted fault
         run: |
-          for patch in e2e/src/test/planted/*.patch; do
+          for patch in simulation/src/test/planted/*.patch; do
             status=0
             scripts/simulate.sh --patch "$patch" --seeds 1000 || status=$?
             [ "$status" -eq 3 ] || { echo "error: $patch was not found" >&2; exit 1; }
@@ -159,7 +159,7 @@ jobs:
         if: failure()
         with:
           name: simulation
-          path: e2e/target/simulations/
+          path: simulation/target/simulations/
           if-no-files-found: ignore
           retention-days: 14
 
@@ -184,7 +184,7 @@ jobs:
       # Torture must find each planted fault; otherwise its success proves nothing.
       - name: Find each planted fault
         run: |
-          for patch in e2e/src/test/planted/*.patch; do
+          for patch in simulation/src/test/planted/*.patch; do
             # These need the precise timing of the simulation.
             [[ $patch != */masters-* && $patch != */feed-* ]] || continue
             status=0

@@ -2,6 +2,7 @@ package io.kittenfs.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.simulation.clients.Bytes;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.kittenfs.e2e.dev.Elections;
+import io.kittenfs.simulation.clients.Elections;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

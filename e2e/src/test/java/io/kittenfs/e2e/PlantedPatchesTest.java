@@ -21,7 +21,7 @@ class PlantedPatchesTest {
   private static final Path ROOT =
       Path.of(System.getProperty("kittenfs.root", "..")).toAbsolutePath().normalize();
 
-  private static final Path PATCHES = ROOT.resolve("e2e/src/test/planted");
+  private static final Path PATCHES = ROOT.resolve("simulation/src/test/planted");
 
   private static final Pattern WITH_HEAD =
       Pattern.compile("(?s)Wrong: .+\nBreaks: .+\nSeen when: .+\n\ndiff --git a/.+");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.Lists;
+import io.kittenfs.simulation.clients.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

@@ -3,6 +3,7 @@ package io.kittenfs.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kittenfs.simulation.clients.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.fixture.SideBySide;
 import io.kittenfs.http.Reply;
+import io.kittenfs.simulation.clients.KeysOfSlots;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,9 +3,11 @@ package io.kittenfs.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.e2e.history.History;
-import io.kittenfs.e2e.history.Verdict;
 import io.kittenfs.fixture.Effort;
+import io.kittenfs.simulation.clients.Clients;
+import io.kittenfs.simulation.clients.RandomRequests;
+import io.kittenfs.simulation.history.History;
+import io.kittenfs.simulation.history.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

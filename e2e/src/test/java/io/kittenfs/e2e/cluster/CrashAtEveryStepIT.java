@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.Request;
 import io.kittenfs.fixture.Effort;
+import io.kittenfs.simulation.clients.Clients;
+import io.kittenfs.simulation.clients.KeysOfSlots;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.Condition;
+import io.kittenfs.simulation.history.Request;
 import io.kittenfs.worker.PausingWorker;
 import io.kittenfs.worker.moves.MoveStep;
 import java.io.IOException;
@@ -50,7 +53,7 @@ class CrashAtEveryStepIT {
         Node source = worker(master, "source");
         KeyClient client = new KeyClient(KeyRoutes.CLUSTER)) {
       awaitSpread(source, 1);
-      KeysOfSlots.putAll(client, source.url(""));
+      putAll(client, source.url(""));
       pauses.hold();
       try (Node destination = worker(master, "destination")) {
         List<Node> victims = List.of(source, destination, master);
@@ -111,5 +114,17 @@ class CrashAtEveryStepIT {
       assertThat(found.value()).isEqualTo(KeysOfSlots.valueOf(key));
     }
     return answer instanceof Answer.OpenValue;
+  }
+
+  /** Leaves no slot empty, so that each moves separately. */
+  private static void putAll(KeyClient client, String node) {
+    Clients.forEach(
+        8,
+        KEYS.size(),
+        number -> {
+          String key = KEYS.get(number);
+          Request put = new Request.Put(KeysOfSlots.valueOf(key), new Condition.Always());
+          assertThat(client.send(node, key, put, 100)).isInstanceOf(Answer.Stored.class);
+        });
   }
 }

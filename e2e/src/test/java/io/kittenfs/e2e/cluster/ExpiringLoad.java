@@ -1,8 +1,11 @@
 package io.kittenfs.e2e.cluster;
 
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.Condition;
-import io.kittenfs.e2e.history.Request;
+import io.kittenfs.simulation.clients.KeySender;
+import io.kittenfs.simulation.clients.KeysOfSlots;
+import io.kittenfs.simulation.clients.Tolerance;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.Condition;
+import io.kittenfs.simulation.history.Request;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;

@@ -3,8 +3,10 @@ package io.kittenfs.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.Request;
+import io.kittenfs.simulation.clients.KeySender;
+import io.kittenfs.simulation.clients.Tolerance;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.Request;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

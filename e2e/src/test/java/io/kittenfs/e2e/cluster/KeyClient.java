@@ -2,9 +2,13 @@ package io.kittenfs.e2e.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.ClientSecurity;
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.Condition;
-import io.kittenfs.e2e.history.Request;
+import io.kittenfs.simulation.clients.KeyProtocol;
+import io.kittenfs.simulation.clients.KeySender;
+import io.kittenfs.simulation.clients.Payload;
+import io.kittenfs.simulation.clients.UnexpectedAnswer;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.Condition;
+import io.kittenfs.simulation.history.Request;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -105,7 +109,7 @@ final class KeyClient implements KeySender, AutoCloseable {
     http.connectionPool().evictAll();
   }
 
-  /** As {@link FeedMirror.Reader#get}. */
+  /** As {@link io.kittenfs.simulation.clients.FeedMirror.Reader#get}. */
   Optional<JsonNode> json(String node, String target) {
     try (Response response =
         http.newCall(new okhttp3.Request.Builder().url(node + target).build()).execute()) {

@@ -3,6 +3,8 @@ package io.kittenfs.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Effort;
+import io.kittenfs.simulation.clients.Clients;
+import io.kittenfs.simulation.clients.Tolerance;
 import java.util.List;
 import java.util.Random;
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.e2e.cluster.MemoryKeys.Fault;
+import io.kittenfs.simulation.clients.Payload;
+import io.kittenfs.simulation.clients.Tolerance;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

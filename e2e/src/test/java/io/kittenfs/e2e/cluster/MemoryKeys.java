@@ -1,8 +1,9 @@
 package io.kittenfs.e2e.cluster;
 
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.Condition;
-import io.kittenfs.e2e.history.Request;
+import io.kittenfs.simulation.clients.KeySender;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.Condition;
+import io.kittenfs.simulation.history.Request;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

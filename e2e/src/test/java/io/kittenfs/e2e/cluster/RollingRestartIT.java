@@ -21,6 +21,7 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.simulation.clients.Clients;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;
 import java.io.IOException;

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.ClientSecurity;
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.History;
-import io.kittenfs.e2e.history.Request;
+import io.kittenfs.simulation.clients.Clients;
+import io.kittenfs.simulation.clients.FeedMirror;
+import io.kittenfs.simulation.clients.KeySender;
+import io.kittenfs.simulation.clients.RandomRequests;
+import io.kittenfs.simulation.clients.Tolerance;
+import io.kittenfs.simulation.clients.UnexpectedAnswer;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.History;
+import io.kittenfs.simulation.history.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
-import io.kittenfs.e2e.history.History;
-import io.kittenfs.e2e.history.Verdict;
 import io.kittenfs.fixture.Effort;
+import io.kittenfs.simulation.clients.Clients;
+import io.kittenfs.simulation.clients.RandomRequests;
+import io.kittenfs.simulation.clients.Tolerance;
+import io.kittenfs.simulation.history.History;
+import io.kittenfs.simulation.history.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -19,6 +19,7 @@ import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.simulation.clients.Elections;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.kittenfs.e2e.torture;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.cluster.Traffic;
-import io.kittenfs.e2e.history.History;
+import io.kittenfs.simulation.history.History;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

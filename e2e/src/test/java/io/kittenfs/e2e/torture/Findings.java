@@ -1,8 +1,8 @@
 package io.kittenfs.e2e.torture;
 
-import io.kittenfs.e2e.history.Operation;
-import io.kittenfs.e2e.history.SmallestFailure;
-import io.kittenfs.e2e.history.Violation;
+import io.kittenfs.simulation.history.Operation;
+import io.kittenfs.simulation.history.SmallestFailure;
+import io.kittenfs.simulation.history.Violation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.kittenfs.e2e.torture;
 
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.Operation;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

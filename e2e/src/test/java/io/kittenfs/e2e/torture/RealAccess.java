@@ -1,8 +1,8 @@
 package io.kittenfs.e2e.torture;
 
 import com.google.common.collect.Lists;
-import io.kittenfs.e2e.checks.Reply;
-import io.kittenfs.e2e.checks.TestedCluster;
+import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.simulation.checks.TestedCluster;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;

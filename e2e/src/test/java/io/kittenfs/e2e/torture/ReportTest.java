@@ -2,11 +2,11 @@ package io.kittenfs.e2e.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.e2e.history.Answer;
-import io.kittenfs.e2e.history.Condition;
-import io.kittenfs.e2e.history.LinearizabilityChecker;
-import io.kittenfs.e2e.history.Operation;
-import io.kittenfs.e2e.history.Request;
+import io.kittenfs.simulation.history.Answer;
+import io.kittenfs.simulation.history.Condition;
+import io.kittenfs.simulation.history.LinearizabilityChecker;
+import io.kittenfs.simulation.history.Operation;
+import io.kittenfs.simulation.history.Request;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

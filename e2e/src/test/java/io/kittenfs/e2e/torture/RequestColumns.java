@@ -2,7 +2,7 @@ package io.kittenfs.e2e.torture;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
-import io.kittenfs.e2e.history.Operation;
+import io.kittenfs.simulation.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,12 +1,12 @@
 package io.kittenfs.e2e.torture;
 
 import io.kittenfs.e2e.Node;
-import io.kittenfs.e2e.checks.Availability;
 import io.kittenfs.e2e.cluster.Traffic;
-import io.kittenfs.e2e.history.History;
-import io.kittenfs.e2e.history.Verdict;
-import io.kittenfs.e2e.history.Violation;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.simulation.checks.Availability;
+import io.kittenfs.simulation.history.History;
+import io.kittenfs.simulation.history.Verdict;
+import io.kittenfs.simulation.history.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

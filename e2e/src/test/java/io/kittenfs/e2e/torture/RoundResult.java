@@ -1,7 +1,7 @@
 package io.kittenfs.e2e.torture;
 
-import io.kittenfs.e2e.history.Operation;
-import io.kittenfs.e2e.history.Violation;
+import io.kittenfs.simulation.history.Operation;
+import io.kittenfs.simulation.history.Violation;
 import java.util.List;
 import java.util.Map;
 

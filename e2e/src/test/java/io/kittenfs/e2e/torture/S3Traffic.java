@@ -1,7 +1,7 @@
 package io.kittenfs.e2e.torture;
 
-import io.kittenfs.e2e.checks.S3Users;
-import io.kittenfs.e2e.checks.TestedCluster;
+import io.kittenfs.simulation.checks.S3Users;
+import io.kittenfs.simulation.checks.TestedCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,6 +1,6 @@
 package io.kittenfs.e2e.torture;
 
-import io.kittenfs.e2e.history.Answer;
+import io.kittenfs.simulation.history.Answer;
 import java.util.Locale;
 import java.util.stream.Collectors;
 

@@ -1,2 +1,0 @@
-/** Clients and checks that run both in the simulation and in torture. */
-package io.kittenfs.e2e.checks;

@@ -1,5 +1,0 @@
-/**
- * Histories of requests from many clients, and a check whether they are linearizable. Independent
- * of HTTP and of all other packages.
- */
-package io.kittenfs.e2e.history;

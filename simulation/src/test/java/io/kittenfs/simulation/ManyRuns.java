@@ -1,0 +1,99 @@
+package io.kittenfs.simulation;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.fixture.SideBySide;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Runs many seeds, on all cores, until one fails. This is {@code scripts/simulate.sh}. */
+public final class ManyRuns {
+  private static final int FOUND_AN_ERROR = 3;
+
+  private final Path directory;
+  private final AtomicLong next;
+  private final long end;
+  private final LongAdder answered = new LongAdder();
+  private final Multiset<String> faults = ConcurrentHashMultiset.create();
+
+  /** By seed. */
+  private final NavigableMap<Long, String> failures = new ConcurrentSkipListMap<>();
+
+  private ManyRuns(Path directory, long first, long count) {
+    this.directory = directory;
+    this.next = new AtomicLong(first);
+    this.end = first + count;
+  }
+
+  /**
+   * Prints a summary, or the failure of the lowest seed.
+   *
+   * @param arguments a directory for files, the first seed, and the number of seeds
+   */
+  public static void main(String[] arguments) throws IOException {
+    long count = Long.parseLong(arguments[2]);
+    Stopwatch time = Stopwatch.createStarted();
+    ManyRuns runs = run(Path.of(arguments[0]), Long.parseLong(arguments[1]), count);
+    if (!runs.failures.isEmpty()) {
+      System.out.println(runs.failures.firstEntry().getValue());
+      System.exit(FOUND_AN_ERROR);
+    }
+    System.out.printf(
+        Locale.ROOT,
+        "No error in %,d seeds, %d s: %,d requests, of which %,d were carried out%n",
+        count,
+        time.elapsed().toSeconds(),
+        count * RandomRun.REQUESTS,
+        runs.answered.sum());
+    new TreeSet<>(runs.faults.elementSet())
+        .forEach(
+            kind -> System.out.printf(Locale.ROOT, "%,8d %s%n", runs.faults.count(kind), kind));
+  }
+
+  /** Runs seeds from the first one on. */
+  static ManyRuns run(Path directory, long first, long count) throws IOException {
+    ManyRuns runs = new ManyRuns(directory, first, count);
+    Closeable logs = Journal.captureLogs();
+    int threads = Runtime.getRuntime().availableProcessors();
+    try (logs) {
+      SideBySide.forEach(Collections.nCopies(threads, runs), ManyRuns::work);
+    }
+    return runs;
+  }
+
+  List<String> failures() {
+    return List.copyOf(failures.values());
+  }
+
+  /** How many requests were neither refused nor left without an answer. */
+  long carriedOut() {
+    return answered.sum();
+  }
+
+  private void work() {
+    for (long seed = next.getAndIncrement();
+        seed < end && failures.isEmpty();
+        seed = next.getAndIncrement()) {
+      try {
+        RandomRun run = new RandomRun(seed).run(directory);
+        answered.add(run.carriedOut());
+        faults.addAll(run.faults());
+      } catch (AssertionError e) {
+        failures.put(seed, e.getMessage());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package io.kittenfs.simulation;
+
+import io.kittenfs.fixture.FilesBelow;
+import io.kittenfs.leveldb.Changes;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.leveldb.EngineDatabase;
+import io.kittenfs.leveldb.ForwardingDatabase;
+import io.kittenfs.leveldb.MemoryEngine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The disk of a host. Its databases are in memory, and lose unsynced writes with the power. Other
+ * files are real, and lose nothing.
+ */
+final class SimulatedDisk {
+  /** The {@code --min-free} of workers, in bytes. */
+  static final long MIN_FREE = 1_000;
+
+  /** The file that says which database a directory has; it moves with the directory. */
+  private static final String NAME = "DATABASE";
+
+  private final Path parent;
+  private final MemoryEngine memory = new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512));
+  private final Set<EngineDatabase> open = new LinkedHashSet<>();
+  private int databases;
+  private int processes;
+  private long size = Long.MAX_VALUE;
+  private Duration writeDelay = Duration.ZERO;
+
+  /**
+   * @param parent of the data directory
+   */
+  SimulatedDisk(Path parent) {
+    this.parent = parent;
+  }
+
+  /** The data directory of the present process, or of the next one. */
+  Path data() {
+    return parent.resolve("start-" + processes);
+  }
+
+  /** Gives the disk a size in bytes. Only the files of large values take space. */
+  void resize(long bytes) {
+    size = bytes;
+  }
+
+  /** Stalls the whole process for this long after each write, because writers may not wait here. */
+  void delayWrites(Duration delay) {
+    writeDelay = delay;
+  }
+
+  /** Leaves no free byte. */
+  void fill() {
+    resize(0);
+  }
+
+  /** Ends the limit on its size. */
+  void enlarge() {
+    resize(Long.MAX_VALUE);
+  }
+
+  /**
+   * Copies everything to an empty disk, while no process runs. The logs of groups are not on it.
+   */
+  void copyTo(SimulatedDisk backup) {
+    try (Stream<Path> files = Files.walk(data())) {
+      Files.createDirectories(backup.parent);
+      for (Path file : files.toList()) {
+        Files.copy(file, backup.data().resolve(data().relativize(file)));
+      }
+      memory.copyTo(backup.memory);
+      backup.databases = databases;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The directory of the copy of a group. */
+  Path copy(int group) {
+    return data().resolve("cluster/" + group);
+  }
+
+  long usableBytes() {
+    return size == Long.MAX_VALUE || size == 0 ? size : size - FilesBelow.blobBytes(data());
+  }
+
+  /** The engine of one process, which fails once that has crashed. */
+  Engine engineOf(SimulatedProcess process) {
+    return new Engine() {
+      @Override
+      public String name() {
+        return memory.name();
+      }
+
+      @Override
+      public EngineDatabase open(Path directory) throws IOException {
+        process.requireAlive();
+        if (!Files.exists(directory.resolve(NAME))) {
+          Files.writeString(directory.resolve(NAME), Integer.toString(databases++));
+        }
+        EngineDatabase database = memory.open(Path.of(Files.readString(directory.resolve(NAME))));
+        open.add(database);
+        return new OfProcess(database, process);
+      }
+    };
+  }
+
+  private final class OfProcess extends ForwardingDatabase {
+    private final EngineDatabase database;
+    private final SimulatedProcess process;
+
+    OfProcess(EngineDatabase database, SimulatedProcess process) {
+      super(database);
+      this.database = database;
+      this.process = process;
+    }
+
+    @Override
+    public boolean write(Changes writes, boolean sync) throws IOException {
+      process.requireAlive();
+      if (!writeDelay.isZero()) {
+        process.freeze(writeDelay);
+      }
+      return super.write(writes, sync);
+    }
+
+    @Override
+    public void sync() throws IOException {
+      process.requireAlive();
+      super.sync();
+    }
+
+    /** Adding up all rows for each heartbeat would take a tenth of the time. */
+    @Override
+    public long diskBytes() {
+      return 0;
+    }
+
+    @Override
+    public void close() throws IOException {
+      process.requireAlive();
+      super.close();
+      open.remove(database);
+    }
+  }
+
+  /**
+   * Cuts the power in the middle of one of the next writes, unless it is cut before.
+   *
+   * @param crash ends the process at that moment
+   */
+  void cutPowerSoon(Random random, Runnable crash) {
+    memory.cutPowerAfter(
+        random.nextInt(1, 8),
+        () -> {
+          crash.run();
+          throw new Simulator.Crash();
+        });
+  }
+
+  /**
+   * Keeps what a crashed process has left. The directory moves, so that the {@code finally} blocks
+   * of that process change nothing.
+   */
+  void afterCrash(boolean losesPower, Random random) {
+    try {
+      memory.cutPowerAfter(Long.MAX_VALUE, () -> {});
+      if (losesPower) {
+        memory.loseUnsynced(
+            random,
+            random.nextBoolean() ? MemoryEngine.Loss.PAGES : MemoryEngine.Loss.WHOLE_WRITES);
+      } else {
+        for (EngineDatabase database : open) {
+          database.close();
+        }
+      }
+      open.clear();
+      Path before = data();
+      processes++;
+      if (Files.exists(before)) {
+        Files.deleteIfExists(Files.move(before, data()).resolve("LOCK"));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.kittenfs.simulation.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.error.KittenException;
+import java.net.URI;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+
+/**
+ * Sends requests of S3, which the AWS SDK signs.
+ *
+ * @param token the answer that created it
+ */
+record S3Requests(TestedCluster cluster, JsonNode token) {
+  /** Refusals that a fault explains. A node may lack a token, have a wrong clock, or be frozen. */
+  private static final Set<String> TRANSIENT =
+      Set.of(
+          "SlowDown",
+          "InsufficientStorage",
+          "InvalidAccessKeyId",
+          "RequestTimeTooSkewed",
+          "RequestTimeout");
+
+  /** The answer to a request. */
+  record Response(String request, Reply reply) {
+    /** Empty if there is none. A slow answer has its error after the status 200. */
+    String error() {
+      return reply.text().contains("<Error") ? element("Code") : "";
+    }
+
+    boolean isDone() {
+      return reply.status() / 100 == 2 && error().isEmpty();
+    }
+
+    /** Whether it may still take effect. */
+    boolean isUnknown() {
+      return reply.status() == 0 || error().equals("InternalError");
+    }
+
+    /** Fails unless it is done, or a fault explains why not. */
+    void requireDoneOrFault() {
+      assertThat(isDone() || isUnknown() || TRANSIENT.contains(error())).as("%s", this).isTrue();
+    }
+
+    String element(String name) {
+      Matcher found = Pattern.compile("<" + name + ">([^<]*)<").matcher(reply.text());
+      assertThat(found.find()).as("%s in %s", name, this).isTrue();
+      return found.group(1);
+    }
+
+    @Override
+    public String toString() {
+      return request
+          + ": "
+          + reply.status()
+          + " "
+          + (reply.text().startsWith("<") ? reply.text() : "");
+    }
+  }
+
+  /** Sends a request to any node. */
+  Response send(String method, String target, String body) {
+    return send(method, target, body, Map.of());
+  }
+
+  Response send(String method, String target, String body, Map<String, String> headers) {
+    String node = cluster.nodes().get(cluster.random().nextInt(cluster.nodes().size()));
+    return send(node, method, target, body, headers);
+  }
+
+  Response send(
+      String node, String method, String target, String body, Map<String, String> headers) {
+    SdkHttpRequest.Builder request =
+        SdkHttpRequest.builder()
+            .method(SdkHttpMethod.fromValue(method))
+            .uri(URI.create(node + target));
+    headers.forEach(request::putHeader);
+    String[] signed =
+        sign(request.build(), body).headers().entrySet().stream()
+            .map(field -> field.getKey() + ": " + field.getValue().get(0))
+            .toArray(String[]::new);
+    Response response =
+        new Response(
+            method + " " + target + " via " + node,
+            cluster.send(node, method, target, body, signed));
+
+    assertThat(response.reply().text())
+        .as(response.request())
+        .doesNotContain(KittenException.DEFECT);
+    return response;
+  }
+
+  private SdkHttpRequest sign(SdkHttpRequest request, String body) {
+    return AwsV4HttpSigner.create()
+        .sign(
+            signing ->
+                signing
+                    .identity(
+                        AwsCredentialsIdentity.create(
+                            token.path("access_key").asText(), token.path("secret_key").asText()))
+                    .request(request)
+                    .payload(ContentStreamProvider.fromUtf8String(body))
+                    .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                    .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1")
+                    .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+                    .putProperty(
+                        AwsV4HttpSigner.SIGNING_CLOCK, cluster.clock().withZone(ZoneOffset.UTC)))
+        .request();
+  }
+}

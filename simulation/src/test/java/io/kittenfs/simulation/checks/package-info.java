@@ -1,0 +1,2 @@
+/** Clients and checks that run both in the simulation and in torture. */
+package io.kittenfs.simulation.checks;
