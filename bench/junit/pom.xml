@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <!-- Only the class path of bench/junit.sh. -->
+  <groupId>io.kittenfs</groupId>
+  <artifactId>kittenfs-bench-junit</artifactId>
+  <version>0.1.0-SNAPSHOT</version>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-junit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.adobe.testing</groupId>
+      <artifactId>s3mock-junit5</artifactId>
+      <version>4.11.0</version>
+    </dependency>
+  </dependencies>
+</project>
