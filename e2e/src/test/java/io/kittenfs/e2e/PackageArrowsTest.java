@@ -129,6 +129,7 @@ class PackageArrowsTest {
         .from(
             "cluster",
             "keys",
+            "http",
             "transport",
             "http.request",
             "tls",
@@ -591,6 +592,7 @@ class PackageArrowsTest {
             "tls",
             "transport",
             "wire")
+        .from("worker.cache", "error", "keys", "model")
         .check(CLASSES);
   }
 

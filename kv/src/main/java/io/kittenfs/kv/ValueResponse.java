@@ -9,10 +9,12 @@ import io.kittenfs.http.Problem;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.wire.KvProtocol;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +30,15 @@ record ValueResponse(Exchange exchange, ReadSource source) implements ValueRecei
 
   /** Closes the value, now or when all of it is sent. */
   void send(Value value) throws IOException {
-    value.sendTo(exchange, () -> begin(value.info(), value.range()));
+    if (source == ReadSource.Current.UNLESS_LARGE
+        && value.info().size() > ReplayableBody.SMALL_BYTES) {
+      value.close();
+      begin(value.info(), value.range());
+      exchange.header(KvProtocol.OMITTED, Long.toString(value.length()));
+      exchange.header("Content-Length", "0");
+    } else {
+      value.sendTo(exchange, () -> begin(value.info(), value.range()));
+    }
   }
 
   private void begin(ValueInfo info, Optional<ByteRange.Part> range) {
@@ -65,6 +75,11 @@ record ValueResponse(Exchange exchange, ReadSource source) implements ValueRecei
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  @Override
+  public void foundOnDisk(Value value) throws IOException {
+    send(value);
   }
 
   @Override

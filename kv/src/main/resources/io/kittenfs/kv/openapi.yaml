@@ -1074,6 +1074,14 @@ components:
         disk_total: {type: integer}
         space: {$ref: "#/components/schemas/Space"}
         corrupt: {type: integer, description: damaged values without another copy}
+        cache:
+          type: object
+          description: the cache for large values of other machines; of the master, the sum of all
+          properties:
+            hits: {type: integer}
+            misses: {type: integer}
+            hit_bytes: {type: integer, description: bytes that hits asked for}
+            bytes: {type: integer, description: size of its files}
         open_streams: {type: integer, description: requests that use the store}
         replicas: {type: integer, description: copies of each value that the cluster should keep}
         clock_skew_ms: {type: [integer, "null"], description: how far the clock is ahead of the median of all workers}

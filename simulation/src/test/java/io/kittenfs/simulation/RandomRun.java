@@ -3,6 +3,7 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.fixture.BitRot;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.simulation.checks.Reply;
@@ -83,6 +84,7 @@ final class RandomRun {
                 client -> CompletableFuture.runAsync(() -> use(cluster, requests, client), threads))
             .toList();
     CompletableFuture<Void> archiving = CompletableFuture.runAsync(() -> archive(cluster), threads);
+    probes.add(CompletableFuture.runAsync(() -> readEverywhere(cluster), threads));
     FeedConsumers consumers = new FeedConsumers(cluster);
     probes.addAll(consumers.start(() -> sent < REQUESTS));
     Administrator administrator = new Administrator(cluster);
@@ -139,6 +141,34 @@ final class RandomRun {
       Host node = cluster.nodes().get(simulator.random().nextInt(cluster.nodes().size()));
       send(cluster, node, key, new Request.Put("large", new Condition.Always()), LARGE);
       cluster.client().pause(simulator.between(0, 2000));
+    }
+  }
+
+  /**
+   * Reads a large value through each node in turn, while it is replaced and deleted, and cached
+   * files are damaged.
+   */
+  private void readEverywhere(SimulatedCluster cluster) {
+    String key = "archive/popular";
+    archive.add(key);
+    for (int turn = 0; sent < REQUESTS; turn++) {
+      Host node = cluster.nodes().get(turn % cluster.nodes().size());
+      switch (simulator.random().nextInt(24)) {
+        case 0, 1, 2, 3 ->
+            send(
+                cluster,
+                node,
+                key,
+                new Request.Put("large." + turn, new Condition.Always()),
+                LARGE);
+        case 4 -> send(cluster, node, key, new Request.Delete(new Condition.Always()), 0);
+        case 5, 6, 7 ->
+            node.disk().cachedFiles().stream()
+                .filter(file -> file.toFile().length() > 0)
+                .forEach(BitRot::flip);
+        default -> send(cluster, node, key, new Request.Get(), 0);
+      }
+      cluster.client().pause(simulator.between(1, 600));
     }
   }
 

@@ -6,12 +6,14 @@ import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineDatabase;
 import io.kittenfs.leveldb.ForwardingDatabase;
 import io.kittenfs.leveldb.MemoryEngine;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -191,5 +193,14 @@ final class SimulatedDisk {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The files in the cache of a worker, by name. */
+  List<Path> cachedFiles() {
+    return Stream.ofNullable(data().resolve("cache").toFile().listFiles())
+        .flatMap(Stream::of)
+        .map(File::toPath)
+        .sorted()
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.kittenfs.store;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -194,6 +195,14 @@ public final class Store implements Closeable {
    */
   public Optional<Metadata> copyOf(Key key) {
     return parts.reader.copyOf(key.hash()).map(StoredRecord::metadata);
+  }
+
+  /**
+   * Opens the large value of a key in this copy, whether or not it leads, if it has this SHA-256.
+   * Reading it returns no damaged byte. Does not wait for other nodes. The caller closes it.
+   */
+  public Optional<OpenValue> openFile(Key key, HashCode digest) {
+    return parts.reader.openFile(key.hash(), digest);
   }
 
   /**

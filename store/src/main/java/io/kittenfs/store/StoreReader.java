@@ -1,5 +1,6 @@
 package io.kittenfs.store;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
@@ -189,6 +190,14 @@ final class StoreReader {
     ExpiryTime time = view.time(clock.millisForExpiry());
     return view.record(slot, view.slot(slot).generation(), hash)
         .filter(record -> !time.isOver(record));
+  }
+
+  /** As {@link Store#openFile}. */
+  Optional<OpenValue> openFile(KeyHash hash, HashCode digest) {
+    return damage
+        .watch(() -> copyOf(hash))
+        .filter(record -> record.metadata().digest().equals(digest))
+        .flatMap(blobs::openIfHere);
   }
 
   /**

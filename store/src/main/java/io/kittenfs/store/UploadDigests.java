@@ -8,6 +8,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PartKey;
+import io.kittenfs.store.blob.GrowingBlob;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class UploadDigests implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(UploadDigests.class);
   private static final int MAX_UPLOADS = 1_000;
-  private static final int BUFFER_BYTES = 64 << 10;
+  private static final int BUFFER_BYTES = GrowingBlob.BLOCK_BYTES;
 
   private final StoreReader reader;
   private final Scheduler scheduler;

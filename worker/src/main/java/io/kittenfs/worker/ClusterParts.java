@@ -12,6 +12,7 @@ import io.kittenfs.cluster.ServingCheck;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
@@ -26,15 +27,19 @@ import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeClient;
+import io.kittenfs.wire.CacheStats;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
 import io.kittenfs.wire.UsageStats;
+import io.kittenfs.worker.cache.CacheSweep;
+import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.ReplicaState;
 import io.kittenfs.worker.groups.Replicas;
@@ -84,6 +89,9 @@ final class ClusterParts implements Closeable {
   private final PeerWatch peers;
   private final CutOffLeader cutOff;
   private final KeysOfWorker keys;
+  private final FileCache cache;
+  private final TaskQueue cacheSweep;
+  private final SpaceGuard guard;
   private final LocalWorkers local;
   private final ClusterClient client;
   private final Runnable tellMaster;
@@ -181,7 +189,7 @@ final class ClusterParts implements Closeable {
     this.peers =
         new PeerWatch(identity, nodes.http(), latency, group -> mayLead(group, stores.clock()));
     this.cutOff = new CutOffLeader(peers, latency, this::leads, manager::handOver, scheduler);
-    this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers);
+
     this.client =
         new ClusterClient(
             nodes,
@@ -193,6 +201,18 @@ final class ClusterParts implements Closeable {
                 index -> Optional.ofNullable(saidToBeDown.get(index)),
                 ClusterClient.TIMEOUT),
             jitter);
+    this.guard = stores.space();
+
+    this.cache =
+        new FileCache(
+            stores.data().resolve("cache"),
+            settings.cacheSize(),
+            new RoutedKeys(client),
+            guard,
+            scheduler,
+            random);
+    this.cacheSweep = new TaskQueue(scheduler, "cache-sweep");
+    this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers, cache);
     this.tellMaster = tellMaster;
     this.mover =
         new SlotMover(
@@ -327,6 +347,10 @@ final class ClusterParts implements Closeable {
     return figures;
   }
 
+  CacheStats cacheStats() {
+    return cache.stats();
+  }
+
   /** What takes the space on the disk. */
   SpaceUse spaceUse(OpenableStore own) {
     SpaceUse use = own.ask(Store::spaceUse).orElse(SpaceUse.NONE);
@@ -348,6 +372,7 @@ final class ClusterParts implements Closeable {
   WorkerReport report(OpenableStore own) {
     Optional<SlotReport> report = manager.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
+    guard.shrinkCache(0);
     DiskSpace space = disk.poll();
     isFull = space.full();
     return new WorkerReport(
@@ -359,6 +384,7 @@ final class ClusterParts implements Closeable {
         space
             .with(corrupt(own), hasFailed(own))
             .with(spaceUse(own))
+            .with(cache.stats())
             .withStalled(latency.hasStalled()),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
@@ -378,6 +404,7 @@ final class ClusterParts implements Closeable {
   void start() {
     mover.start();
     cutOff.start();
+    new CacheSweep(cache, new RoutedKeys(client), scheduler).start(cacheSweep);
     if (startsWithoutMaster) {
       manager.startWithoutMaster();
     }
@@ -410,7 +437,9 @@ final class ClusterParts implements Closeable {
   public void close() throws IOException {
     try (manager;
         scrubs;
-        cutOff) {
+        cutOff;
+        cache;
+        cacheSweep) {
       mover.close();
     }
   }

@@ -45,6 +45,6 @@ final class DiskWatch {
     nearlyFull =
         isTight || (now / factor < minFree && (now + reserve.getAsLong()) / factor < minFree);
     return new DiskSpace(
-        now, total.getAsLong(), nearlyFull, 0, room < 0, false, null, minFree, false);
+        now, total.getAsLong(), nearlyFull, 0, room < 0, false, null, minFree, false, null);
   }
 }

@@ -2,7 +2,10 @@ package io.kittenfs.worker;
 
 import io.kittenfs.cluster.LocalWorker;
 import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.http.NonBlockingChannel;
+import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -10,12 +13,14 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.links.PeerWatch;
@@ -34,7 +39,12 @@ import java.util.stream.Stream;
  *
  * @param requests counts the requests for keys
  */
-record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder requests, PeerWatch peers)
+record KeysOfWorker(
+    Replicas replicas,
+    WorkerIdentity identity,
+    LongAdder requests,
+    PeerWatch peers,
+    FileCache cache)
     implements LocalWorker {
   @Override
   public boolean answersFor(int slot) {
@@ -44,6 +54,31 @@ record KeysOfWorker(Replicas replicas, WorkerIdentity identity, LongAdder reques
   @Override
   public boolean cannotCall(int worker) {
     return peers.isSilent(worker);
+  }
+
+  @Override
+  public boolean hasCopyOf(int slot) {
+    return replicas.withSlot(slot).isPresent();
+  }
+
+  @Override
+  public CompletableFuture<Optional<NonBlockingChannel>> openBytes(
+      Key key, ValueInfo version, ByteRange.Part part) {
+    Optional<Replica> copy = replicas.withSlot(key.slot());
+    return copy.isEmpty()
+        ? cache.open(key, version, part)
+        : CompletableFuture.completedFuture(
+            openFile(copy.get(), key, version)
+                .map(file -> NonBlockingChannel.of(file.read(part.first(), part.length()))));
+  }
+
+  private static Optional<OpenValue> openFile(Replica copy, Key key, ValueInfo version) {
+    try {
+      return copy.call(store -> version.digest().flatMap(digest -> store.openFile(key, digest)));
+    } catch (IOException | RuntimeException e) {
+      // The copy is closed or damaged, which it reports itself. The leader has the value.
+      return Optional.empty();
+    }
   }
 
   @Override

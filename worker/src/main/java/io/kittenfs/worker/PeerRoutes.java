@@ -171,7 +171,12 @@ final class PeerRoutes {
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
-    values(key).get(exchange, key, ReadConsistency.of(exchange));
+    boolean omitsLarge = exchange.header(KvProtocol.OMIT_LARGE).isPresent();
+    values(key)
+        .get(
+            exchange,
+            key,
+            omitsLarge ? ReadSource.Current.UNLESS_LARGE : ReadConsistency.of(exchange));
   }
 
   private void put(Exchange exchange, Key key) throws IOException {

@@ -51,6 +51,7 @@ record WorkerFacts(
         stores.data().toFile().getUsableSpace(),
         stores.data().toFile().getTotalSpace(),
         cluster.spaceUse(own),
+        cluster.cacheStats(),
         cluster.corrupt(own),
         own.uses(),
         own.ask(store -> WorkerStats.NodeLocal.of(store.stats()))
@@ -67,9 +68,9 @@ record WorkerFacts(
             .toList());
   }
 
-  private static WorkerStats.ReplicaStats stats(Replica replica, ReplicaManager keeper) {
+  private static WorkerStats.ReplicaStats stats(Replica replica, ReplicaManager manager) {
     return new WorkerStats.ReplicaStats(
-        replica.describe(), keeper.logBytes(replica.group().id()), replica.divergentSlots());
+        replica.describe(), manager.logBytes(replica.group().id()), replica.divergentSlots());
   }
 
   /** The worker's entry in {@code GET /gets}, in the same form as from a master. */

@@ -116,6 +116,16 @@ final class WorkerOptions {
   private long verifyRate;
 
   @Option(
+      names = "--cache-size",
+      paramLabel = "SIZE",
+      defaultValue = "1GiB",
+      converter = ByteSize.class,
+      description =
+          "Maximum size of the cache on disk for large values that only other machines store; 0"
+              + " turns it off. [KITTEN_CACHE_SIZE]")
+  private long cacheSize;
+
+  @Option(
       names = "--start-without-master",
       arity = "0..1",
       defaultValue = "false",
@@ -173,6 +183,7 @@ final class WorkerOptions {
         raftPort,
         logKept,
         verifyRate,
+        cacheSize,
         startWithoutMaster,
         node.protection().trustsNetwork(),
         HEARTBEAT,

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param logKept maximum bytes of a group's log that are kept for members that are away
  * @param verifyRate maximum bytes per second that each store reads to verify its data on the disk;
  *     0 for none
+ * @param cacheSize maximum bytes of the cache for large values of other machines
  * @param startWithoutMaster whether it takes part in its groups before a master accepted this start
  * @param trustsNetwork whether its copies may talk to others without TLS beyond loopback
  * @param heartbeat interval between heartbeats: one second, except in tests
@@ -46,6 +47,7 @@ public record WorkerSettings(
     int raftPort,
     long logKept,
     long verifyRate,
+    long cacheSize,
     boolean startWithoutMaster,
     boolean trustsNetwork,
     Duration heartbeat,
@@ -66,6 +68,7 @@ public record WorkerSettings(
         raftPort,
         logKept,
         verifyRate,
+        cacheSize,
         startWithoutMaster,
         trustsNetwork,
         heartbeat,

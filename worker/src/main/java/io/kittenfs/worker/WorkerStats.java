@@ -6,6 +6,7 @@ import io.kittenfs.model.SpaceUse;
 import io.kittenfs.store.StoreStats;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.record.SlotRole;
+import io.kittenfs.wire.CacheStats;
 import io.kittenfs.wire.GroupStatus;
 import java.time.Instant;
 import java.util.List;
@@ -47,6 +48,7 @@ record WorkerStats(
     long diskFree,
     long diskTotal,
     SpaceUse space,
+    CacheStats cache,
     long corrupt,
     int openStreams,
     @JsonUnwrapped NodeLocal nodeLocal,

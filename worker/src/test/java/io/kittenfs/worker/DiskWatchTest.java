@@ -20,7 +20,7 @@ class DiskWatchTest {
     DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 200)).isFalse();
     assertThat(disk.poll())
-        .isEqualTo(new DiskSpace(200, 9000, false, 0, false, false, null, 100, false));
+        .isEqualTo(new DiskSpace(200, 9000, false, 0, false, false, null, 100, false, null));
     assertThat(isNearlyFull(disk, 199)).isTrue();
     assertThat(isNearlyFull(disk, 299)).isTrue();
     assertThat(isNearlyFull(disk, 300)).isFalse();

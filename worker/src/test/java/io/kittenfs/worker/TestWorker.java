@@ -102,6 +102,7 @@ final class TestWorker implements AutoCloseable {
         0,
         1 << 20,
         0,
+        1 << 30,
         false,
         false,
         Duration.ofMillis(50),

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,6 +35,8 @@ public final class SpaceGuard {
 
   /** Whether a thread is choosing kept values to give up. Two would give up twice as many. */
   private final AtomicBoolean isChoosing = new AtomicBoolean();
+
+  private volatile LongConsumer cache = bytes -> {};
 
   /** The space of one store that can give way to new values. Safe for many threads. */
   public interface Reserve {
@@ -164,6 +167,27 @@ public final class SpaceGuard {
             + "; reads and deletes still work.");
   }
 
+  /**
+   * How many more bytes a cache may take. It leaves three times what has to stay free, and so
+   * causes no warning.
+   */
+  public long spare() {
+    return LongMath.saturatedSubtract(room(), LongMath.saturatedMultiply(2, minFree));
+  }
+
+  /** Sets the cache on this disk, which frees the given number of bytes at once. */
+  public void onShortage(LongConsumer free) {
+    cache = free;
+  }
+
+  /** Lets the cache give way to what was written, and to this many more bytes. */
+  public void shrinkCache(long more) {
+    long missing = LongMath.saturatedSubtract(more, spare());
+    if (missing > 0) {
+      cache.accept(missing);
+    }
+  }
+
   /** Adds the reserve of a store on this disk. */
   public void add(Reserve reserve) {
     reserves.add(reserve);
@@ -175,10 +199,11 @@ public final class SpaceGuard {
   }
 
   /**
-   * As {@link #check}, but dead rows give way first, and then kept values, beginning with the
-   * oldest. Those stay if that would not be enough. May wait for some seconds.
+   * As {@link #check}, but the cache gives way first, then dead rows, and then kept values,
+   * beginning with the oldest. Those stay if that would not be enough. May wait for some seconds.
    */
   public void makeRoom(long more, Scheduler scheduler) {
+    shrinkCache(more);
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
     while (room() < more) {
       if (!alone(() -> giveWay(more))) {
@@ -199,6 +224,7 @@ public final class SpaceGuard {
    * @return whether to call this again soon
    */
   public boolean relieve() {
+    shrinkCache(0);
     return isShort()
         && shortage(0) > 0
         && keptBytes() > 0

@@ -19,6 +19,7 @@ import io.kittenfs.model.SpaceUse;
  * @param use what takes the space; null, and not written, if the worker does not report it
  * @param minFree the free bytes that values never get; not written when it is 0
  * @param stalled whether a write has recently waited for five seconds; not written when false
+ * @param cache null, and not written, if the worker does not report it
  */
 public record DiskSpace(
     long free,
@@ -32,25 +33,34 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_NULL) SpaceUse use,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long minFree,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean stalled) {
+        boolean stalled,
+    @JsonInclude(JsonInclude.Include.NON_NULL) CacheStats cache) {
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false, null, 0, false);
+    this(free, total, nearlyFull, 0, full, false, null, 0, false, null);
   }
 
   /** This state with these faults. */
   public DiskSpace with(long damagedValues, boolean hasFailed) {
     return new DiskSpace(
-        free, total, nearlyFull, damagedValues, full, hasFailed, use, minFree, stalled);
+        free, total, nearlyFull, damagedValues, full, hasFailed, use, minFree, stalled, cache);
   }
 
   /** This state with these figures. */
   public DiskSpace with(SpaceUse figures) {
-    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, figures, minFree, stalled);
+    return new DiskSpace(
+        free, total, nearlyFull, corrupt, full, failed, figures, minFree, stalled, cache);
+  }
+
+  /** This state with the counts of the cache. */
+  public DiskSpace with(CacheStats counts) {
+    return new DiskSpace(
+        free, total, nearlyFull, corrupt, full, failed, use, minFree, stalled, counts);
   }
 
   /** This state with or without a recent stall. */
   public DiskSpace withStalled(boolean hasStalled) {
-    return new DiskSpace(free, total, nearlyFull, corrupt, full, failed, use, minFree, hasStalled);
+    return new DiskSpace(
+        free, total, nearlyFull, corrupt, full, failed, use, minFree, hasStalled, cache);
   }
 }

@@ -77,5 +77,11 @@ public final class KvProtocol {
   /** The path of the feed of changes. */
   public static final String CHANGES = "/kv:changes";
 
+  /** In a read of another node: asks the owner to leave out the bytes of a large value. */
+  public static final String OMIT_LARGE = "Kitten-Omit-Large";
+
+  /** In the answer to that: how many bytes were left out. Earlier releases send the bytes. */
+  public static final String OMITTED = "Kitten-Omitted";
+
   private KvProtocol() {}
 }

@@ -60,6 +60,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_TOKEN",
           "KITTEN_URL",
           "KITTEN_VERIFY_RATE",
+          "KITTEN_CACHE_SIZE",
           "KITTEN_WORKER_PORTS",
           "KITTEN_ZONE");
 

@@ -41,6 +41,7 @@ public final class ClusterClient {
   private final LeaderSearch search;
   private final RetryPolicy retries;
   private final ServingCheck serving;
+  private final NearestBytes nearest;
 
   /**
    * A client of one cluster.
@@ -76,6 +77,7 @@ public final class ClusterClient {
     this.known = new KnownCluster(maps, client, others, local, down, jitter);
     this.calls = new OwnerClient(client.http());
     this.first = new FirstAttempt(client.http(), calls, known);
+    this.nearest = new NearestBytes(local, scheduler());
     this.serving =
         new ServingCheck(known, () -> new GroupPages(client, known, PROBED, 1), scheduler());
   }
@@ -127,6 +129,10 @@ public final class ClusterClient {
 
   LocalWorkers localWorkers() {
     return known.local();
+  }
+
+  NearestBytes nearest() {
+    return nearest;
   }
 
   /** The known map of the cluster. */

@@ -36,6 +36,9 @@ final class KvRequests {
         .ifPresent(time -> headers.put("If-Unmodified-Since", Conditions.httpDate(time)));
     options.range().ifPresent(range -> headers.put("Range", range));
     options.ifRange().ifPresent(tag -> headers.put("If-Range", tag));
+    if (options.source() == ReadSource.Current.UNLESS_LARGE) {
+      headers.put(KvProtocol.OMIT_LARGE, "true");
+    }
     return new KvRequest(
         options.wantsContent() ? "GET" : "HEAD",
         options.source() instanceof ReadSource.Held ? KvProtocol.HELD_VALUES : KvProtocol.VALUES,

@@ -1,6 +1,9 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.http.NonBlockingChannel;
+import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.wire.ChangeHints;
@@ -60,4 +63,22 @@ public interface LocalWorker {
    *     leads; empty for the copy that answers for the key, which throws as {@link #keys} do
    */
   KeyReplica explain(Key key, OptionalInt group) throws IOException;
+
+  /** Whether it is a member of the group that owns a slot. Does not wait. */
+  default boolean hasCopyOf(int slot) {
+    return false;
+  }
+
+  /**
+   * Opens a part of a large value from its copy or, without one, from its cache. May wait for the
+   * disk.
+   *
+   * @param version as the owner has just described it
+   * @return completes empty if the bytes must come from the owner. The channel fails with an
+   *     IOException if the owner can send the rest
+   */
+  default CompletableFuture<Optional<NonBlockingChannel>> openBytes(
+      Key key, ValueInfo version, ByteRange.Part part) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
 }

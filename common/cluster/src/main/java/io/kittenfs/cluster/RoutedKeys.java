@@ -12,6 +12,7 @@ import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
@@ -21,6 +22,7 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.transport.NodeStream;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +34,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpFields;
 
 /**
  * The keys of the cluster: each operation runs on a store in this process if that has the key, and
@@ -71,8 +74,25 @@ public final class RoutedKeys implements ClusterKeys {
   public Optional<Value> get(Key key, ReadOptions options) {
     return call(
         store -> store.get(key, options),
-        KvRequests.get(key, options),
-        response -> OwnerResponse.value(response, options));
+        KvRequests.get(key, client.nearest().question(options)),
+        response -> {
+          if (!response.fields().contains(KvProtocol.OMITTED)) {
+            return OwnerResponse.value(response, options);
+          }
+          response.close();
+          return client
+              .scheduler()
+              .join(openNearest(key, response.fields()))
+              .or(() -> get(key, options.from(ReadSource.Current.FROM_OWNER)));
+        });
+  }
+
+  /**
+   * The value may be read after its request has left its thread, so {@link #beforeWaiting} does not
+   * apply.
+   */
+  private CompletableFuture<Optional<Value>> openNearest(Key key, HttpFields answer) {
+    return client.nearest().open(key, answer, beforeWaiting(() -> {}));
   }
 
   @Override
@@ -184,11 +204,11 @@ public final class RoutedKeys implements ClusterKeys {
     CompletableFuture<OwnerResponse> withoutValue = new CompletableFuture<>();
     return client
         .trySend(
-            withId(KvRequests.get(key, options)),
+            withId(KvRequests.get(key, client.nearest().question(options))),
             NO_BODY,
             (status, fields, body) -> {
               OwnerResponse.reportCopy(fields, options);
-              return OwnerResponse.hasValue(status)
+              return OwnerResponse.hasValue(status) && !fields.contains(KvProtocol.OMITTED)
                   ? receiver
                       .found(ValueHeaders.info(fields), ValueHeaders.range(fields), body)
                       .thenApply(done -> true)
@@ -199,8 +219,28 @@ public final class RoutedKeys implements ClusterKeys {
               if (!withoutValue.isDone()) {
                 return CompletableFuture.completedFuture(isAnswered);
               }
+              if (OwnerResponse.hasValue(withoutValue.join().status())) {
+                return tryNearest(key, options, withoutValue.join().fields(), receiver);
+              }
               withoutValue.join().requireMissing();
               return receiver.missing().thenApply(done -> true);
+            });
+  }
+
+  private CompletableFuture<Boolean> tryNearest(
+      Key key, ReadOptions options, HttpFields answer, ValueReceiver receiver) {
+    return openNearest(key, answer)
+        .thenCompose(
+            value -> {
+              if (value.isEmpty()) {
+                return tryGet(key, options.from(ReadSource.Current.FROM_OWNER), receiver);
+              }
+              try {
+                receiver.foundOnDisk(value.get());
+                return CompletableFuture.completedFuture(true);
+              } catch (IOException e) {
+                return CompletableFuture.failedFuture(e);
+              }
             });
   }
 

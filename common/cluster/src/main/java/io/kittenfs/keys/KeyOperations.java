@@ -2,6 +2,8 @@ package io.kittenfs.keys;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.ValuePart;
 import java.time.Duration;
@@ -34,6 +36,19 @@ public interface KeyOperations {
     Optional<Value> found = get(key, options.withoutContent());
     found.ifPresent(Value::close);
     return found.map(Value::info);
+  }
+
+  /** Opens a version, or a part of it, at the key's owner; empty if the key has another one now. */
+  default Optional<Value> getAgain(Key key, ValueInfo version, Optional<ByteRange.Part> part) {
+    ReadOptions same =
+        ReadOptions.NONE
+            .from(ReadSource.Current.FROM_OWNER)
+            .matching(new EntityTags(false, List.of(version.etag())));
+    try {
+      return get(key, part.map(same::withRange).orElse(same));
+    } catch (PreconditionFailedException e) {
+      return Optional.empty();
+    }
   }
 
   /** Stores a value. Also throws what the body throws, and then stores nothing. */

@@ -5,13 +5,20 @@ import java.time.Duration;
 /** Which value of a key a read returns. */
 public sealed interface ReadSource {
   /** The current value, linearizable. */
-  ReadSource CURRENT = new Current();
+  ReadSource CURRENT = Current.NEAREST;
 
   /** The value that the key holds for undo. */
   ReadSource HELD = new Held();
 
-  /** See {@link #CURRENT}. */
-  record Current() implements ReadSource {}
+  /** The value that the owner of the key names. The constants say where its bytes come from. */
+  enum Current implements ReadSource {
+    /** From the disk of this machine, if they are there. */
+    NEAREST,
+    /** From the owner. */
+    FROM_OWNER,
+    /** Between nodes: from the owner if the value is small, and else not at all. */
+    UNLESS_LARGE
+  }
 
   /** See {@link #HELD}. */
   record Held() implements ReadSource {}

@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.NonBlockingChannel;
 import io.kittenfs.http.request.ByteRange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,7 +83,7 @@ public record Value(
       if (exchange.method().equals("HEAD")) {
         return;
       }
-      if (isRemote || length() <= BUFFER_BYTES) {
+      if (isRemote || (length() <= BUFFER_BYTES && !(content instanceof NonBlockingChannel))) {
         writeTo(exchange.output());
       } else {
         exchange.send(content);

@@ -5,6 +5,7 @@ import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -134,7 +135,9 @@ public final class ValueHeaders {
   }
 
   private static long length(HttpFields response) {
-    return Long.parseLong(required(response, HttpHeader.CONTENT_LENGTH));
+    return Long.parseLong(
+        optional(response, KvProtocol.OMITTED)
+            .orElseGet(() -> required(response, HttpHeader.CONTENT_LENGTH)));
   }
 
   private static Instant date(String text) {

@@ -1,6 +1,7 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.http.request.ByteRange;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,9 @@ public interface ValueReceiver {
       ValueInfo info, Optional<ByteRange.Part> range, ByteBuffer content) {
     return found(info, range, Content.Source.from(content));
   }
+
+  /** Takes a value that is read from the disk of this machine, and closes it in the end. */
+  void foundOnDisk(Value value) throws IOException;
 
   /** Whether it takes a result after the read has returned. If not, no other node is asked. */
   default boolean canWait() {

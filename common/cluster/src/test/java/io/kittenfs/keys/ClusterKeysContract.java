@@ -277,6 +277,11 @@ public abstract class ClusterKeysContract {
     ValueReceiver receiver =
         new ValueReceiver() {
           @Override
+          public void foundOnDisk(Value large) {
+            throw new AssertionError("This value is small.");
+          }
+
+          @Override
           public CompletableFuture<?> found(
               ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
             assertThat(info.etag()).isEqualTo(stored.etag());

@@ -41,6 +41,7 @@ public final class WorkerSetup {
   private static final long LOG_KEPT = 1 << 20;
 
   private static final long VERIFY_RATE = 1 << 30;
+  private static final long CACHE_SIZE = 1 << 30;
   private static final long MOVE_RATE = 1 << 30;
 
   private final Path data;
@@ -204,6 +205,7 @@ public final class WorkerSetup {
         raftPort,
         LOG_KEPT,
         VERIFY_RATE,
+        CACHE_SIZE,
         false,
         false,
         HEARTBEAT,

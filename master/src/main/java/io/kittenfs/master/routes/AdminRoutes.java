@@ -13,6 +13,7 @@ import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.health.MasterStatus;
 import io.kittenfs.master.health.Readiness;
 import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.rebalance.MissingReplicas;
@@ -20,6 +21,7 @@ import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.SpaceUse;
+import io.kittenfs.wire.CacheStats;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.WorkerStatus;
@@ -179,7 +181,8 @@ public final class AdminRoutes {
       long uptimeSeconds,
       long storeSize,
       UsageStats total,
-      SpaceUse space) {}
+      SpaceUse space,
+      CacheStats cache) {}
 
   private Stats stats(MasterStore store) {
     List<WorkerStatus> workers = store.facts().statuses();
@@ -193,7 +196,13 @@ public final class AdminRoutes {
         workers.stream()
             .map(WorkerStatus::space)
             .filter(Objects::nonNull)
-            .reduce(SpaceUse.NONE, SpaceUse::plus));
+            .reduce(SpaceUse.NONE, SpaceUse::plus),
+        store.facts().members().values().stream()
+            .map(MemberFacts::disk)
+            .filter(Objects::nonNull)
+            .map(DiskSpace::cache)
+            .filter(Objects::nonNull)
+            .reduce(CacheStats.NONE, CacheStats::plus));
   }
 
   /**
@@ -212,6 +221,7 @@ public final class AdminRoutes {
       long uptimeSeconds,
       long storeSize,
       UsageStats total,
+      CacheStats cache,
       int slotsToMove,
       List<WorkerFigures> workers) {}
 
@@ -265,6 +275,7 @@ public final class AdminRoutes {
         stats.uptimeSeconds(),
         stats.storeSize(),
         stats.total(),
+        stats.cache(),
         moves ? rebalance.slotsTotal() - rebalance.slotsDone() : 0,
         facts.statuses().stream()
             .map(worker -> WorkerFigures.of(worker, facts.members().get(worker.index()).disk()))

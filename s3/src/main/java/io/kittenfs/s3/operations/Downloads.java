@@ -79,6 +79,12 @@ public final class Downloads {
     }
 
     @Override
+    public void foundOnDisk(Value value) throws IOException {
+      value.sendTo(
+          exchange, () -> ObjectFields.answer(exchange, value.info(), value.range(), settings));
+    }
+
+    @Override
     public CompletableFuture<?> missing() {
       // The bucket may be missing, too.
       needsThread = buckets.mustExist(exchange);

@@ -78,6 +78,9 @@ final class BlobFile implements BlobReader {
     int count = (int) Math.min(target.remaining(), Math.min(end, blockEnd) - position);
     ByteBuffer bytes = fill(file, position, target.slice(target.position(), count));
     if (hasChecksums) {
+      if (summed % BlobTrailer.BLOCK_BYTES == 0 && position + count < Math.min(end, blockEnd)) {
+        checkAhead(number, blockEnd);
+      }
       sumUpTo(position);
       block.update(bytes);
       summed += count;
@@ -89,6 +92,13 @@ final class BlobFile implements BlobReader {
     position += count;
     target.position(target.position() + count);
     return count;
+  }
+
+  /** Checks a block that the caller reads in pieces, before it gets the first. */
+  private void checkAhead(long number, long blockEnd) throws IOException {
+    sumUpTo(blockEnd);
+    check(number);
+    summed = number * BlobTrailer.BLOCK_BYTES;
   }
 
   /** Reads the bytes of a block that are outside the range. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -155,6 +156,28 @@ public final class BlobKeeper implements AutoCloseable {
               + " again in a moment.");
     }
     return files.read(blob.id());
+  }
+
+  /**
+   * Opens the file of a record if it is here and has checksums. Does not wait for a missing one,
+   * which is fetched.
+   */
+  public Optional<OpenValue> openIfHere(StoredRecord record) {
+    Optional<BlobContent> blob = BlobContent.of(record);
+    if (blob.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      BlobReader file = files.read(blob.get().id());
+      if (file.hasChecksums()) {
+        return Optional.of(new OpenBlob(record.metadata(), file, () -> damaged(record)));
+      }
+      file.close();
+    } catch (IOException e) {
+      // The caller reads from another copy.
+    }
+    missing(record);
+    return Optional.empty();
   }
 
   /**

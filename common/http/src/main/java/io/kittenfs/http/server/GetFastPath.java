@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,7 @@ final class GetFastPath {
             "Accept-Encoding",
             "Accept-Language",
             "Authorization",
+            KvProtocol.OMIT_LARGE,
             NodeIdentity.CLUSTER,
             NodeIdentity.WORKER));
   }

@@ -21,6 +21,7 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.thread.Invocable;
 
 /** An exchange directly on Jetty, for the routes that Javalin does not see. */
@@ -288,6 +289,7 @@ final class JettyExchange implements ServedExchange {
     lasting.forEach(response.getHeaders()::put);
     output = null;
     isSent = false;
+    IO.close(rest);
     rest = null;
   }
 
@@ -301,6 +303,7 @@ final class JettyExchange implements ServedExchange {
   @Override
   public void finish(Consumer<Throwable> brokenOff) throws IOException {
     if (aborted) {
+      IO.close(rest);
       return;
     }
     waiting.ifPresent(WaitingClient::end);

@@ -1,10 +1,11 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.NonBlockingChannel;
+import io.kittenfs.tasks.RequestThread;
 import java.nio.channels.ReadableByteChannel;
 import java.util.concurrent.Semaphore;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
 import org.eclipse.jetty.io.ByteBufferPool;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
@@ -33,9 +34,17 @@ final class ValueStreams {
             ? new ByteBufferPool.Sized(large, true, LARGE_BYTES)
             : new ByteBufferPool.Sized(
                 response.getRequest().getComponents().getByteBufferPool(), true, SMALL_BYTES);
-    Content.copy(
-        Content.Source.from(buffers, new ReadOnlyChannel(value)),
-        response,
-        isLarge ? Callback.from(done, () -> largeLeft.release()) : done);
+    ChannelSender sender =
+        new ChannelSender(
+            value instanceof NonBlockingChannel arriving ? arriving : NonBlockingChannel.of(value),
+            buffers.acquire(),
+            response,
+            isLarge ? Callback.from(done, () -> largeLeft.release()) : done);
+    if (Thread.currentThread() instanceof RequestThread) {
+      sender.iterate();
+    } else {
+      // A fast client keeps the thread until it has all.
+      response.getRequest().getComponents().getExecutor().execute(sender::iterate);
+    }
   }
 }

@@ -1,0 +1,250 @@
+package io.kittenfs.worker.cache;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.NonBlockingChannel;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Digests;
+import io.kittenfs.store.blob.BlobReader;
+import io.kittenfs.store.blob.GrowingBlob;
+import io.kittenfs.store.record.BlobId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One version of a value in the cache, which can be read while it is fetched. Its file goes when
+ * the cache, the fetch and all readers have released it. Thread-safe.
+ */
+final class CachedFile {
+  private static final Logger LOGGER = LoggerFactory.getLogger(CachedFile.class);
+
+  private final Path path;
+  private final BlobId id;
+  private final ValueInfo version;
+  private final Consumer<CachedFile> onDeleted;
+  private final AtomicInteger users = new AtomicInteger(1);
+  private final AtomicReference<CompletableFuture<Void>> progress =
+      new AtomicReference<>(new CompletableFuture<>());
+  private volatile long arrived;
+  private volatile State state = State.GOOD;
+
+  /** When the owner last named this version, by the steady clock. */
+  private volatile long confirmedAt;
+
+  private enum State {
+    GOOD,
+    /** The file cannot be used. Its readers get the rest from the owner. */
+    LOST,
+    /** The owner broke off, so what its readers have got may be damaged. */
+    BROKEN_OFF
+  }
+
+  /** The caller is its first user. */
+  CachedFile(Path directory, BlobId id, ValueInfo version, Consumer<CachedFile> onDeleted) {
+    this.path = directory.resolve(id.hex());
+    this.id = id;
+    this.version = version;
+    this.onDeleted = onDeleted;
+  }
+
+  ValueInfo version() {
+    return version;
+  }
+
+  /** Whether it has, or is getting, the bytes of a version. */
+  boolean has(ValueInfo other) {
+    return state == State.GOOD && version.digest().equals(other.digest());
+  }
+
+  long length() {
+    return GrowingBlob.fileLength(version.size());
+  }
+
+  long arrived() {
+    return arrived;
+  }
+
+  long confirmedAt() {
+    return confirmedAt;
+  }
+
+  void confirm(long now) {
+    confirmedAt = now;
+  }
+
+  /** Adds a user. The caller must be one. */
+  void retain() {
+    users.incrementAndGet();
+  }
+
+  void release() {
+    if (users.decrementAndGet() == 0) {
+      try {
+        Files.deleteIfExists(path);
+      } catch (IOException e) {
+        LOGGER.warn(
+            "The cached file {} cannot be deleted; the next start does it: {}", path, e.toString());
+      }
+      onDeleted.accept(this);
+    }
+  }
+
+  /**
+   * Writes the value, for as long as it has another user. Returns whether all of it has arrived.
+   */
+  boolean fill(Supplier<Optional<Value>> owner) {
+    try (Value value = owner.get().orElseThrow(() -> new IOException("the value has changed"))) {
+      Files.createDirectories(path.getParent());
+      try (GrowingBlob file = new GrowingBlob(path, id, version.size())) {
+        copy(value, file);
+      }
+    } catch (KittenException e) {
+      state = State.BROKEN_OFF;
+    } catch (IOException e) {
+      LOGGER.debug("{} was not cached", path, e);
+    } finally {
+      if (arrived < version.size()) {
+        lose();
+      }
+    }
+    return state == State.GOOD;
+  }
+
+  private void copy(Value value, GrowingBlob file) throws IOException {
+    MessageDigest digest = Digests.of("SHA-256");
+    while (arrived < version.size() && state == State.GOOD && users.get() > 1) {
+      byte[] block = value.read(GrowingBlob.BLOCK_BYTES);
+      digest.update(block);
+      long next = arrived + block.length;
+      if ((next == version.size() || block.length < GrowingBlob.BLOCK_BYTES)
+          && !version.digest().equals(Optional.of(HashCode.fromBytes(digest.digest())))) {
+        throw brokenOff();
+      }
+      file.append(ByteBuffer.wrap(block));
+      arrived = next;
+      wakeReaders();
+    }
+  }
+
+  private static KittenException brokenOff() {
+    return new KittenException(
+        ErrorCode.UNAVAILABLE, "The owner of the key did not send all of the value. Try again.");
+  }
+
+  private void lose() {
+    if (state == State.GOOD) {
+      state = State.LOST;
+    }
+    wakeReaders();
+  }
+
+  private void wakeReaders() {
+    progress.getAndSet(new CompletableFuture<>()).complete(null);
+  }
+
+  /** Frees its space now, also if it has readers. */
+  void discard() {
+    lose();
+    try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+      file.truncate(0);
+    } catch (IOException e) {
+      // It does not exist yet, or not any more.
+    }
+  }
+
+  /**
+   * Completes with the next block, unless there is no reason to wait for the byte at a position.
+   */
+  private CompletableFuture<Void> progressBeyond(long position) {
+    CompletableFuture<Void> next = progress.get();
+    return position < arrived || state != State.GOOD
+        ? CompletableFuture.completedFuture(null)
+        : next;
+  }
+
+  /**
+   * Opens a part once the fetch has begun, and takes over one use from the caller. Completes empty
+   * if the file is of no use.
+   */
+  CompletableFuture<Optional<NonBlockingChannel>> open(ByteRange.Part part) {
+    return progressBeyond(0)
+        .thenApply(
+            begun -> {
+              try {
+                if (state == State.GOOD) {
+                  return Optional.of(new Reader(GrowingBlob.read(path, id), part));
+                }
+              } catch (IOException e) {
+                lose();
+              }
+              release();
+              return Optional.empty();
+            });
+  }
+
+  private final class Reader implements NonBlockingChannel {
+    private final BlobReader file;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final long end;
+    private long position;
+
+    Reader(BlobReader file, ByteRange.Part part) {
+      this.file = file;
+      this.position = part.first();
+      this.end = position + part.length();
+      file.select(position, part.length());
+    }
+
+    @Override
+    public int tryRead(ByteBuffer target) throws IOException {
+      if (state == State.BROKEN_OFF) {
+        throw brokenOff();
+      }
+      try {
+        if (state == State.LOST) {
+          throw new IOException("the cached file is lost");
+        }
+        int count = position < arrived || position == end ? file.read(target) : 0;
+        position += Math.max(0, count);
+        return count;
+      } catch (IOException e) {
+        lose();
+        close();
+        throw e;
+      }
+    }
+
+    @Override
+    public CompletableFuture<?> readable() {
+      return progressBeyond(position);
+    }
+
+    @Override
+    public void close() throws IOException {
+      if (!isClosed.getAndSet(true)) {
+        try {
+          file.close();
+        } finally {
+          release();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package io.kittenfs.worker.cache;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.base.Suppliers;
+import com.google.common.primitives.Ints;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.http.NonBlockingChannel;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Key;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.CacheStats;
+import java.io.Closeable;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps large values of other machines on this disk. It never decides which version is current:
+ * each reader brings that from the owner. Caffeine chooses which files stay. Thread-safe.
+ */
+public final class FileCache implements Closeable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(FileCache.class);
+  private static final CompletableFuture<Optional<NonBlockingChannel>> NOT_HERE =
+      CompletableFuture.completedFuture(Optional.empty());
+
+  /**
+   * Bounds the heap, and the questions of {@link CacheSweep}: a file weighs at least this part of
+   * the cache.
+   */
+  private static final int MAX_FILES = 20_000;
+
+  /** Each takes a thread. Further values are passed through. */
+  private static final int MAX_FETCHES = 16;
+
+  /** A read of fewer first bytes is no reason to fetch all. */
+  private static final long MIN_FETCHING_RANGE = 1 << 20;
+
+  /** A reader who begins further ahead of a fetch asks the owner instead. */
+  private static final long MAX_WAIT_BYTES = 32 << 20;
+
+  private final Path directory;
+  private final long maxBytes;
+  private final KeyOperations owners;
+  private final SpaceGuard space;
+  private final Scheduler scheduler;
+  private final RandomGenerator random;
+
+  // Guarded by this.
+  private final Supplier<Cache<Key, CachedFile>> index = Suppliers.memoize(this::newIndex);
+  private final Map<CachedFile, CompletableFuture<?>> fetches = new LinkedHashMap<>();
+
+  /** Also the files that have left the index, and are still read. */
+  private final Map<CachedFile, Key> files = new LinkedHashMap<>();
+
+  private long bytes;
+  private long hits;
+  private long misses;
+  private long hitBytes;
+  private boolean isClosed;
+
+  /** Begins empty, since a value may have been deleted for good while this machine was off. */
+  public FileCache(
+      Path directory,
+      long maxBytes,
+      KeyOperations owners,
+      SpaceGuard space,
+      Scheduler scheduler,
+      RandomGenerator random) {
+    this.directory = directory;
+    this.maxBytes = maxBytes;
+    this.owners = owners;
+    this.space = space;
+    this.scheduler = scheduler;
+    this.random = random;
+    for (File old : Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0])) {
+      if (BlobId.isHex(old.getName()) && !old.delete()) {
+        LOGGER.warn("The cached file {} cannot be deleted", old);
+      }
+    }
+    space.onShortage(this::free);
+  }
+
+  /** Weights are in KiB. A machine that never needs its cache does not load Caffeine. */
+  private Cache<Key, CachedFile> newIndex() {
+    return Caffeine.newBuilder()
+        .executor(Runnable::run)
+        // Otherwise it counts no reads until it is half full.
+        .initialCapacity(MAX_FILES)
+        .maximumWeight(maxBytes >> 10)
+        .<Key, CachedFile>weigher(
+            (key, file) ->
+                Ints.saturatedCast((Math.max(file.length(), maxBytes / MAX_FILES) >> 10) + 1))
+        .removalListener((key, file, cause) -> file.release())
+        .build();
+  }
+
+  /**
+   * As {@link io.kittenfs.cluster.LocalWorker#openBytes}. Begins to fetch the value if that is
+   * worth it.
+   */
+  public CompletableFuture<Optional<NonBlockingChannel>> open(
+      Key key, ValueInfo version, ByteRange.Part part) {
+    return use(key, version, part).map(file -> file.open(part)).orElse(NOT_HERE);
+  }
+
+  /** Returns a file of which the caller is a user. */
+  private synchronized Optional<CachedFile> use(Key key, ValueInfo version, ByteRange.Part part) {
+    CachedFile known = index.get().getIfPresent(key);
+    // The read may have made the policy evict it.
+    if (files.containsKey(known)
+        && known.has(version)
+        && part.first() <= known.arrived() + MAX_WAIT_BYTES) {
+      hits++;
+      hitBytes += part.length();
+      known.confirm(scheduler.nanoTime());
+      known.retain();
+      return Optional.of(known);
+    }
+    misses++;
+    if (known != null && !known.has(version)) {
+      remove(key, known);
+    }
+    boolean wantsAll =
+        part.first() == 0 && part.length() >= Math.min(version.size(), MIN_FETCHING_RANGE);
+    return wantsAll && mayFetch(version) ? fetch(key, version) : Optional.empty();
+  }
+
+  private boolean mayFetch(ValueInfo version) {
+    long coming = fetches.keySet().stream().mapToLong(file -> file.length() - file.arrived()).sum();
+    return !isClosed
+        && version.digest().isPresent()
+        && version.size() <= maxBytes / 2
+        && fetches.size() < MAX_FETCHES
+        && space.spare() >= coming + version.size();
+  }
+
+  private Optional<CachedFile> fetch(Key key, ValueInfo version) {
+    CachedFile file = new CachedFile(directory, BlobId.random(random), version, this::deleted);
+    file.confirm(scheduler.nanoTime());
+    files.put(file, key);
+    bytes += file.length();
+    // Before a byte is written, the policy makes room or rejects the file.
+    index.get().put(key, file);
+    index.get().cleanUp();
+    if (!files.containsKey(file) || bytes > maxBytes) {
+      remove(key, file);
+      return Optional.empty();
+    }
+    // For the fetch, and for the caller.
+    file.retain();
+    file.retain();
+    fetches.put(
+        file, CompletableFuture.runAsync(() -> fill(key, file), scheduler.threads("cache-fetch")));
+    return Optional.of(file);
+  }
+
+  private void fill(Key key, CachedFile file) {
+    try {
+      if (!file.fill(() -> owners.getAgain(key, file.version(), Optional.empty()))) {
+        remove(key, file);
+      }
+    } finally {
+      file.release();
+      synchronized (this) {
+        Future<?> unused = fetches.remove(file);
+      }
+    }
+  }
+
+  private synchronized void deleted(CachedFile file) {
+    files.remove(file);
+    bytes -= file.length();
+  }
+
+  /** Lets no further reader have a file. */
+  synchronized void remove(Key key, CachedFile file) {
+    index.get().asMap().remove(key, file);
+  }
+
+  /** All files with their keys, the oldest first. */
+  synchronized Map<CachedFile, Key> files() {
+    return new LinkedHashMap<>(files);
+  }
+
+  /** Frees this many bytes at once, if it has them. */
+  private void free(long wanted) {
+    long freed = 0;
+    for (Map.Entry<CachedFile, Key> entry : files().entrySet()) {
+      if (freed >= wanted) {
+        return;
+      }
+      CachedFile file = entry.getKey();
+      freed += file.has(file.version()) ? file.arrived() : 0;
+      file.discard();
+      remove(entry.getValue(), file);
+    }
+  }
+
+  /** Its counts so far. */
+  public synchronized CacheStats stats() {
+    return new CacheStats(hits, misses, hitBytes, bytes);
+  }
+
+  /** Ends the fetches, and deletes all files. */
+  @Override
+  public void close() {
+    List<CompletableFuture<?>> running;
+    synchronized (this) {
+      isClosed = true;
+      running = List.copyOf(fetches.values());
+    }
+    free(Long.MAX_VALUE);
+    running.forEach(scheduler::join);
+  }
+}
