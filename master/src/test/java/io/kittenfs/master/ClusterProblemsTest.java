@@ -85,6 +85,16 @@ class ClusterProblemsTest {
   }
 
   @Test
+  void aDiskThatStalls() {
+    one.disk = Samples.diskSpace(50, 900, false).withStalled(true);
+    cluster.heartbeat(0);
+    assertThat(sentences("disk-slow"))
+        .singleElement()
+        .asString()
+        .contains("disk of worker 1", "kittenfs cluster drain 1");
+  }
+
+  @Test
   void aCopyThatStopped() {
     FakeCopy copy = new FakeCopy();
     copy.problem = "Its log failed.";
