@@ -124,6 +124,7 @@ public final class Serve implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
+
     ClassArchiveWarmUp.ifRequested();
     Plan plan;
     try {
@@ -136,6 +137,9 @@ public final class Serve implements Callable<Integer> {
       throw wrong(NodeSettings.namingFlags(e.getMessage(), command));
     } finally {
       warnings.forEach(command.commandLine().getErr()::println);
+    }
+    if (plan.protection().hasTls()) {
+      NativeCrypto.install();
     }
     if (plan.protection().issuesCertificate()) {
       CertificateRenewal.start(
