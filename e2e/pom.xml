@@ -22,6 +22,11 @@
   <dependencies>
     <dependency>
       <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-simulation</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

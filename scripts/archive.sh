@@ -17,8 +17,8 @@ export KITTEN_MIN_FREE=0 KITTEN_HOST=127.0.0.1 KITTEN_PORT=0 KITTEN_DATA=$scratc
 log=$scratch/log
 node=""
 case $archive in
-  *.aot) write=-XX:AOTCacheOutput read=-XX:AOTCache ;;
-  *) write=-XX:ArchiveClassesAtExit read=-XX:SharedArchiveFile ;;
+  *.aot) write=-XX:AOTCacheOutput read=-XX:AOTCache exercise=-Dkittenfs.training=20 ;;
+  *) write=-XX:ArchiveClassesAtExit read=-XX:SharedArchiveFile exercise=-Dkittenfs.rehearsal=true ;;
 esac
 
 clean_up() {
@@ -47,13 +47,14 @@ ask() {
 }
 
 # Java would log the few old classes that cannot be archived. Temporary files go to the scratch directory. In the
-# rehearsal a worker joins a replicated group, so that these classes are archived, too.
-(cd "$scratch" && exec "$java" -Dkittenfs.rehearsal=true -Djava.io.tmpdir="$scratch" \
+# rehearsal a worker joins a replicated group, so that these classes are archived, too. The training (TrainingRun)
+# puts three copies under load for that many seconds.
+(cd "$scratch" && exec "$java" "$exercise" -Djava.io.tmpdir="$scratch" \
   "$write=$archive.new.$$" -Xlog:cds=off -Xlog:cds+dynamic=off \
   "$@" >"$log" 2>&1 </dev/null) &
 node=$!
 until [ -n "$(port)" ]; do
-  if ! kill -0 "$node" 2>/dev/null || [ "$SECONDS" -ge 120 ]; then
+  if ! kill -0 "$node" 2>/dev/null || [ "$SECONDS" -ge 240 ]; then
     echo "error: the node ended before it answered" >&2
     exit 1
   fi
@@ -72,6 +73,7 @@ status=0
 wait "$node" || status=$?
 node=""
 [ "$status" -eq 143 ] # ended by SIGTERM
+[ -s "$archive.new.$$" ] # another process writes an AOT cache, and may have failed
 # Java does not check archives: an incomplete one, as after a full disk, would crash every node that uses it.
 "$java" "$read=$archive.new.$$" "$@" --version >"$log" 2>&1
 mv -f "$archive.new.$$" "$archive"

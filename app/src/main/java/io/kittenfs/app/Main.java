@@ -72,6 +72,7 @@ public final class Main {
         if (!isNode && System.getProperty(LOG_LEVEL) == null) {
           System.setProperty(LOG_LEVEL, "warn");
         }
+        TrainingRun.ifRequested();
         NodeProcess.run(
             () -> commandLine(CommandContext.ofProcess(System.getenv()), command), arguments);
       }
@@ -140,7 +141,9 @@ public final class Main {
     all.put("token", () -> TokenCommands.all(context));
     all.put("cluster", () -> ClusterCommands.all(context));
     all.put("certificate", () -> new Certificate(environment));
-    all.put(COMPLETION, AutoComplete.GenerateCompletion::new);
+    // No method reference: one to a class as old as picocli crashes Java 25 when it writes its AOT
+    // cache.
+    all.put(COMPLETION, () -> new AutoComplete.GenerateCompletion());
     return all;
   }
 

@@ -30,6 +30,7 @@ class PackageArrowsTest {
         .from("client", "client.internal")
         .from("client.internal", "client")
         .from("error")
+        .from("junit", "client")
         .from("model", "error")
         .from("wire", "model", "error")
         .from("tasks", "error")
@@ -294,6 +295,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker",
+            "worker.cache",
             "store.feed",
             "worker.moves",
             "worker.links",
@@ -474,6 +476,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "app",
+            "tls",
             "app.mirror",
             "app.serve",
             "app.cp",
@@ -592,7 +595,18 @@ class PackageArrowsTest {
             "tls",
             "transport",
             "wire")
-        .from("worker.cache", "error", "keys", "model")
+        .from(
+            "worker.cache",
+            "files",
+            "http",
+            "http.request",
+            "store.blob",
+            "store.record",
+            "tasks",
+            "wire",
+            "error",
+            "keys",
+            "model")
         .check(CLASSES);
   }
 
@@ -681,6 +695,7 @@ class PackageArrowsTest {
         .resideOutsideOfPackages(
             "io.kittenfs.tasks",
             "io.kittenfs.app..",
+            "io.kittenfs.client",
             "io.kittenfs.http.server",
             "io.kittenfs.raft.ratis")
         .and()

@@ -1,0 +1,173 @@
+package io.kittenfs.app;
+
+import com.google.common.io.Closer;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.app.home.NodeFlags;
+import io.kittenfs.app.home.Protection;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import okhttp3.ConnectionPool;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+
+/**
+ * The load from which Java learns for its AOT cache: three machines with TLS and three copies. They
+ * share this process, so that it sees the work of leaders and of followers.
+ */
+final class TrainingRun {
+  /** The system property with the seconds of load; {@code archive.sh} sets it. */
+  private static final String SECONDS = "kittenfs.training";
+
+  private static final int MACHINES = 3;
+  private static final int CLIENTS = 24;
+  private static final int KEYS = 500;
+  private static final int LARGE_BYTES = 300_000;
+
+  private final Path directory;
+  private final String secret = UUID.randomUUID().toString();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+
+  private TrainingRun(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Runs the load if it is asked for. Its machines stop with the process. */
+  static void ifRequested() {
+    int seconds = Integer.getInteger(SECONDS, 0);
+    if (seconds > 0) {
+      try {
+        new TrainingRun(Files.createTempDirectory("training")).run(Duration.ofSeconds(seconds));
+      } catch (IOException | GeneralSecurityException | RuntimeException e) {
+        System.err.println("The training failed: " + e);
+        System.exit(1);
+      }
+    }
+  }
+
+  private void run(Duration length) throws IOException, GeneralSecurityException {
+    List<Integer> ports = freePorts();
+    String all = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+    for (int port : ports) {
+      // On loopback, only a machine that has a certificate uses TLS.
+      Home home = new Home(Files.createDirectory(home(port)));
+      Protection.keepSecret(home, secret);
+      NodeFlags unused = NodeFlags.open(home, "127.0.0.1", "127.0.0.1", List.of());
+    }
+    List<CompletableFuture<Void>> starts = ports.stream().map(port -> serve(port, all)).toList();
+    starts.forEach(CompletableFuture::join);
+    OkHttpClient http = client(new Home(home(ports.get(0))));
+    long end = System.nanoTime() + length.toNanos();
+    List<CompletableFuture<Void>> clients =
+        IntStream.range(0, CLIENTS)
+            .mapToObj(
+                client ->
+                    CompletableFuture.runAsync(
+                        () -> use(http, ports.get(client % MACHINES), new Random(client), end),
+                        threads))
+            .toList();
+    clients.forEach(CompletableFuture::join);
+  }
+
+  private static List<Integer> freePorts() throws IOException {
+    List<Integer> ports = new ArrayList<>();
+    try (Closer sockets = Closer.create()) {
+      while (ports.size() < MACHINES) {
+        ports.add(
+            sockets
+                .register(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+                .getLocalPort());
+      }
+    }
+    return ports;
+  }
+
+  /** Completes when the machine is ready. */
+  private CompletableFuture<Void> serve(int port, String all) {
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    Writer out =
+        new StringWriter() {
+          @Override
+          public void flush() {
+            if (getBuffer().indexOf("is ready") >= 0) {
+              ready.complete(null);
+            }
+          }
+        };
+    threads.execute(
+        () -> {
+          int exitCode =
+              Main.commandLine(Map.of("KITTEN_CLUSTER_SECRET", secret, "KITTEN_MIN_FREE", "0"))
+                  .setOut(new PrintWriter(out, true))
+                  .execute(
+                      "serve",
+                      home(port).toString(),
+                      "--host=127.0.0.1",
+                      "--port=" + port,
+                      "--join=" + all);
+          ready.completeExceptionally(new IOException("serve has ended with " + exitCode));
+        });
+    return ready;
+  }
+
+  private Path home(int port) {
+    return directory.resolve(Integer.toString(port));
+  }
+
+  /** Asks as curl does: over HTTP/1.1, with the key in the path. */
+  private void use(OkHttpClient http, int port, Random random, long end) {
+    while (System.nanoTime() - end < 0) {
+      Request.Builder request =
+          new Request.Builder()
+              .url("https://127.0.0.1:" + port + "/kv/training/" + random.nextInt(KEYS))
+              .header("Authorization", "Bearer " + secret);
+      if (random.nextInt(4) > 0) {
+        request.put(
+            RequestBody.create(
+                new byte[random.nextInt(200) == 0 ? LARGE_BYTES : 100],
+                random.nextBoolean() ? MediaType.get("image/png") : null));
+      }
+      try (Response answer = http.newCall(request.build()).execute()) {
+        byte[] unused = answer.body().bytes();
+      } catch (IOException e) {
+        // A slow machine may need an election, which is worth learning, too.
+      }
+    }
+  }
+
+  private static OkHttpClient client(Home home) {
+    try (NodeTls tls =
+        new NodeTls(new TlsFiles(Optional.empty(), Optional.of(home.tls().resolve("ca.pem"))))) {
+      return new OkHttpClient.Builder()
+          .sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted())
+          .protocols(List.of(Protocol.HTTP_1_1))
+          .connectionPool(new ConnectionPool(CLIENTS, 1, TimeUnit.MINUTES))
+          .build();
+    }
+  }
+}
