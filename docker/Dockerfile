@@ -24,12 +24,12 @@ COPY . .
 ARG KITTEN_COMMIT=unknown
 RUN $MAVEN -Dkittenfs.commit=$KITTEN_COMMIT package
 
-FROM ${KITTEN_RUNTIME_IMAGE:-eclipse-temurin:17-jre} AS node
+FROM ${KITTEN_RUNTIME_IMAGE:-eclipse-temurin:25-jre} AS node
 RUN groupadd --gid 10001 kitten && \
     useradd --uid 10001 --gid kitten --home-dir /data --no-create-home kitten && \
     install -d -o kitten -g kitten /data
 WORKDIR /data
-COPY docker/node.sh docker/healthy.sh scripts/archive.sh /opt/kittenfs/
+COPY docker/node.sh docker/healthy.sh scripts/archive.sh scripts/launch.sh scripts/java.options /opt/kittenfs/
 # JAVA_OPTS replaces all of these. The heap gets half of the container's memory, because LevelDB and the page cache
 # need the rest. scripts/java.options explains the others.
 ENV JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50 -XX:NewRatio=4 -XX:-UsePerfData \
@@ -38,7 +38,7 @@ ENV JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50 -XX:NewRatio=4 -XX:-UseP
 -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000 -XX:GuaranteedSafepointInterval=0"
 COPY --from=build /build/app/target/kittenfs.jar /opt/kittenfs/node.jar
 # "serve" runs a master and a worker, so the archive has the classes of both.
-RUN cd /opt/kittenfs && ./archive.sh node.jsa java $JAVA_OPTS -jar /opt/kittenfs/node.jar serve
+RUN cd /opt/kittenfs && ./archive.sh node java $JAVA_OPTS -jar /opt/kittenfs/node.jar serve
 # A star allows host names without a dot, such as those of containers and services. Web sites cannot have such names.
 ENV KITTEN_HOST=0.0.0.0 KITTEN_ALLOWED_HOST=*
 # Without a secret, anyone in the container's network has full access.

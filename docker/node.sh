@@ -5,7 +5,6 @@
 case "${KITTEN_PORT:-} ${KITTEN_MINIO:-} $* " in
   "3000 "[Tt][Rr][Uu][Ee]" serve "* | "3000 1 serve "* | "3000 "*" --minio "*) export KITTEN_PORT=9000 ;;
 esac
-# Java ignores an archive that does not match it or its options.
-# shellcheck disable=SC2086
-exec java -XX:+ExitOnOutOfMemoryError -XX:SharedArchiveFile=/opt/kittenfs/node.jsa -Xshare:auto \
-  ${JAVA_OPTS:-} -jar /opt/kittenfs/node.jar "$@"
+archive=/opt/kittenfs/node.aot
+[ -s $archive ] || archive=/opt/kittenfs/node.jsa
+JAVA_OPTS="-XX:+ExitOnOutOfMemoryError ${JAVA_OPTS:-}" exec /opt/kittenfs/launch.sh kittenfs java /opt/kittenfs/node.jar $archive "$@"

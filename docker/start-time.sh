@@ -28,9 +28,11 @@ start() { # FILE [OPTION...]
   wait "$node" || true
 }
 
+archive=-XX:AOTCache=/opt/kittenfs/node.aot
+[ -s "${archive#*=}" ] || archive=-XX:SharedArchiveFile=/opt/kittenfs/node.jsa
 for round in $(seq 21); do
   start /tmp/without
-  start /tmp/with -XX:SharedArchiveFile=/opt/kittenfs/node.jsa
+  start /tmp/with "$archive"
 done
 for kind in without with; do
   echo "$kind archive: $(median "/tmp/$kind.elapsed") ms, of the processor $(median "/tmp/$kind.used") ms," \

@@ -2,7 +2,8 @@
 # Writes a class archive (AppCDS), with which KittenFS starts faster: runs a node or kittenfs serve for a moment, with
 # the Java that will use the archive. A failure leaves no partial archive.
 # usage: archive.sh ARCHIVE JAVA [OPTION_OF_JAVA...] -jar JAR [ARGUMENT...]
-# An ARCHIVE named *.aot becomes an AOT cache of Java 25, which also has profiles for the compiler.
+# An ARCHIVE named *.aot becomes an AOT cache of Java 25, which also has profiles for the compiler. One without
+# .aot or .jsa gets the ending that suits JAVA.
 # Works without curl, which the images lack. Uses a temporary directory and a free port.
 set -euo pipefail
 case ${1:---help} in -*) sed -n 's/^# \(usage: .*\)/\1/p' "$0" && exit ;; esac
@@ -10,6 +11,10 @@ mkdir -p "$(dirname "$1")"
 archive=$(cd "$(dirname "$1")" && pwd)/$(basename "$1")
 java=$2
 shift 2
+case $archive in
+  *.aot | *.jsa) ;;
+  *) if [[ $("$java" -XX:+PrintFlagsInitial) = *AOTCacheOutput* ]]; then archive+=.aot; else archive+=.jsa; fi ;;
+esac
 scratch=$(mktemp -d)
 # Ignore the user's configuration: this node could wait for other workers, or refuse writes on a full disk.
 unset "${!KITTEN_@}"

@@ -7,4 +7,6 @@ command -v "$java" >/dev/null || {
   echo "error: KittenFS needs Java 17 or later. Install it, or set JAVA_HOME." >&2
   exit 1
 }
-exec "$lib/launch.sh" kittenfs "$java" "$lib/kittenfs.jar" "$lib/kittenfs.jsa" "$@"
+archive=$lib/kittenfs.aot
+[ -s "$archive" ] || archive=$lib/kittenfs.jsa
+exec "$lib/launch.sh" kittenfs "$java" "$lib/kittenfs.jar" "$archive" "$@"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes packages of KittenFS: an archive for every system that has Java 17, and on Debian and Ubuntu a package with
-# its own Java.
+# its own Java: that of JAVA_HOME. Releases use Java 25, which warms up soonest.
 # usage: package.sh [DIRECTORY]     (target/packages by default)
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
@@ -82,7 +82,8 @@ cat >"$root/DEBIAN/postinst" <<'POSTINST'
 # With a class archive KittenFS starts faster. It also starts without one.
 set -e
 lib=/usr/lib/kittenfs
-"$lib/archive.sh" "$lib/kittenfs.jsa" "$lib/runtime/bin/java" "@$lib/java.options" -jar "$lib/kittenfs.jar" serve \
+echo "Preparing fast starts, which may take a minute ..."
+"$lib/archive.sh" "$lib/kittenfs" "$lib/runtime/bin/java" "@$lib/java.options" -jar "$lib/kittenfs.jar" serve \
   >/dev/null 2>&1 || true
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
@@ -96,7 +97,7 @@ if [ "$1" = remove ] && [ -d /run/systemd/system ]; then
   systemctl disable --now kittenfs-mirror.service 2>/dev/null || true
   systemctl disable --now kittenfs.service || true
 fi
-rm -f /usr/lib/kittenfs/kittenfs.jsa
+rm -f /usr/lib/kittenfs/kittenfs.jsa /usr/lib/kittenfs/kittenfs.aot
 PRERM
 chmod 755 "$root/DEBIAN/postinst" "$root/DEBIAN/prerm"
 package=$target/kittenfs_${version}_$architecture.deb

@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: |
           grep -qF "<version>${GITHUB_REF_NAME#v}</version>" pom.xml || { echo "error: the tag is not the version in pom.xml"; exit 1; }

@@ -8,7 +8,7 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 size_of() { docker image inspect -f '{{.Size}}' "$1" 2>/dev/null || echo 0; } # IMAGE
 
 for role in master worker; do say "kittenfs-$role: $(($(size_of "kittenfs-$role:$KITTEN_TAG") / 1000000)) MB"; done
-with_java=$(size_of "${KITTEN_RUNTIME_IMAGE:-eclipse-temurin:17-jre}")
+with_java=$(size_of "${KITTEN_RUNTIME_IMAGE:-eclipse-temurin:25-jre}")
 [ "$with_java" -eq 0 ] || say "of these the image with Java: $((with_java / 1000000)) MB"
 
 takes_flags() {
@@ -37,8 +37,8 @@ serves_alone() {
 check "the image for a single container stores a value, and is closed with a secret" serves_alone
 
 archive_fits() { # ROLE
-  quietly docker run --rm --entrypoint java "kittenfs-$1:$KITTEN_TAG" -XX:+UseSerialGC -Xshare:on \
-    -XX:SharedArchiveFile=/opt/kittenfs/node.jsa -jar /opt/kittenfs/node.jar "$1" --version
+  contains "$(docker run --rm --env JDK_JAVA_OPTIONS=-Xlog:class+load "kittenfs-$1:$KITTEN_TAG" --version |
+    grep 'io.kittenfs.app.Main ')" "shared objects file"
 }
 check "the class archive matches the Java of the image" archive_fits worker
 

@@ -20,7 +20,7 @@ installs() {
     >/dev/null
   docker exec "$debian" sh -c 'rm -rf /usr/lib/jvm && ! command -v java'
   docker cp "$scratch/packages/." "$debian:/tmp"
-  quietly docker exec "$debian" sh -c 'dpkg -i /tmp/*.deb && test -s /usr/lib/kittenfs/kittenfs.jsa'
+  quietly docker exec "$debian" sh -c 'dpkg -i /tmp/*.deb && test -s /usr/lib/kittenfs/kittenfs.[aj][os][ta]'
   docker exec --detach "$debian" env KITTEN_HOST=0.0.0.0 KITTEN_INSECURE=true kittenfs serve /var/lib/kittenfs
   await "that it stores a value" put "http://$(address_of "$debian" 3000)/kv/mood" happy
   contains "$(docker exec "$debian" kittenfs ls kv:)" mood
