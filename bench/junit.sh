@@ -8,7 +8,7 @@ root=$(cd "$bench/.." && pwd -P)
 mvn -q -B -f "$bench/junit/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
   -Dmdep.outputFile="$scratch/classpath" >&2
 classpath=$scratch:$(cat "$scratch/classpath")
-"${java}c" -proc:none -d "$scratch" -cp "$classpath" "$bench/junit/FirstObject.java"
+"${java}c" -proc:none -Xlint:-removal -d "$scratch" -cp "$classpath" "$bench/junit/FirstObject.java"
 for _ in $(seq "${ROUNDS:-3}"); do
   for program in kittenfs s3mock; do
     "$java" -cp "$classpath" io.kittenfs.junit.FirstObject $program | sed -n 's/^RESULT //p' >>"$scratch/result.$program"

@@ -5,9 +5,22 @@
 access_key=benchmark
 secret=$(od -An -N20 -tx1 /dev/urandom | tr -d ' \n')
 
+scheme=http
+
+# Lets the programs that start from now on use TLS, all with one certificate.
+use_tls() {
+  scheme=https tls=$scratch/tls
+  mkdir -p "$tls"
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=bench -days 90 \
+    -addext subjectAltName=IP:127.0.0.1,DNS:localhost -keyout "$tls/private.key" -out "$tls/public.crt" 2>/dev/null
+  export CURL_CA_BUNDLE=$tls/public.crt RCLONE_CA_CERT=$tls/public.crt
+}
+
 # KITTENFS may name another command, such as that of an earlier commit.
 start_kittenfs() { # MACHINES [FLAG...]
-  local port list="" data
+  local port list="" data begun protection=(--plain-http)
+  [ $scheme = http ] || protection=(--tls-cert "$tls/public.crt" --tls-key "$tls/private.key" --tls-ca "$tls/public.crt")
+  begun=$(now)
   kittenfs=""
   data=$(mktemp -d "$scratch/kittenfs.XXXX")
   for _ in $(seq "$1"); do
@@ -17,13 +30,20 @@ start_kittenfs() { # MACHINES [FLAG...]
   done
   for port in $kittenfs; do
     KITTEN_CLUSTER_SECRET=$secret KITTEN_ROOT_USER=$access_key KITTEN_ROOT_PASSWORD=$secret \
-      "${KITTENFS:-$root/kittenfs}" serve "$data/$port" --port "$port" ${list:+--join "$list" --plain-http} "${@:2}" \
+      "${KITTENFS:-$root/kittenfs}" serve "$data/$port" --port "$port" ${list:+--join "$list"} "${protection[@]}" "${@:2}" \
       >"$data/$port.log" 2>&1 &
     pids="$pids $!"
   done
   for port in $kittenfs; do
-    timeout 120 sh -c "until grep -q 'is ready' '$data/$port.log'; do sleep 0.2; done" || { cat "$data"/*.log >&2; exit 1; }
+    timeout 120 sh -c "until grep -q 'is ready' '$data/$port.log'; do sleep 0.05; done" || { cat "$data"/*.log >&2; exit 1; }
   done
+  since "$begun" >>"$scratch/result.start-$1-$scheme"
+  kittenfs_pid=$!
+  note_memory "rest-$1-$scheme"
+}
+
+note_memory() { # CASE
+  awk '/^VmRSS/ { print $2 / 1024 }' "/proc/$kittenfs_pid/status" >>"$scratch/result.$1"
 }
 
 start_nginx() {
@@ -67,9 +87,9 @@ END
 
 start_minio() {
   minio=$(free_port)
-  start_peer minio "http://127.0.0.1:$minio/minio/health/ready" env MINIO_ROOT_USER=$access_key \
+  start_peer minio "$scheme://127.0.0.1:$minio/minio/health/ready" env MINIO_ROOT_USER=$access_key \
     MINIO_ROOT_PASSWORD="$secret" MINIO_UPDATE=off MINIO_BROWSER=off MINIO_CALLHOME_ENABLE=off HOME="$scratch" \
-    minio server "$scratch/minio" --address "127.0.0.1:$minio"
+    minio server "$scratch/minio-$scheme" --certs-dir "${tls:-$scratch/none}" --address "127.0.0.1:$minio"
 }
 
 start_seaweedfs() {
@@ -89,24 +109,25 @@ END
 
 # Three members.
 start_etcd() {
-  local number cluster="" port peer=() data
+  local number cluster="" port peer=() data protection=()
+  [ $scheme = http ] || protection=(--{,peer-}cert-file="$tls/public.crt" --{,peer-}key-file="$tls/private.key" --peer-trusted-ca-file="$tls/public.crt")
   etcd=""
   data=$(mktemp -d "$scratch/etcd.XXXX")
   for number in 0 1 2; do
-    peer[number]=http://127.0.0.1:$(free_port)
+    peer[number]=$scheme://127.0.0.1:$(free_port)
     cluster+="${cluster:+,}e$number=${peer[number]}"
   done
   for number in 0 1 2; do
     port=$(free_port)
     etcd+="${etcd:+ }$port"
     etcd --name "e$number" --data-dir "$data/$number" --logger zap --log-level error \
-      --listen-client-urls "http://127.0.0.1:$port" --advertise-client-urls "http://127.0.0.1:$port" \
+      --listen-client-urls "$scheme://127.0.0.1:$port" --advertise-client-urls "$scheme://127.0.0.1:$port" \
       --listen-peer-urls "${peer[number]}" --initial-advertise-peer-urls "${peer[number]}" \
-      --initial-cluster "$cluster" >"$data/$number.log" 2>&1 &
+      --initial-cluster "$cluster" "${protection[@]}" >"$data/$number.log" 2>&1 &
     pids="$pids $!"
   done
   for port in $etcd; do
-    curl -fs --retry 60 --retry-delay 1 --retry-connrefused "http://127.0.0.1:$port/health" >/dev/null
+    curl -fs --retry 60 --retry-delay 1 --retry-connrefused "$scheme://127.0.0.1:$port/health" >/dev/null
   done
 }
 

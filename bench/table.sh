@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures kittenfs serve beside other programs, in turn, and prints the table of docs/performance.md.
-# usage: bench/table.sh [keys] [s3] [copies]     (all by default, in 15 minutes; nothing else should run on the machine)
+# usage: bench/table.sh [keys] [s3] [large] [copies]     (all by default, in 15 minutes; nothing else should run on the machine)
 # ROUNDS (3) is the number of repetitions, SECONDS_EACH (2) the duration of one, WARM (20) that of the load before.
 # Needs wrk, rclone, nginx, webdis, redis-server, minio, weed and etcd.
 set -euo pipefail
@@ -13,7 +13,7 @@ warm=${WARM:-20}
 . "$bench/lib.sh"
 # shellcheck source=bench/servers.sh
 . "$bench/servers.sh"
-need wrk curl rclone nginx webdis redis-server minio weed etcd "$java"
+need wrk curl openssl rclone nginx webdis redis-server minio weed etcd "$java"
 cd "$bench" # the Lua files load each other from here
 seq -f /kv/many/%g 2000 >"$scratch/keys"
 
@@ -25,11 +25,11 @@ run() { # CASE PROGRAM CONNECTIONS SCRIPT ARGUMENT...
   [ "$5" != "$scratch/keys" ] || token=(-H "Authorization: Bearer $secret")
   sync
   NODES=${!2} measured "$1 of $2" -t$(($3 < threads ? $3 : threads)) -c"$3" -d"${seconds}s" --timeout 10s "${token[@]}" \
-    -s "$4" "http://127.0.0.1:${ports[0]}" -- "${@:5}" >>"$scratch/result.$1-$2"
+    -s "$4" "$scheme://127.0.0.1:${ports[0]}" -- "${@:5}" >>"$scratch/result.$1-$2"
 }
 
 store() { # PORT PATHS FILE [CURL_ARGUMENT...]
-  sed "s|.*|url = \"http://127.0.0.1:$1&\"|" "$2" |
+  sed "s|.*|url = \"$scheme://127.0.0.1:$1&\"|" "$2" |
     curl -fsS --fail-early --retry 9 -X PUT -H 'Content-Type: application/octet-stream' --data-binary "@$3" "${@:4}" -K - >/dev/null
 }
 
@@ -65,24 +65,26 @@ keys() {
   done
   seconds=$warm small_values warming
   for _ in $(seq "$rounds"); do small_values warm; done
+  note_memory load-1-http
   row "GET, the first five seconds" cold-get nginx
   row "GET" warm-get nginx
   row "durable PUT, the first five seconds" cold-put webdis
   row "durable PUT" warm-put webdis
 }
 
+# Their paths have one length: over TLS, wrk may continue a request with the rest of another.
 declare -A objects=([4K]=400 [256K]=100 [4M]=16) connections=([4K]=32 [256K]=16 [4M]=8)
 
 prepare_bucket() { # PROGRAM
   local size method
   {
     echo "PUT 127.0.0.1:${!1} /bench"
-    for size in "${!objects[@]}"; do
-      for method in PUT GET; do seq -f "$method 127.0.0.1:${!1} /bench/$size/%g" "${objects[$size]}"; done
+    for size in "${sizes[@]}"; do
+      for method in PUT GET; do seq -f "$method 127.0.0.1:${!1} /bench/$size/%03g" "${objects[$size]}"; done
     done
   } | presign >"$scratch/signed"
   store "${!1}" <(sed -n '1s/.* //p' "$scratch/signed") /dev/null
-  for size in "${!objects[@]}"; do
+  for size in "${sizes[@]}"; do
     for method in PUT GET; do sed -n "\|^$method .*/$size/|s/.* //p" "$scratch/signed" >"$scratch/$1.$method.$size"; done
     store "${!1}" "$scratch/$1.PUT.$size" "$scratch/$size"
   done
@@ -98,30 +100,45 @@ in_parts() { # PROGRAM
   sync
   begin=$(now)
   env -u AWS_CA_BUNDLE AWS_EC2_METADATA_DISABLED=true rclone --config=/dev/null --s3-provider=Other --s3-region=us-east-1 \
-    --s3-endpoint="http://127.0.0.1:${!1}" --s3-access-key-id=$access_key --s3-secret-access-key="$secret" --retries=1 \
+    --s3-endpoint="$scheme://127.0.0.1:${!1}" --s3-access-key-id=$access_key --s3-secret-access-key="$secret" --retries=1 \
     --s3-no-check-bucket --s3-disable-checksum --s3-chunk-size=16M copyto "$scratch/400MB" ":s3:bench/large$round"
   since "$begin" | awk '{ print 400 / $1 }' >>"$scratch/result.parts-$1"
 }
 
 s3() {
-  local size program method programs=(kittenfs minio seaweedfs)
+  local size program method sizes=(4K 256K) programs=(kittenfs minio seaweedfs)
   start_kittenfs 1
   start_minio
   start_seaweedfs
-  for size in 4K 256K 4M 400MB; do head -c $size /dev/urandom >"$scratch/$size"; done
+  for size in "${sizes[@]}"; do head -c "$size" /dev/urandom >"$scratch/$size"; done
   for program in "${programs[@]}"; do prepare_bucket "$program"; done
-  for size in 4M 256K; do seconds=$((warm / 4)) put_and_get warming kittenfs $size; done
+  seconds=$((warm / 4)) put_and_get warming kittenfs 256K
   seconds=$warm put_and_get warming kittenfs 4K
-  for round in $(seq "$rounds"); do
-    for size in 4K 256K 4M; do
-      for program in "${programs[@]}"; do put_and_get s3 "$program" $size; done
+  for _ in $(seq "$rounds"); do
+    for size in "${sizes[@]}"; do
+      for program in "${programs[@]}"; do put_and_get s3 "$program" "$size"; done
     done
-    for program in "${programs[@]}"; do in_parts "$program"; done
   done
   for method in GET PUT; do
-    for size in 4K 256K 4M; do row "S3 $method of ${size%?} ${size: -1}iB" "s3-$method-$size" MinIO SeaweedFS; done
+    for size in "${sizes[@]}"; do row "S3 $method of ${size%K} KiB" "s3-$method-$size" MinIO SeaweedFS; done
   done
-  row "400 MB in parts by rclone, MB/s" parts MinIO SeaweedFS
+}
+
+large() {
+  local size program method sizes=(4M)
+  use_tls
+  start_kittenfs 1
+  start_minio
+  for size in 4M 400MB; do head -c $size /dev/urandom >"$scratch/$size"; done
+  for program in kittenfs minio; do prepare_bucket $program; done
+  seconds=$((warm / 2)) put_and_get warming kittenfs 4M
+  for round in $(seq "$rounds"); do
+    for program in kittenfs minio; do put_and_get s3 $program 4M; done
+    for program in kittenfs minio; do in_parts $program; done
+  done
+  note_memory load-1-https
+  for method in GET PUT; do row "TLS: S3 $method of 4 MiB" "s3-$method-4M" MinIO; done
+  row "TLS: 400 MB in parts by rclone, MB/s" parts MinIO
 }
 
 replicated_puts() { # CASE CONNECTIONS
@@ -133,6 +150,7 @@ replicated_puts() { # CASE CONNECTIONS
 rotate() { kittenfs="${kittenfs#* } ${kittenfs%% *}" etcd="${etcd#* } ${etcd%% *}"; }
 
 copies() {
+  use_tls
   for _ in $(seq "$rounds"); do
     end_nodes
     start_etcd
@@ -152,23 +170,32 @@ copies() {
     run reads kittenfs 33 kv-get.lua "$scratch/keys"
     run reads etcd 33 etcd.lua range
   done
-  row "three copies: PUT, the first ten seconds" first etcd
-  row "three copies: PUT, in the second minute" second etcd
-  row "three copies: PUT, after four minutes" later etcd
-  row "three copies: PUT by one client, after ten seconds" alone-cold etcd
-  row "three copies: PUT by one client, after four minutes" alone etcd
-  row "three copies: linearizable GET" reads etcd
+  note_memory load-3-https
+  row "three copies, TLS: PUT, the first ten seconds" first etcd
+  row "three copies, TLS: PUT, in the second minute" second etcd
+  row "three copies, TLS: PUT, after four minutes" later etcd
+  row "three copies, TLS: PUT by one client, after ten seconds" alone-cold etcd
+  row "three copies, TLS: PUT by one client, after four minutes" alone etcd
+  row "three copies, TLS: linearizable GET" reads etcd
 }
 
-[ $# -gt 0 ] || set -- keys s3 copies
+[ $# -gt 0 ] || set -- keys s3 large copies
 circumstances
 printf '\n| requests a second | KittenFS | others | ratio (least–most) |\n|---|---|---|---|\n'
 for part in "$@"; do
+  scheme=http tls=""
   case $part in
     keys) keys ;;
     s3) s3 ;;
+    large) large ;;
     copies) copies ;;
-    *) echo "error: the parts are keys, s3 and copies" >&2 && exit 2 ;;
+    *) echo "error: the parts are keys, s3, large and copies" >&2 && exit 2 ;;
   esac
   end_nodes
+done
+
+printf '\n| machines | seconds from the start to the first answer | MiB of one at rest | under load |\n|---|---|---|---|\n'
+for setup in 1-http 1-https 3-https; do
+  [ ! -f "$scratch/result.load-$setup" ] ||
+    echo "| ${setup/-/, } | $(summary start-$setup 1 1 %.1f) | $(median rest-$setup 1 1 %.0f) | $(median load-$setup 1 1 %.0f) |"
 done

@@ -17,5 +17,10 @@
       <artifactId>s3mock-junit5</artifactId>
       <version>4.11.0</version>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
+    </dependency>
   </dependencies>
 </project>
