@@ -1,7 +1,10 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.model.BucketName;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,9 +16,11 @@ import java.util.stream.Stream;
 final class ForeignData {
   private ForeignData() {}
 
+  /** Looks at the directory, and at those in it. */
   static Optional<String> ofMinio(Path directory) {
-    return Optional.of(directory)
+    return Stream.concat(Stream.of(directory), below(directory))
         .filter(it -> Files.exists(it.resolve(".minio.sys")))
+        .findFirst()
         .map(
             it ->
                 it
@@ -36,5 +41,24 @@ KittenFS on a new directory or volume, and copy the buckets:
                 "%s holds the data of a single %s, which serve does not use. Run kittenfs %s --data with it."
                     .formatted(directory, node.getKey(), node.getKey()))
         .findFirst();
+  }
+
+  /** The buckets that a set-up for MinIO has made with mkdir. */
+  static Stream<String> emptyBuckets(Path directory) {
+    return below(directory)
+        .map(Path::toFile)
+        .filter(it -> Arrays.equals(it.list(), new String[0]))
+        .map(File::getName)
+        .filter(
+            name ->
+                BucketName.isValid(name)
+                    && !name.matches("(master|worker)(-[0-9]+)?|tls|run|import"));
+  }
+
+  private static Stream<Path> below(Path directory) {
+    return Stream.ofNullable(directory.toFile().listFiles())
+        .flatMap(Stream::of)
+        .map(File::toPath)
+        .sorted();
   }
 }

@@ -1,5 +1,7 @@
 package io.kittenfs.app.serve;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.KittenException;
@@ -12,12 +14,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Translates the variables of MinIO into those of KittenFS, which win where both are set. */
 final class MinioVariables {
   /** Where MinIO listens. */
   static final int PORT = 9000;
+
+  private static final String BUCKETS = "KITTEN_BUCKETS";
+
+  /** Protection that KittenFS lacks: each variable, and the values that do not ask for it. */
+  private static final ImmutableMap<String, String> PROTECTIONS =
+      ImmutableMap.of(
+          "MINIO_KMS_AUTO_ENCRYPTION",
+          "off|false|0",
+          "MINIO_API_CORS_ALLOW_ORIGIN",
+          "\\*",
+          "MINIO_API_ROOT_ACCESS",
+          "on|true|1");
 
   /** Those of MinIO for each of ours, the preferred one first. */
   private static final Map<String, List<String>> NAMES =
@@ -28,7 +43,7 @@ final class MinioVariables {
           List.of("MINIO_ROOT_PASSWORD", "MINIO_SECRET_KEY"),
           "KITTEN_S3_DOMAIN",
           List.of("MINIO_DOMAIN"),
-          "KITTEN_BUCKETS",
+          BUCKETS,
           List.of("MINIO_DEFAULT_BUCKETS"));
 
   private static final String FILE = "_FILE";
@@ -43,7 +58,8 @@ final class MinioVariables {
    *
    * @throws KittenException if it has no root user
    */
-  static Map<String, String> translate(Map<String, String> environment, Consumer<String> warnings) {
+  static Map<String, String> translate(
+      Map<String, String> environment, Path directory, Consumer<String> warnings) {
     Map<String, String> added = new HashMap<>(Map.of("KITTEN_STRICT_BUCKETS", "true"));
     NAMES.forEach(
         (ours, theirs) ->
@@ -60,6 +76,14 @@ final class MinioVariables {
       throw KittenException.invalid(
           "--minio needs MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. There is no default password.");
     }
+    String named =
+        EnvironmentDefaults.read(environment, BUCKETS)
+            .orElseGet(() -> bucketNames(added.getOrDefault(BUCKETS, "")));
+    added.put(
+        BUCKETS,
+        Stream.concat(Stream.of(named), ForeignData.emptyBuckets(directory))
+            .filter(it -> !it.isEmpty())
+            .collect(Collectors.joining(",")));
     List<String> ignored =
         environment.keySet().stream()
             .filter(name -> name.startsWith("MINIO_") && !isKnown(name))
@@ -70,6 +94,32 @@ final class MinioVariables {
           "Warning: these variables have no effect: " + String.join(", ", ignored) + ".");
     }
     return added;
+  }
+
+  /** Reads the list of Bitnami's image, in which a policy may follow each name. */
+  private static String bucketNames(String list) {
+    String names = list.replaceAll("[;,\\s]+", ",").replaceAll(":(none|private)\\b", "");
+    if (names.contains(":")) {
+      throw KittenException.invalid(
+          "MINIO_DEFAULT_BUCKETS takes only names here. Remove the policies from it, and after the"
+              + " start run kittenfs public kv:BUCKET/ --list for each bucket that anybody may read.");
+    }
+    return names;
+  }
+
+  /** Refuses variables that ask for protection which the store would not have. */
+  static void refuseProtections(Map<String, String> environment) {
+    PROTECTIONS.forEach(
+        (name, harmless) -> {
+          if (EnvironmentDefaults.read(environment, name)
+              .filter(value -> !Ascii.toLowerCase(value).matches(harmless))
+              .isPresent()) {
+            throw KittenException.invalid(
+                name
+                    + " asks for protection that KittenFS lacks. Get it from an encrypted disk or a proxy,"
+                    + " and remove the variable. Nothing was changed.");
+          }
+        });
   }
 
   private static boolean isKnown(String variable) {

@@ -89,6 +89,9 @@ public final class Serve implements Callable<Integer> {
               + " root user of MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. [KITTEN_MINIO]")
   private boolean isMinio;
 
+  @Option(names = "--console-address", hidden = true)
+  private String consoleAddress;
+
   @Option(
       names = "--plain-http",
       arity = "0",
@@ -202,6 +205,10 @@ public final class Serve implements Callable<Integer> {
     if (isMinio) {
       replaceMinio();
     }
+    if (consoleAddress != null) {
+      warnings.add(
+          "Warning: --console-address has no effect. The console is at /ui on the same port.");
+    }
     Optional<ChosenKeys> unused = S3Options.root(environment);
     ForeignData.ofMinio(directory)
         .or(() -> ForeignData.ofSingleNode(directory))
@@ -226,12 +233,17 @@ public final class Serve implements Callable<Integer> {
         before);
   }
 
-  private void replaceMinio() {
+  /** A store that exists keeps starting, with a warning. */
+  private void replaceMinio() throws IOException {
+    boolean isNew = new Home(directory).isNew();
+    if (isNew) {
+      MinioVariables.refuseProtections(environment);
+    }
     Optional<String> old = ForeignData.ofMinio(directory);
-    if (old.isPresent()) {
+    if (old.isPresent() && (isNew || Files.exists(directory.resolve(".minio.sys")))) {
       throw KittenException.invalid("Nothing was changed: " + old.get());
     }
-    environment.putAll(MinioVariables.translate(environment, warnings::add));
+    environment.putAll(MinioVariables.translate(environment, directory, warnings::add));
     environment.put(S3Options.MINIO, "true");
     isPlain = true;
     host = Objects.requireNonNullElse(host, "0.0.0.0");

@@ -1,0 +1,51 @@
+package io.kittenfs.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What {@code --minio} makes of the volumes and variables of set-ups for MinIO. */
+class MinioSetUpsTest {
+  private final Map<String, String> variables =
+      new HashMap<>(Map.of("MINIO_ROOT_USER", "root", "MINIO_ROOT_PASSWORD", "a-password"));
+  @TempDir private Path volume;
+
+  private void plan() throws Exception {
+    CommandLine command = Serve.commandLine(variables);
+    command.parseArgs(
+        "--minio", volume.toString(), "--host=127.0.0.1", "--console-address", ":9001");
+    var unused = command.<Serve>getCommand().plan();
+  }
+
+  @Test
+  void emptyDirectoriesAreBuckets() throws Exception {
+    for (String name : List.of("loki-data", "full/of", "lost+found", "worker")) {
+      Files.createDirectories(volume.resolve(name));
+    }
+    variables.put("MINIO_DEFAULT_BUCKETS", "one; two:none");
+    assertThat(MinioVariables.translate(variables, volume, warning -> {}))
+        .containsEntry("KITTEN_BUCKETS", "one,two,loki-data");
+  }
+
+  @Test
+  void dataOneLevelDownIsNoticed() throws Exception {
+    Files.createDirectories(volume.resolve("minio/.minio.sys"));
+    assertThatThrownBy(this::plan).hasMessageContaining("minio holds data of MinIO");
+  }
+
+  @Test
+  void missingProtectionStopsOnlyANewStore() throws Exception {
+    variables.put("MINIO_KMS_AUTO_ENCRYPTION", "ON");
+    assertThatThrownBy(this::plan).hasMessageContaining("MINIO_KMS_AUTO_ENCRYPTION");
+    KittenServer.start(ServerSettings.of(volume)).close();
+    plan();
+  }
+}
