@@ -67,7 +67,7 @@ public final class PublicRoutes {
   private void change(Exchange exchange, String prefix, PublicPrefixes wanted) throws IOException {
     PublicPrefixes now = control.rules().open();
     String parent = prefix.substring(0, prefix.length() - 1);
-    if ((now.mayRead(parent) && wanted.read().isEmpty())
+    if (((now.mayReadAll(parent) || now.hasPatternAround(prefix)) && wanted.read().isEmpty())
         || (now.mayList(parent) && wanted.list().isEmpty())) {
       throw new KittenException(
           ErrorCode.CONFLICT,

@@ -142,10 +142,10 @@ class KeptFieldsTest {
         "Content-Disposition",
         "Cache-Control"
       })
-  void eachIsAtMostAKilobyteLong(String name) {
+  void oneMayTakeTheRoomOfAll(String name) {
     assertRefused(
-        client.sendText("PUT", "/put/key", "x", name + ": " + "x".repeat(1025)), 400, name);
-    String most = "x".repeat(1024);
+        client.sendText("PUT", "/put/key", "x", name + ": " + "x".repeat(4097)), 400, name);
+    String most = "x".repeat(4000);
     assertThat(client.sendText("PUT", "/put/key", "x", name + ": " + most).status()).isEqualTo(201);
     assertThat(client.send("GET", "/get/key").header(name)).isEqualTo(most);
   }
@@ -197,7 +197,7 @@ class KeptFieldsTest {
   @Test
   void aPartIsHeldToTheSameRules() {
     assertRefused(
-        putPart("key", "Content-Type: a/" + "b".repeat(1023) + "\r\n"), 400, "Content-Type");
+        putPart("key", "Content-Type: a/" + "b".repeat(4095) + "\r\n"), 400, "Content-Type");
     assertRefused(putPart("key", "Content-Type: a/\u00e9\r\n"), 400, "Content-Type");
     assertRefused(
         putPart("key", "Content-Transfer-Encoding: base64\r\n"), 400, "Transfer-Encoding");

@@ -114,7 +114,7 @@ class RefusedByTheHeadTest {
 
   @Test
   void norWhenAFieldIsTooLong() {
-    String field = "Content-Language: " + "x".repeat(1025);
+    String field = "Content-Language: " + "x".repeat(4097);
     assertThat(status("/put/key", field, 90_000, false)).isEqualTo(400);
     assertThat(status("/put/key", field, 90_000, true)).isEqualTo(400);
   }

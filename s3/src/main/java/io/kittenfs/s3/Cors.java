@@ -18,7 +18,10 @@ final class Cors {
   static void admit(Exchange exchange, AccessControl control) {
     if (control.isOpen()) {
       BrowserGuard.refuseForeignOrigin(exchange);
-    } else if (exchange.header(HttpHeaders.ORIGIN).isPresent()) {
+    } else {
+      // Also without an Origin: a browser uses the answer for a picture again when a script fetches
+      // it.
+
       BrowserGuard.shareWithAllSites(exchange);
     }
   }

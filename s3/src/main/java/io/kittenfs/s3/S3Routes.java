@@ -19,6 +19,7 @@ import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Descriptions;
 import io.kittenfs.s3.operations.Downloads;
 import io.kittenfs.s3.operations.Listings;
+import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Operation;
 import io.kittenfs.s3.operations.Permissions;
@@ -29,6 +30,7 @@ import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.rules.BucketRules;
+import io.kittenfs.s3.rules.Expirations;
 import io.kittenfs.s3.signature.Signatures;
 import io.kittenfs.s3.uploads.FormUploads;
 import io.kittenfs.s3.uploads.MultipartUploads;
@@ -41,8 +43,11 @@ import java.util.random.RandomGenerator;
 
 /** Answers the requests of S3 clients. Safe for use by many threads. */
 public final class S3Routes {
+  private static final Target UNKNOWN = new Target("", "", false);
+
   private final AccessControl control;
   private final HostNames names;
+  private final ObjectNames objectNames;
   private final Permissions permissions;
   private final BucketRules rules;
   private final Signatures signatures;
@@ -67,16 +72,17 @@ public final class S3Routes {
       RandomGenerator random) {
     this.control = routes.control();
     this.names = routes.hostNames();
+    this.objectNames = new ObjectNames(keys, settings);
     this.permissions = new Permissions(control, settings);
-    this.rules = new BucketRules(control, changes);
+    this.rules = new BucketRules(control, changes, settings.likeMinio());
     this.signatures = new Signatures(control, clock);
     this.buckets = new Buckets(keys, settings, names, rules);
-    this.downloads = new Downloads(keys, buckets, settings);
-    this.objects = new ObjectRoutes(keys, control, clock, scheduler);
+    this.downloads = new Downloads(keys, buckets, settings, new Expirations(control));
+    this.objects = new ObjectRoutes(keys, objectNames, control, clock, scheduler);
 
     this.listings = new Listings(keys);
     this.uploads = new MultipartUploads(keys, objects, random, clock, scheduler, limits.cleanup());
-    this.forms = new FormUploads(objects, buckets, signatures, control, clock);
+    this.forms = new FormUploads(objects, objectNames, buckets, signatures, control, clock);
     this.descriptions = new Descriptions(keys);
     this.forwarding = limits.forwarding();
     this.lists = limits.lists();
@@ -108,6 +114,7 @@ public final class S3Routes {
       throws IOException {
     boolean isPut = exchange.method().equals("PUT");
     Admitted admitted;
+    Target target = UNKNOWN;
     try {
       Parameters parameters = Parameters.of(exchange);
       if (!parameters.arePlain()
@@ -117,10 +124,14 @@ public final class S3Routes {
         return NonBlockingRoute.NEEDS_THREAD;
       }
       begin(exchange);
-      admitted = admit(exchange, parameters, Target.of(exchange, names));
+      target = Target.of(exchange, names);
+      if (objectNames.isAmbiguous(target)) {
+        return NonBlockingRoute.NEEDS_THREAD;
+      }
+      admitted = admit(exchange, parameters, target);
       Unsupported.refuse(exchange, parameters, admitted.operation(), admitted.target());
     } catch (S3Error | KittenException e) {
-      return S3Error.ofEither(e).answerNow(exchange);
+      return S3Error.ofEither(e).about(target).answerNow(exchange);
     }
     if (!admitted.target().isObject()) {
       return NonBlockingRoute.NEEDS_THREAD;
@@ -130,19 +141,20 @@ public final class S3Routes {
       CompletableFuture<Boolean> answer =
           isPut
               ? objects.tryPut(exchange, admitted.signer(), key)
-              : downloads.tryGet(exchange, key);
-      return answer.exceptionallyCompose(failure -> afterFailure(exchange, failure));
+              : downloads.tryGet(exchange, target);
+      return answer.exceptionallyCompose(
+          failure -> afterFailure(exchange, admitted.target(), failure));
     } catch (S3Error e) {
-      return e.answerNow(exchange);
+      return e.about(target).answerNow(exchange);
     }
   }
 
   /** Answers with a refusal, unless another attempt on a thread may succeed. */
   private static CompletableFuture<Boolean> afterFailure(
-      AsyncExchange exchange, Throwable failure) {
+      AsyncExchange exchange, Target target, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof KittenException refusal && refusal.code() != ErrorCode.UNAVAILABLE
-        ? S3Error.of(refusal).answerNow(exchange)
+        ? S3Error.of(refusal).about(target).answerNow(exchange)
         : CompletableFuture.failedFuture(cause);
   }
 
@@ -154,32 +166,42 @@ public final class S3Routes {
     Cors.admit(exchange, control);
   }
 
-  private Admitted admit(Exchange exchange, Parameters parameters, Target target) {
-    Unsupported.refuseAdministration(exchange, target);
-    Signer signer = signatures.of(exchange, parameters, target);
+  private Admitted admit(Exchange exchange, Parameters parameters, Target named) {
+    Unsupported.refuseAdministration(exchange, named);
+    Signer signer = signatures.of(exchange, parameters, named);
+    Target target;
+    try (Bulkhead.Place place = forwarding.place()) {
+      if (objectNames.isAmbiguous(named)) {
+        place.take();
+      }
+      target = objectNames.resolve(named);
+    }
     Operation operation = Operation.of(exchange, parameters, target);
     permissions.require(exchange, signer, operation, target, parameters);
     return new Admitted(signer, operation, target);
   }
 
   private void answer(Exchange exchange) throws IOException {
+    Target target = UNKNOWN;
     try {
       begin(exchange);
       if (exchange.method().equals("OPTIONS")) {
         Cors.answerPreflight(exchange, control);
         return;
       }
-      Target target = Target.of(exchange, names);
+      target = Target.of(exchange, names);
       if (FormUploads.isForm(exchange, target)) {
-        forwarding.run(() -> forms.store(exchange, target));
+        Target bucket = target;
+        forwarding.run(() -> forms.store(exchange, bucket));
       } else {
         Parameters parameters = Parameters.of(exchange);
         Admitted request = admit(exchange, parameters, target);
+        target = request.target();
         (request.operation().isList() ? lists : forwarding)
             .run(() -> answer(exchange, parameters, request));
       }
     } catch (S3Error | KittenException e) {
-      S3Error.ofEither(e).answer(exchange);
+      S3Error.ofEither(e).about(target).answer(exchange);
     }
   }
 
@@ -208,7 +230,8 @@ public final class S3Routes {
       case CREATE_BUCKET -> buckets.create(exchange, signer, target);
       case DELETE_BUCKET -> buckets.delete(exchange, signer, target);
       case GET_LOCATION -> Xml.of("LocationConstraint").write(exchange, 200);
-      case GET_VERSIONING -> Xml.of("VersioningConfiguration").write(exchange, 200);
+      case VERSIONING -> buckets.versioning(exchange, signer);
+      case GET_NOTIFICATION -> Xml.of("NotificationConfiguration").write(exchange, 200);
       case POLICY -> rules.policy(exchange, signer, target);
       case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
       case LIST_OBJECTS, LIST_VERSIONS -> listings.objects(exchange, target);

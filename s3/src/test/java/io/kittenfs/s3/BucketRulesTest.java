@@ -40,7 +40,7 @@ class BucketRulesTest {
         "GetObject|*",
         "GetObject|ListBucket",
         "pub/*|pub/",
-        "pub/*|*/pub/*",
+        "pub/*|*/pub/",
         "pub/*|pu?/*",
         "pub/*|${aws:userid}/*",
         "box/|box2/",

@@ -1,6 +1,8 @@
 package io.kittenfs.model;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -26,7 +28,15 @@ public record PrefixRules(long version, PublicPrefixes open, List<Expiry> expiri
    * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it
    *     again
    */
-  public record Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {}
+  public record Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
+    /**
+     * When a value goes that was stored at this time: as in S3, at the midnight (UTC) after its
+     * days.
+     */
+    public Instant dueFor(Instant modified) {
+      return modified.plus(Duration.ofDays(days + 1L)).truncatedTo(ChronoUnit.DAYS);
+    }
+  }
 
   /**
    * Replaces the rules for all prefixes that begin with a scope.

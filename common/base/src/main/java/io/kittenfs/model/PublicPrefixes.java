@@ -1,5 +1,10 @@
 package io.kittenfs.model;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.error.KittenException;
 import java.util.List;
@@ -8,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * The prefixes of keys that need no token. Immutable.
  *
- * @param read anybody may read the values of these
+ * @param read anybody may read the values of these. One with {@link Stars} is a pattern for whole
+ *     keys
  * @param list anybody may list these
  */
 public record PublicPrefixes(List<String> read, List<String> list) {
@@ -20,18 +26,43 @@ public record PublicPrefixes(List<String> read, List<String> list) {
    * be public.
    */
   public PublicPrefixes {
-    read = checked(read);
-    list = checked(list);
+    read = checked(read, "?");
+    list = checked(list, "*?");
   }
 
-  private static List<String> checked(List<String> prefixes) {
+  /** Patterns have a member of their own, which earlier releases ignore, and so keep closed. */
+  record Json(
+      List<String> read,
+      List<String> list,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> patterns) {}
+
+  @JsonValue
+  Json json() {
+    return new Json(read.stream().filter(it -> !it.contains("*")).toList(), list, patterns());
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static PublicPrefixes of(Json json) {
+    return new PublicPrefixes(
+        Stream.concat(json.read().stream(), json.patterns().stream()).toList(), json.list());
+  }
+
+  /** Those with a star. */
+  public List<String> patterns() {
+    return read.stream().filter(it -> it.contains("*")).toList();
+  }
+
+  private static List<String> checked(List<String> prefixes, String forbidden) {
     for (String prefix : prefixes) {
-      if (!prefix.contains("/") || prefix.startsWith(".s3/")) {
+      if (!prefix.matches("(?s)[^*]*/.*") || prefix.startsWith(".s3/")) {
         throw KittenException.invalid(
             "A public prefix begins with a folder other than .s3/, such as photos/. Nothing was changed.");
       }
-      // A bucket policy could not show it.
-      if (CharMatcher.anyOf("*?").matchesAnyOf(prefix) || prefix.contains("${")) {
+      // A bucket policy could not show it. The page of a folder would show its index.html.
+      if (CharMatcher.anyOf(forbidden).matchesAnyOf(prefix)
+          || (prefix.contains("*") && prefix.endsWith("/"))
+          || prefix.contains("${")) {
         throw KittenException.invalid("A public prefix has no *, ? or ${. Nothing was changed.");
       }
     }
@@ -40,7 +71,21 @@ public record PublicPrefixes(List<String> read, List<String> list) {
 
   /** Whether anybody may read a key. */
   public boolean mayRead(String key) {
-    return !read.isEmpty() && read.stream().anyMatch(key::startsWith);
+    return !read.isEmpty()
+        && read.stream()
+            .anyMatch(it -> it.contains("*") ? Stars.match(it, key) : key.startsWith(it));
+  }
+
+  /** Whether anybody may read all keys with a prefix. */
+  public boolean mayReadAll(String prefix) {
+    return read.stream().anyMatch(it -> !it.contains("*") && prefix.startsWith(it));
+  }
+
+  /** Whether a pattern for more than a prefix may open keys with it. */
+  public boolean hasPatternAround(String prefix) {
+    return patterns().stream()
+        .anyMatch(
+            it -> !it.startsWith(prefix) && prefix.startsWith(it.substring(0, it.indexOf('*'))));
   }
 
   /** Whether anybody may list all keys with a prefix. */

@@ -65,13 +65,8 @@ public record RepresentationFields(Map<String, String> values) {
           PARTS_MD5,
           TAGS);
 
-  private static final int MAX_FIELD_BYTES = 1024;
-
-  /** That of {@link #METADATA}: what S3 allows, percent-encoded in part. */
-  private static final int MAX_METADATA_BYTES = 3072;
-
   /** The fields must fit into a record, and into the headers of a response to GET. */
-  private static final int MAX_TOTAL_BYTES = 4096;
+  public static final int MAX_TOTAL_BYTES = 4096;
 
   private static final CharMatcher VISIBLE = CharMatcher.inRange(' ', '~').or(CharMatcher.is('\t'));
 
@@ -144,20 +139,6 @@ public record RepresentationFields(Map<String, String> values) {
               + name
               + " has a byte that is not a visible ASCII character, space or tab. In a file name,"
               + " write it as filename*=UTF-8''%C3%A9; nothing was stored.");
-    }
-    int most =
-        switch (name) {
-          case METADATA -> MAX_METADATA_BYTES;
-          case TAGS -> MAX_TOTAL_BYTES;
-          default -> MAX_FIELD_BYTES;
-        };
-    if (value.length() > most) {
-      throw invalid(
-          "The "
-              + name
-              + " is longer than "
-              + most
-              + " bytes. Send a shorter one; nothing was stored.");
     }
   }
 

@@ -79,13 +79,13 @@ export async function access({page, caller}) {
   async function draw() {
     /** @type {[Token[], {read: string[], list: string[]}]} */
     const [tokens, open] = await Promise.all([ask('GET', '/tokens'), ask('GET', '/kv:public')]);
-    const folders = [...new Set([...open.read, ...open.list])];
+    const folders = [...new Set([...open.read, ...open.list, ...(open.patterns ?? [])])];
     show(page,
       heading('Access', button([icon('plus'), 'New token'], () => create(caller, draw), {className: 'primary'})),
       tokens.length ? list(tokens, draw) : empty('key', 'No tokens yet', h('p', {}, 'Give each program a token of its own. It comes with keys for S3.')),
       h('div.columns', {},
         card('Public folders', h('p', {}, folders.length ? 'These need no token. Open one to change that.' : 'All files are private. To publish a folder, open it under Files.'),
-          h('div.row', {}, folders.map(folder => h('a.button', {href: linkTo(folder)}, icon('globe'), visible(folder))))),
+          h('div.row', {}, folders.map(folder => h('a.button', {href: linkTo(folder.replace(/[^/]*\*.*/s, ''))}, icon('globe'), visible(folder))))),
         caller.has_ca && card('Certificate', h('p', {}, 'This cluster has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate()))));
   }
   await draw();

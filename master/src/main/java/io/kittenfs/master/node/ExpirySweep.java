@@ -108,7 +108,7 @@ public final class ExpirySweep implements Closeable {
   }
 
   private void sweep(PrefixRules.Expiry rule, Instant now) throws IOException {
-    Instant cutoff = now.minus(Duration.ofDays(rule.days()));
+
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
     long deleted = 0;
@@ -117,7 +117,8 @@ public final class ExpirySweep implements Closeable {
           key.isPresent() && rules().contains(rule);
           key = listing.next()) {
         ListingEntry value = key.get().entry();
-        if (value.modifiedAt().isBefore(cutoff) && delete(key.get().key(), value.etag())) {
+        if (!now.isBefore(rule.dueFor(value.modifiedAt()))
+            && delete(key.get().key(), value.etag())) {
           deleted++;
         }
       }

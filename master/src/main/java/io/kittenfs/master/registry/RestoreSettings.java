@@ -136,7 +136,7 @@ public record RestoreSettings(
 
   private ChangeRules changeOfRules(PrefixRules own, List<String> changed, List<String> leftOut) {
     Stream.concat(
-            open.read().stream().filter(prefix -> !own.open().mayRead(prefix)),
+            open.read().stream().filter(prefix -> !own.open().mayReadAll(prefix)),
             open.list().stream().filter(prefix -> !own.open().mayList(prefix)))
         .distinct()
         .forEach(prefix -> changed.add("public folder kv:" + prefix));
@@ -144,7 +144,7 @@ public record RestoreSettings(
         new PublicPrefixes(
             concat(
                 own.open().read(),
-                open.read().stream().filter(prefix -> !own.open().mayRead(prefix)).toList()),
+                open.read().stream().filter(prefix -> !own.open().mayReadAll(prefix)).toList()),
             concat(
                 own.open().list(),
                 open.list().stream().filter(prefix -> !own.open().mayList(prefix)).toList()));

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -49,13 +50,19 @@ public final class Checks {
   /** Checks a body that describes something else, to which other checksums may belong. */
   public static Checks ofBody(Exchange exchange) {
     Checks checks = new Checks();
-    String sha256 = exchange.header(SHA256).orElse(UNSIGNED);
+    RequestFields fields = new RequestFields(exchange);
+    String sha256 =
+        fields
+            .header(SHA256)
+            .filter(it -> !it.equals(UNSIGNED))
+            .or(() -> exchange.header(SHA256))
+            .orElse(UNSIGNED);
     if (sha256.matches("[0-9a-f]{64}")) {
       checks.expect("sha256", BaseEncoding.base16().lowerCase().decode(sha256));
     } else if (!sha256.equals(UNSIGNED) && !sha256.startsWith(STREAMING)) {
       throw S3Error.invalid(SHA256 + " is no SHA-256 in lower-case hex.");
     }
-    exchange.header("Content-MD5").ifPresent(checks::expectMd5);
+    fields.header("Content-MD5").ifPresent(checks::expectMd5);
     return checks;
   }
 
@@ -67,6 +74,7 @@ public final class Checks {
     expect("md5", md5);
   }
 
+  /** Not from a URL: there the SDKs of AWS put the checksum of an empty body. */
   private void addOfValue(Exchange exchange) {
     for (String name : exchange.headerNames()) {
       add(name, exchange.header(name).orElse(""));

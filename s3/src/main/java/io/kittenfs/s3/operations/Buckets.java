@@ -42,7 +42,7 @@ public final class Buckets {
   private static final String PLACE = InternalKeys.BUCKETS;
   private static final int MAX_BUCKETS = 10_000;
 
-  /** That of a bucket that nobody created. Clients need one, and may compare its text. */
+  /** That of a bucket that nobody created. Clients need one. */
   private static final Instant NO_DATE = Instant.EPOCH;
 
   private final ClusterKeys keys;
@@ -140,6 +140,21 @@ public final class Buckets {
     return keys.list(ListScope.of(bucket.text()), Optional.empty(), 1).next().isEmpty();
   }
 
+  /** Says that a bucket has no versions, or accepts the setting that asks for that. */
+  public void versioning(Exchange exchange, Signer signer) throws IOException {
+    String root = "VersioningConfiguration";
+    if (exchange.method().equals("GET")) {
+      Xml.of(root).write(exchange, 200);
+      return;
+    }
+    XmlBody.Element wanted = XmlBody.tree(CheckedBody.document(exchange, signer), root);
+    if (!wanted.text("Status").orElse("").strip().equals("Suspended")
+        || wanted.text("MfaDelete").orElse("").contains("Enabled")) {
+      throw Unsupported.versions();
+    }
+    exchange.status(200);
+  }
+
   /** Deletes an empty bucket. One that nobody created has gone with its last object. */
   public void delete(Exchange exchange, Signer signer, Target bucket) {
     if (!isEmpty(bucket)) {
@@ -147,7 +162,9 @@ public final class Buckets {
     }
     if (settings.buckets().contains(bucket.bucket())) {
       throw new S3Error(
-          409, "InvalidBucketState", "The bucket exists as long as --buckets names it.");
+          409,
+          "InvalidBucketState",
+          "The bucket exists as long as --buckets, or an empty directory with --minio, names it.");
     }
     // First, so that a later bucket of this name is never public.
     rules.removeAll(signer, bucket);
@@ -181,9 +198,7 @@ public final class Buckets {
         answer
             .begin("Bucket")
             .add("Name", name)
-            .add(
-                "CreationDate",
-                bucket.getValue().equals(NO_DATE) ? NO_DATE.toString() : bucket.getValue())
+            .add("CreationDate", bucket.getValue())
             .end("Bucket");
       }
     }

@@ -17,6 +17,7 @@ import io.kittenfs.model.RequestId;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.rules.Expirations;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +28,11 @@ public final class Downloads {
   private final ClusterKeys keys;
   private final Buckets buckets;
   private final S3Settings settings;
+  private final Expirations expirations;
 
-  public Downloads(ClusterKeys keys, Buckets buckets, S3Settings settings) {
+  public Downloads(
+      ClusterKeys keys, Buckets buckets, S3Settings settings, Expirations expirations) {
+    this.expirations = expirations;
     this.buckets = buckets;
     this.keys = keys;
     this.settings = settings;
@@ -43,15 +47,18 @@ public final class Downloads {
    * Answers without a waiting thread, however slowly the client reads; see {@link
    * NonBlockingRoute}.
    */
-  public CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Key key) {
+  public CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Target target) {
+    if (isHeadOfRange(exchange)) {
+      return NonBlockingRoute.NEEDS_THREAD;
+    }
     // Reads without an id of their own are alike, which lets the owner answer them faster.
     ClusterKeys cluster =
         exchange.header(RequestId.HEADER).isPresent()
             ? keys.forRequest(exchange.requestId())
             : keys;
-    ToClient client = new ToClient(exchange);
+    ToClient client = new ToClient(exchange, target);
     return cluster
-        .tryGet(key, options(exchange), client)
+        .tryGet(client.key, options(exchange), client)
         .thenApply(isAnswered -> isAnswered && !client.needsThread)
         .exceptionallyCompose(
             failure -> {
@@ -65,30 +72,35 @@ public final class Downloads {
 
   private final class ToClient implements ValueReceiver {
     private final AsyncExchange exchange;
+    private final Target target;
+    private final Key key;
     private volatile boolean needsThread;
 
-    ToClient(AsyncExchange exchange) {
+    ToClient(AsyncExchange exchange, Target target) {
+      this.target = target;
+      this.key = target.key();
       this.exchange = exchange;
     }
 
     @Override
     public CompletableFuture<?> found(
         ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
-      ObjectFields.answer(exchange, info, range, settings);
+      describe(exchange, key, info, range);
       return exchange.send(content);
     }
 
     @Override
     public void foundOnDisk(Value value) throws IOException {
-      value.sendTo(
-          exchange, () -> ObjectFields.answer(exchange, value.info(), value.range(), settings));
+      value.sendTo(exchange, () -> describe(exchange, key, value.info(), value.range()));
     }
 
     @Override
     public CompletableFuture<?> missing() {
       // The bucket may be missing, too.
       needsThread = buckets.mustExist(exchange);
-      return needsThread ? NonBlockingRoute.NEEDS_THREAD : S3Error.noSuchKey().answerNow(exchange);
+      return needsThread
+          ? NonBlockingRoute.NEEDS_THREAD
+          : S3Error.noSuchKey().about(target).answerNow(exchange);
     }
   }
 
@@ -104,10 +116,26 @@ public final class Downloads {
         buckets.require(exchange, target);
       }
       Value found = value.orElseThrow(S3Error::noSuchKey);
-      found.sendTo(
-          exchange, () -> ObjectFields.answer(exchange, found.info(), found.range(), settings));
+      found.sendTo(exchange, () -> describe(exchange, target.key(), found.info(), found.range()));
     } catch (NotModifiedException e) {
       ObjectFields.answerNotModified(exchange, e.validators(), settings);
     }
+  }
+
+  private static boolean isHeadOfRange(Exchange exchange) {
+    return exchange.method().equals("HEAD") && exchange.header("Range").isPresent();
+  }
+
+  /** Unlike {@code /kv}, S3 answers a HEAD with the range that a GET would get. */
+  private void describe(
+      Exchange exchange, Key key, ValueInfo value, Optional<ByteRange.Part> range) {
+    ObjectFields.answer(
+        exchange,
+        value,
+        isHeadOfRange(exchange)
+            ? ReadOptions.of(ObjectFields.conditions(exchange)).select(value)
+            : range,
+        settings);
+    expirations.announce(exchange, key, value.modified());
   }
 }

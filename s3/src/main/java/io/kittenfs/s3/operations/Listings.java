@@ -1,10 +1,12 @@
 package io.kittenfs.s3.operations;
 
+import com.google.common.base.Ascii;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PercentEncoding;
@@ -18,7 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Lists objects. Safe for use by many threads. */
 public final class Listings {
@@ -28,6 +32,8 @@ public final class Listings {
   private static final int MAX_KEYS = 1_000;
   private static final String TOKEN = "continuation-token";
   private static final String START = "start-after";
+
+  private static final Pattern WORD_START = Pattern.compile("(^|-)[a-z]");
 
   private final ClusterKeys keys;
 
@@ -87,6 +93,9 @@ public final class Listings {
         if (ofVersions) {
           answer.add("VersionId", "null").add("IsLatest", true);
         }
+        if (wantsMetadata(parameters)) {
+          keys.head(entry.get().key()).ifPresent(value -> addMetadata(answer, value));
+        }
         answer.end(element);
       }
       entry = listing.next();
@@ -121,6 +130,41 @@ public final class Listings {
       }
     }
     answer.write(exchange, 200);
+  }
+
+  /** Whether a list asks for an extension of MinIO, which reads each object's headers. */
+  static boolean wantsMetadata(Parameters parameters) {
+    return parameters.text("metadata").equals("true");
+  }
+
+  private static void addMetadata(Xml answer, ValueInfo value) {
+    answer.begin("UserMetadata");
+    BiConsumer<String, String> add =
+        (name, bytes) -> {
+          // Other names cannot be those of elements.
+          if (name.matches("[\\w.-]+")) {
+            answer.add(
+                name,
+                new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+          }
+        };
+    value
+        .fields()
+        .values()
+        .forEach(
+            (name, bytes) -> {
+              if (!name.startsWith("Kitten-")) {
+                add.accept(Ascii.toLowerCase(name), bytes);
+              }
+            });
+    ObjectFields.writeMetadata(
+        value,
+        (name, bytes) ->
+            add.accept(
+                WORD_START.matcher(name).replaceAll(letter -> Ascii.toUpperCase(letter.group())),
+                bytes));
+    answer.end("UserMetadata");
+    value.fields().tags().ifPresent(tags -> answer.add("UserTags", tags));
   }
 
   private static String encode(String key) {

@@ -25,10 +25,11 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.RequestFields;
+import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +40,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Translates header fields between S3 and the cluster. Clients take an ETag without a hyphen for
@@ -51,6 +51,9 @@ public final class ObjectFields {
   private static final String ENCODING = "Content-Encoding";
   private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/:@ ", false);
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
+
+  /** Leaves room for the MD5. */
+  private static final int MAX_FIELD_BYTES = RepresentationFields.MAX_TOTAL_BYTES - 32;
 
   /** Fields with entity tags. */
   private static final Set<String> WITH_TAGS = Set.of("If-Match", "If-None-Match", "If-Range");
@@ -160,20 +163,31 @@ public final class ObjectFields {
     Map<String, String> fields = storedFields(exchange);
     fields.remove(RepresentationFields.MD5);
     fields.putIfAbsent(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES);
-    return PutOptions.of(new RepresentationFields(fields)).withMd5(true);
+    RepresentationFields all = new RepresentationFields(fields);
+    if (all.without(RepresentationFields.TAGS).size() > MAX_FIELD_BYTES) {
+      throw new S3Error(
+          400,
+          "MetadataTooLarge",
+          "The metadata and headers of an object have at most 4,000 bytes together, percent-encoded.");
+    }
+    if (all.size() > MAX_FIELD_BYTES) {
+      throw Tags.tooLarge();
+    }
+    return PutOptions.of(all).withMd5(true);
   }
 
   private static Map<String, String> storedFields(Exchange exchange) {
+    RequestFields request = new RequestFields(exchange);
     Map<String, String> fields = new TreeMap<>();
     for (String name : RepresentationFields.NAMES) {
-      String value = String.join(",", exchange.headers(name));
+      String value = String.join(",", request.headers(name));
       if (!value.isBlank()) {
         fields.put(name, value);
       }
     }
     fields.computeIfPresent(
         ENCODING, (name, encodings) -> Strings.emptyToNull(withoutChunks(encodings)));
-    put(fields, RepresentationFields.METADATA, metadata(exchange));
+    put(fields, RepresentationFields.METADATA, metadata(request));
     put(fields, RepresentationFields.TAGS, Tags.of(exchange).text());
     fields.remove(RepresentationFields.PARTS_MD5);
     return fields;
@@ -202,20 +216,26 @@ public final class ObjectFields {
     }
   }
 
-  /** The metadata of a request; signed URLs have them as parameters. */
-  private static String metadata(Exchange exchange) {
-    Map<String, String> metadata = new TreeMap<>();
-    Map<String, String> parameters = Parameters.of(exchange).values();
-    Stream.concat(exchange.headerNames().stream(), parameters.keySet().stream())
-        .filter(name -> name.toLowerCase(Locale.ROOT).startsWith(META))
-        .forEach(
-            name ->
-                metadata.put(
-                    name.substring(META.length()).toLowerCase(Locale.ROOT),
-                    parameters.getOrDefault(name, String.join(",", exchange.headers(name)))));
-    return metadata.entrySet().stream()
-        .map(it -> ESCAPER.escape(it.getKey()) + "=" + ESCAPER.escape(it.getValue()))
+  private static String metadata(RequestFields request) {
+    return request
+        .names()
+        .filter(name -> name.startsWith(META))
+        .sorted()
+        .map(
+            name -> {
+              String value = String.join(",", request.headers(name));
+              if (!isHeader(name, value)) {
+                throw S3Error.invalid(
+                    "The metadata " + name + " has a character that no header can have.");
+              }
+              return ESCAPER.escape(name.substring(META.length())) + "=" + ESCAPER.escape(value);
+            })
         .collect(Collectors.joining("&"));
+  }
+
+  private static boolean isHeader(String name, String value) {
+    return TOKEN.matcher(name).matches()
+        && value.chars().noneMatch(it -> (it < ' ' && it != '\t') || it == 0x7f);
   }
 
   /** Describes a value, or a part of it, to an S3 client. */
@@ -238,9 +258,14 @@ public final class ObjectFields {
     if (exchange.header("x-amz-checksum-mode").isPresent() && asked.isEmpty()) {
       sha256(value).ifPresent(it -> exchange.header("x-amz-checksum-sha256", it));
     }
+    writeMetadata(value, exchange::header);
+  }
+
+  /** Passes on the headers {@code x-amz-meta-…} of a value. */
+  static void writeMetadata(ValueInfo value, BiConsumer<String, String> header) {
     String metadata = value.fields().values().get(RepresentationFields.METADATA);
     if (metadata != null) {
-      Splitter.on('&').split(metadata).forEach(field -> describe(exchange, field));
+      Splitter.on('&').split(metadata).forEach(field -> describe(field, header));
     }
   }
 
@@ -277,7 +302,8 @@ public final class ObjectFields {
   private static void replaceAsAsked(Exchange exchange, Parameters parameters) {
     if (!parameters.values().isEmpty()) {
       for (String name : REPLACEABLE) {
-        replacement(parameters, name).ifPresent(it -> exchange.header(name, asBytes(it)));
+        replacement(parameters, name)
+            .ifPresent(it -> exchange.header(name, RequestFields.asBytes(it)));
       }
     }
   }
@@ -291,24 +317,22 @@ public final class ObjectFields {
     return parameters.get("response-" + field.toLowerCase(Locale.ROOT));
   }
 
-  /** The server takes each character of a header field for a byte. */
-  public static String asBytes(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-  }
-
   /** The SHA-256 of a value, in Base64. */
   static Optional<String> sha256(ValueInfo value) {
     return value.digest().map(digest -> BaseEncoding.base64().encode(digest.asBytes()));
   }
 
   /** Fields of other clients that are not part of S3 are left out. */
-  private static void describe(Exchange exchange, String field) {
+  private static void describe(String field, BiConsumer<String, String> header) {
     int equals = field.indexOf('=');
     try {
       String name = PercentDecoding.decode(field.substring(0, Math.max(0, equals)), "metadata");
       String value = PercentDecoding.decode(field.substring(equals + 1), "metadata");
-      if (TOKEN.matcher(name).matches() && value.chars().noneMatch(it -> it < ' ' || it == 0x7f)) {
-        exchange.header(META + name, value);
+      if (isHeader(name, value)) {
+        // Earlier releases have stored the metadata of URLs as text.
+        header.accept(
+            META + name,
+            value.chars().anyMatch(it -> it > 0xff) ? RequestFields.asBytes(value) : value);
       }
     } catch (KittenException e) {
       // Not from an S3 client.

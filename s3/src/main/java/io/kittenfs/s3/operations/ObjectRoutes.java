@@ -1,5 +1,6 @@
 package io.kittenfs.s3.operations;
 
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
@@ -22,12 +23,14 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.s3.rules.Expirations;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -44,12 +47,18 @@ public final class ObjectRoutes {
   static final String SOURCE = "x-amz-copy-source";
 
   private final ClusterKeys keys;
+  private final ObjectNames names;
   private final AccessControl control;
   private final InstantSource clock;
   private final Scheduler scheduler;
 
   public ObjectRoutes(
-      ClusterKeys keys, AccessControl control, InstantSource clock, Scheduler scheduler) {
+      ClusterKeys keys,
+      ObjectNames names,
+      AccessControl control,
+      InstantSource clock,
+      Scheduler scheduler) {
+    this.names = names;
     this.keys = keys;
     this.control = control;
     this.clock = clock;
@@ -71,7 +80,11 @@ public final class ObjectRoutes {
         .tryPut(key, options(exchange, signer), body.bytes())
         .thenApply(
             result -> {
-              result.ifPresent(stored -> answerStored(exchange, stored.tags()));
+              result.ifPresent(
+                  stored -> {
+                    answerStored(exchange, stored.tags());
+                    announceExpiry(exchange, key);
+                  });
               return result.isPresent();
             });
   }
@@ -86,6 +99,12 @@ public final class ObjectRoutes {
     PutOptions options = options(exchange, signer);
     CheckedBody body = CheckedBody.of(exchange, signer);
     answerStored(exchange, keys.forRequest(exchange.requestId()).put(key, options, body).tags());
+    announceExpiry(exchange, key);
+  }
+
+  /** Says when an object expires that is stored now. */
+  public void announceExpiry(Exchange exchange, Key key) {
+    new Expirations(control).announce(exchange, key, clock.instant());
   }
 
   public static boolean isCopy(Exchange exchange) {
@@ -98,8 +117,12 @@ public final class ObjectRoutes {
    * @throws KittenException FORBIDDEN when the signer may not read it
    */
   public Target source(Exchange exchange, Signer signer) {
-    String path = exchange.header(SOURCE).orElseThrow().replaceFirst("^/", "");
-    Target source = Target.ofPath(path.replaceFirst("\\?versionId=null$", ""));
+    String path = new RequestFields(exchange).text(SOURCE).orElseThrow().replaceFirst("^/", "");
+    path = path.replaceFirst("\\?versionId=(null)?$", "");
+    if (path.contains("?versionId=")) {
+      throw Unsupported.versions();
+    }
+    Target source = names.resolve(Target.ofPath(path));
     signer.token().ifPresent(token -> control.require(token, "GET", source.text()));
     return source;
   }
@@ -107,12 +130,14 @@ public final class ObjectRoutes {
   /** PUT with a source: the value does not pass the client. */
   public void copy(Exchange exchange, Signer signer, Target target) throws IOException {
     Target source = source(exchange, signer);
+    announceExpiry(exchange, target.key());
     KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
     try {
       String etag = ObjectFields.etag(copyOnce(exchange, signer, source, target, answer));
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      answer.refuse(S3Error.ofEither(e));
+      S3Error refusal = S3Error.ofEither(e);
+      answer.refuse(refusal.about(refusal.code().equals("NoSuchKey") ? source : target));
     }
   }
 
@@ -141,7 +166,10 @@ public final class ObjectRoutes {
   private static PutOptions fieldsOfCopy(Exchange exchange, RepresentationFields source) {
     Predicate<String> isReplaced =
         what ->
-            exchange.header("x-amz-" + what + "-directive").filter("REPLACE"::equals).isPresent();
+            new RequestFields(exchange)
+                .header("x-amz-" + what + "-directive")
+                .filter("REPLACE"::equals)
+                .isPresent();
     PutOptions options =
         isReplaced.test("metadata") ? ObjectFields.stored(exchange) : PutOptions.of(source);
     String tags = isReplaced.test("tagging") ? Tags.of(exchange).text() : source.tags().orElse("");
@@ -156,8 +184,16 @@ public final class ObjectRoutes {
       return;
     }
     boolean isPut = exchange.method().equals("PUT");
-    if (!cluster.tag(key, isPut ? Tags.ofXml(CheckedBody.document(exchange, signer)).text() : "")) {
-      throw S3Error.noSuchKey();
+    String tags = isPut ? Tags.ofXml(CheckedBody.document(exchange, signer)).text() : "";
+    if (tags.length() > RepresentationFields.MAX_TOTAL_BYTES) {
+      throw Tags.tooLarge();
+    }
+    try {
+      if (!cluster.tag(key, tags)) {
+        throw S3Error.noSuchKey();
+      }
+    } catch (KittenException e) {
+      throw e.code() == ErrorCode.INVALID_REQUEST ? Tags.tooLarge() : e;
     }
     exchange.status(isPut ? 200 : 204);
   }
@@ -244,11 +280,10 @@ public final class ObjectRoutes {
   }
 
   private Optional<S3Error> tryDelete(
-      Exchange exchange, Signer signer, Target target, Map<String, String> object) {
+      Exchange exchange, Signer signer, Target named, Map<String, String> object) {
     try {
-      if (!object.getOrDefault("VersionId", "null").equals("null")) {
-        throw S3Error.notImplemented("versions");
-      }
+      Unsupported.refuseVersion(object.getOrDefault("VersionId", ""));
+      Target target = names.resolve(named);
       signer.token().ifPresent(token -> control.require(token, "DELETE", target.text()));
       List<String> etags = Stream.ofNullable(object.get("ETag")).toList();
       delete(

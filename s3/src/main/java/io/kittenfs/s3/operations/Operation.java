@@ -12,7 +12,8 @@ public enum Operation {
   CREATE_BUCKET,
   DELETE_BUCKET,
   GET_LOCATION,
-  GET_VERSIONING,
+  VERSIONING,
+  GET_NOTIFICATION,
   POLICY,
   LIFECYCLE,
   LIST_OBJECTS,
@@ -80,7 +81,7 @@ public enum Operation {
       return LIFECYCLE;
     }
     if (parameters.has("versioning")) {
-      return method.equals("GET") ? GET_VERSIONING : UNSUPPORTED;
+      return method.equals("GET") || method.equals("PUT") ? VERSIONING : UNSUPPORTED;
     }
     return switch (method) {
       case "GET" -> ofList(parameters);
@@ -93,6 +94,9 @@ public enum Operation {
   }
 
   private static Operation ofList(Parameters parameters) {
+    if (parameters.has("notification")) {
+      return GET_NOTIFICATION;
+    }
     if (parameters.has("location")) {
       return GET_LOCATION;
     }
@@ -108,6 +112,8 @@ public enum Operation {
       case ACL -> parameter.equals("acl");
       case POLICY -> parameter.equals("policy");
       case LIFECYCLE -> parameter.equals("lifecycle");
+      case VERSIONING -> parameter.equals("versioning");
+      case GET_NOTIFICATION -> parameter.equals("notification");
       case TAGS -> parameter.equals("tagging");
       default -> false;
     };

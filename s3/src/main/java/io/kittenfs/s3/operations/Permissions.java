@@ -27,7 +27,9 @@ public final class Permissions {
   public void require(
       Exchange exchange, Signer signer, Operation operation, Target target, Parameters parameters) {
     String start = target.isObject() ? target.text() : target.text() + parameters.text("prefix");
-    if (isPublic(operation, target, start)) {
+    // Who may only list objects must not see their metadata.
+    if (isPublic(operation, target, start)
+        && (!Listings.wantsMetadata(parameters) || open().mayReadAll(start))) {
       BrowserGuard.shareWithAllSites(exchange);
       if (operation == Operation.GET_OBJECT && signer.equals(Signer.NOBODY)) {
         refuseChosenFields(parameters);

@@ -2,6 +2,7 @@ package io.kittenfs.s3.operations;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class Unsupported {
           "events",
           "intelligent-tiering",
           "inventory",
+          "lambdaArn",
           "legal-hold",
           "lifecycle",
           "logging",
@@ -39,12 +41,14 @@ public final class Unsupported {
           "notification",
           "policy",
           "policyStatus",
+          "replication-check",
+          "replication-metrics",
+          "replication-reset-status",
           "requestPayment",
           "restore",
           "retention",
           "select",
-          "torrent",
-          "x-amz-copy-source");
+          "torrent");
 
   /** Header fields that a client relies on. */
   private static final List<String> DEMANDS =
@@ -56,11 +60,17 @@ public final class Unsupported {
           "x-amz-object-lock-mode",
           "x-amz-object-lock-retain-until-date",
           "x-amz-object-lock-legal-hold",
-          "x-amz-write-offset-bytes");
+          "x-amz-write-offset-bytes",
+          "x-amz-meta-snowball-auto-extract",
+          "x-minio-extract",
+          "x-minio-fanout-list");
 
   /** The parameters that a request may have if it changes something. */
   private static final Set<String> WRITE_PARAMETERS =
       Set.of("delete", "partNumber", "uploadId", "uploads", "versionId");
+
+  /** With this, MinIO deletes everything below a key. */
+  private static final String FORCE = "x-minio-force-delete";
 
   private Unsupported() {}
 
@@ -71,8 +81,16 @@ public final class Unsupported {
    */
   public static void refuse(
       Exchange exchange, Parameters parameters, Operation operation, Target target) {
-    refuseDemands(name -> exchange.header(name).isPresent() || parameters.has(name));
-    if (exchange
+    RequestFields fields = new RequestFields(exchange);
+    refuseDemands(name -> fields.header(name).isPresent());
+    if (fields.inUrl(ObjectRoutes.SOURCE).isPresent()) {
+      throw S3Error.notImplemented("?" + ObjectRoutes.SOURCE);
+    }
+    if (operation == Operation.DELETE_OBJECT
+        && fields.header(FORCE).filter("true"::equalsIgnoreCase).isPresent()) {
+      throw S3Error.notImplemented(FORCE + ". Delete the objects one by one");
+    }
+    if (fields
         .header("x-amz-bucket-object-lock-enabled")
         .filter("true"::equalsIgnoreCase)
         .isPresent()) {
@@ -97,9 +115,19 @@ public final class Unsupported {
             : S3Error.notImplemented("?" + name);
       }
     }
-    if (parameters.get("versionId").filter(id -> !id.equals("null")).isPresent()) {
-      throw S3Error.notImplemented("versions");
+    refuseVersion(parameters.text("versionId"));
+  }
+
+  /** Refuses the id of any version but the only one. */
+  static void refuseVersion(String id) {
+    if (!id.isEmpty() && !id.equals("null")) {
+      throw versions();
     }
+  }
+
+  static S3Error versions() {
+    return S3Error.notImplemented(
+        "versions. kittenfs undo brings back the last deleted or replaced value of a key");
   }
 
   /**
@@ -120,7 +148,8 @@ public final class Unsupported {
     if (target.bucket().equals("minio")
         && target.object().matches("admin/v[0-9]+/.*")
         && exchange.header("User-Agent").orElse("").contains("madmin")) {
-      throw S3Error.notImplemented("mc admin. POST /tokens creates keys");
+      throw S3Error.notImplemented(
+          "mc admin. For a user, run kittenfs token create; POST /tokens also takes your own keys");
     }
   }
 }

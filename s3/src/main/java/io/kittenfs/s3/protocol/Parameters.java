@@ -24,7 +24,7 @@ public record Parameters(Map<String, String> values) {
 
   /** Those that name an operation twice, or belong to a signature of version 2. */
   private static final Set<String> WITHOUT_EFFECT =
-      Set.of("x-id", "content-type", "content-md5", V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
+      Set.of("x-id", V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
 
   public static Parameters of(Exchange exchange) {
     if (exchange.query().raw().isEmpty()) {
@@ -38,7 +38,7 @@ public record Parameters(Map<String, String> values) {
   }
 
   /** Decodes the names and values in a query. */
-  static void forEach(String query, BiConsumer<String, String> reader) {
+  public static void forEach(String query, BiConsumer<String, String> reader) {
     for (String parameter : Splitter.on('&').omitEmptyStrings().split(query)) {
       int equals = parameter.indexOf('=');
       reader.accept(
@@ -60,7 +60,9 @@ public record Parameters(Map<String, String> values) {
    * Whether a parameter leaves the operation as it is: it stands for a header field, for example.
    */
   public static boolean isPlain(String name) {
-    return isOfAws(name) || name.startsWith("response-") || WITHOUT_EFFECT.contains(name);
+    return RequestFields.mayBeInUrl(name)
+        || name.startsWith("response-")
+        || WITHOUT_EFFECT.contains(name);
   }
 
   public boolean arePlain() {

@@ -22,6 +22,11 @@ public final class S3Error extends RuntimeException {
   private final int status;
   private final String code;
 
+  /** What the request names; empty text if that is unknown. */
+  private String bucket = "";
+
+  private String key = "";
+
   public S3Error(int status, String code, String message) {
     super(message);
     this.status = status;
@@ -71,6 +76,13 @@ public final class S3Error extends RuntimeException {
     };
   }
 
+  /** Names the bucket and the key in the answer. */
+  public S3Error about(Target target) {
+    bucket = target.bucket();
+    key = target.object();
+    return this;
+  }
+
   /** For an object that does not exist. */
   public static S3Error noSuchKey() {
     return new S3Error(404, "NoSuchKey", "There is no value under this key.");
@@ -89,7 +101,10 @@ public final class S3Error extends RuntimeException {
     }
     exchange.reset();
     exchange.header(REQUEST_ID, exchange.requestId());
-    Xml.ofError(this, exchange.requestId()).write(exchange, status);
+    Xml.ofError(this, exchange.requestId())
+        .addPrintable("Key", key)
+        .addPrintable("BucketName", bucket)
+        .write(exchange, status);
   }
 
   /** The same as the result of a {@link NonBlockingRoute}. */

@@ -18,9 +18,9 @@ public record Tags(SortedMap<String, String> values) {
   private static final int MAX_KEY_LENGTH = 128;
   private static final int MAX_VALUE_LENGTH = 256;
 
-  /** Those that come with an upload; a signed URL has them as a parameter. */
+  /** Those that come with an upload. */
   public static Tags of(Exchange exchange) {
-    return ofQuery(exchange.header(HEADER).orElseGet(() -> Parameters.of(exchange).text(HEADER)));
+    return ofQuery(new RequestFields(exchange).text(HEADER).orElse(""));
   }
 
   /** Those of a value; none if a client of {@code /kv} has stored something else there. */
@@ -71,6 +71,16 @@ public record Tags(SortedMap<String, String> values) {
             tag ->
                 PercentEncoding.encode(tag.getKey()) + "=" + PercentEncoding.encode(tag.getValue()))
         .collect(Collectors.joining("&"));
+  }
+
+  /** The refusal of valid tags that do not fit. */
+  public static S3Error tooLarge() {
+    return new S3Error(
+        400,
+        "InvalidTag",
+        "The tags, metadata and headers of an object have at most 4,000 bytes together,"
+            + " percent-encoded. Tags cannot be changed beside a header of more than 1,024 bytes, or"
+            + " metadata of more than 3,072. Nothing was stored.");
   }
 
   public Xml xml() {

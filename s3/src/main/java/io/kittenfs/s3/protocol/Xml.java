@@ -60,7 +60,7 @@ public final class Xml {
   static Xml ofError(S3Error error, String requestId) {
     return new Xml("Error", "")
         .add("Code", error.code())
-        .add("Message", UNPRINTABLE.replaceFrom(error.getMessage(), '?'))
+        .addPrintable("Message", error.getMessage())
         .add("RequestId", requestId);
   }
 
@@ -85,6 +85,11 @@ public final class Xml {
     text.append(
         ESCAPER.escape(value instanceof Instant time ? TIME.format(time) : value.toString()));
     return end(element);
+  }
+
+  /** An element that every parser can read; none for empty text. */
+  Xml addPrintable(String element, String value) {
+    return value.isEmpty() ? this : add(element, UNPRINTABLE.replaceFrom(value, '?'));
   }
 
   /** The document without its declaration. */

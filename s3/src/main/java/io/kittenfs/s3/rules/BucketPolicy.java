@@ -1,10 +1,12 @@
 package io.kittenfs.s3.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Stars;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -28,10 +30,12 @@ final class BucketPolicy {
   private static final int MAX_BYTES = 20 << 10;
 
   private final String bucket;
+  private final boolean likeMinio;
   private final List<String> read = new ArrayList<>();
   private final List<String> list = new ArrayList<>();
 
-  private BucketPolicy(String bucket) {
+  private BucketPolicy(String bucket, boolean likeMinio) {
+    this.likeMinio = likeMinio;
     this.bucket = bucket;
   }
 
@@ -54,7 +58,10 @@ final class BucketPolicy {
     if (!open.read().isEmpty()) {
       statements.add(
           statement(
-              List.of(READ), open.read().stream().map(prefix -> ARN + prefix + "*").toList()));
+              List.of(READ),
+              open.read().stream()
+                  .map(prefix -> ARN + prefix + (prefix.contains("*") ? "" : "*"))
+                  .toList()));
     }
     return ImmutableMap.of("Version", VERSION, "Statement", statements);
   }
@@ -73,17 +80,17 @@ final class BucketPolicy {
   }
 
   /** The prefixes that a policy opens. */
-  static PublicPrefixes parse(String bucket, byte[] document) {
+  static PublicPrefixes parse(String bucket, byte[] document, boolean likeMinio) {
     JsonNode root = json(document);
     requireOnly(root, "Version", "Id", "Statement");
     if (!Set.of(VERSION, "2008-10-17").contains(root.path("Version").asText(VERSION))
         || !root.has("Statement")) {
       throw malformed("A policy has the Version " + VERSION + " and a Statement.");
     }
-    BucketPolicy policy = new BucketPolicy(bucket);
+    BucketPolicy policy = new BucketPolicy(bucket, likeMinio);
     all(root.get("Statement")).forEach(policy::add);
     if (policy.read.isEmpty() && policy.list.isEmpty() && !all(root.get("Statement")).isEmpty()) {
-      throw unsupported("only " + LOCATE);
+      throw unsupported("neither " + READ + " nor " + LIST);
     }
     return new PublicPrefixes(policy.read, policy.list);
   }
@@ -101,7 +108,13 @@ final class BucketPolicy {
 
   private void add(JsonNode statement) {
     requireOnly(statement, "Sid", "Effect", "Principal", "Action", "Resource", "Condition");
-    if (!statement.path("Effect").asText().equals("Allow")) {
+    // MinIO denies only to the public, who never write here. AWS would deny to everybody.
+    boolean deniesWrites =
+        likeMinio
+            && statement.path("Effect").asText().equals("Deny")
+            && texts(statement.path("Action")).stream()
+                .allMatch(action -> action.matches("(?i)s3:(Put|Delete|Abort).*"));
+    if (!deniesWrites && !statement.path("Effect").asText().equals("Allow")) {
       throw unsupported("an Effect other than Allow");
     }
     JsonNode principal = statement.path("Principal");
@@ -118,9 +131,30 @@ final class BucketPolicy {
         throw malformed("The Resource " + resource + " is not of the bucket " + bucket + ".");
       }
     }
-    for (String action : texts(statement.path("Action"))) {
-      add(action, resources, statement.path("Condition"));
+    if (!deniesWrites) {
+      texts(statement.path("Action")).stream()
+          .flatMap(action -> expand(action, resources))
+          .forEach(action -> add(action, resources, statement.path("Condition")));
     }
+  }
+
+  /** A star in an action that can only read stands for those that can be public here. */
+  private static Stream<String> expand(String action, List<String> resources) {
+    if (action.equalsIgnoreCase("s3:GetObjectVersion")) {
+      return Stream.empty();
+    }
+    List<String> meant =
+        Stream.of(READ, LIST, LOCATE)
+            .filter(
+                known ->
+                    action.matches("(?i)s3:(Get|List).*")
+                        && Stars.match(Ascii.toLowerCase(action), Ascii.toLowerCase(known)))
+            .filter(
+                known ->
+                    resources.stream()
+                        .anyMatch(resource -> resource.contains("/") == known.equals(READ)))
+            .toList();
+    return meant.isEmpty() ? Stream.of(action) : meant.stream();
   }
 
   private void add(String action, List<String> resources, JsonNode condition) {
@@ -141,7 +175,11 @@ final class BucketPolicy {
     } else if (!isAlways) {
       throw unsupported("a Condition for " + action);
     } else if (isRead) {
-      fitting.forEach(resource -> read.add(beforeStar(resource.substring(ARN.length()))));
+      fitting.stream()
+          .map(resource -> resource.substring(ARN.length()))
+          .forEach(
+              pattern ->
+                  read.add(pattern.matches("(?s)[^*]*\\**") ? beforeStar(pattern) : pattern));
     }
   }
 

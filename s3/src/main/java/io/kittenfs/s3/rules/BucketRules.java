@@ -21,8 +21,10 @@ import java.util.List;
 public final class BucketRules {
   private final AccessControl control;
   private final RuleChanges changes;
+  private final boolean likeMinio;
 
-  public BucketRules(AccessControl control, RuleChanges changes) {
+  public BucketRules(AccessControl control, RuleChanges changes, boolean likeMinio) {
+    this.likeMinio = likeMinio;
     this.control = control;
     this.changes = changes;
   }
@@ -38,7 +40,7 @@ public final class BucketRules {
     }
     PublicPrefixes open =
         exchange.method().equals("PUT")
-            ? BucketPolicy.parse(bucket.bucket(), CheckedBody.document(exchange, signer))
+            ? BucketPolicy.parse(bucket.bucket(), CheckedBody.document(exchange, signer), likeMinio)
             : PublicPrefixes.NONE;
     change(exchange, signer, new PrefixRules.Change(bucket.text(), open, null), 204);
   }

@@ -16,6 +16,7 @@ import java.util.Set;
 /** Translates between a lifecycle configuration and rules of expiry. Refuses all other rules. */
 final class Lifecycle {
   private static final String ROOT = "LifecycleConfiguration";
+  private static final String ABORT = "AbortIncompleteMultipartUpload";
   private static final int MAX_ID_LENGTH = 255;
 
   private Lifecycle() {}
@@ -57,7 +58,14 @@ final class Lifecycle {
   }
 
   private static PrefixRules.Expiry parse(Target bucket, String id, Element rule) {
-    requireOnly(rule, "ID", "Status", "Prefix", "Filter", "Expiration");
+    requireOnly(rule, "ID", "Status", "Prefix", "Filter", "Expiration", ABORT);
+    if (rule.child(ABORT)
+        .filter(it -> !it.text("DaysAfterInitiation").orElse("").strip().equals("7"))
+        .isPresent()) {
+      throw S3Error.notImplemented(
+          ABORT
+              + " with other than 7 days, after which all unfinished uploads expire. Nothing was changed");
+    }
     Optional<Element> filter = rule.child("Filter");
     filter.ifPresent(it -> requireOnly(it, "Prefix"));
     String outer = rule.text("Prefix").orElse("");

@@ -18,6 +18,7 @@ import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
@@ -26,11 +27,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A signature of version 4.
@@ -57,6 +60,10 @@ public record SignatureV4(
   private static final Duration MAX_TTL = Duration.ofDays(7);
   private static final CharMatcher SPACE = CharMatcher.is(' ');
 
+  /** These need no signature. */
+  private static final Set<String> WITHOUT_EFFECT =
+      Set.of("x-amz-acl", "x-amz-storage-class", "x-amz-user-agent");
+
   /**
    * The parts of a request's signature.
    *
@@ -79,7 +86,7 @@ public record SignatureV4(
   static SignatureV4 of(
       Exchange exchange, Parameters query, Instant now, Cache<List<String>, HashFunction> keys) {
     boolean isUrl = query.has(NAME);
-    Parts parts = isUrl ? ofUrl(query) : ofHeader(exchange);
+    Parts parts = isUrl ? ofUrl(exchange, query) : ofHeader(exchange);
     Instant signed = instant(parts.time());
     if (isUrl) {
       Signature.requireBefore(signed.plus(lifetime(query)), now);
@@ -90,7 +97,7 @@ public record SignatureV4(
     List<String> names = Splitter.on(';').splitToList(parts.headers());
     requireSigned(exchange, names);
     String scope = scope(parts.credential(), parts.time());
-    String request = canonical(exchange, query, names, parts);
+    String request = canonical(exchange, names, parts);
     String start = ALGORITHM + "\n" + parts.time() + "\n" + scope + "\n";
     return new SignatureV4(
         accessKey(parts.credential()),
@@ -137,6 +144,10 @@ public record SignatureV4(
 
   private static String scope(String credential, String time) {
     String scope = credential.substring(credential.indexOf('/') + 1);
+    if (scope.endsWith("/sts/aws4_request")) {
+      throw S3Error.notImplemented(
+          "STS. For keys that expire, run kittenfs token create with --ttl");
+    }
     int service = scope.length() - SERVICE.length();
     if (!scope.regionMatches(0, time, 0, 8)
         || !scope.startsWith("/", 8)
@@ -153,7 +164,14 @@ public record SignatureV4(
     boolean isWhole = signed.contains("host");
     for (String name : exchange.headerNames()) {
       if (Parameters.isOfAws(name) && !name.equalsIgnoreCase(Checks.SHA256)) {
-        isWhole &= signed.contains(Ascii.toLowerCase(name));
+        String lowerCase = Ascii.toLowerCase(name);
+        isWhole &=
+            signed.contains(lowerCase)
+                || WITHOUT_EFFECT.contains(lowerCase)
+                || new RequestFields(exchange)
+                    .inUrl(name)
+                    .filter(String.join(",", exchange.headers(name))::equals)
+                    .isPresent();
       }
     }
     if (!isWhole) {
@@ -161,13 +179,16 @@ public record SignatureV4(
     }
   }
 
-  private static Parts ofUrl(Parameters query) {
+  private static Parts ofUrl(Exchange exchange, Parameters query) {
     return new Parts(
         query.text("X-Amz-Credential"),
         query.text("X-Amz-SignedHeaders"),
         query.text(NAME),
         query.text("X-Amz-Date"),
-        List.of(Checks.UNSIGNED));
+        Stream.concat(
+                Stream.of(Checks.UNSIGNED),
+                new RequestFields(exchange).header(Checks.SHA256).stream())
+            .toList());
   }
 
   private static Parts ofHeader(Exchange exchange) {
@@ -236,15 +257,17 @@ public record SignatureV4(
     return lifetime;
   }
 
-  private static String canonical(
-      Exchange exchange, Parameters query, List<String> names, Parts parts) {
-    Map<String, String> sorted = new TreeMap<>();
-    query
-        .values()
-        .forEach(
-            (name, value) ->
-                sorted.put(PercentEncoding.encode(name), PercentEncoding.encode(value)));
-    sorted.remove(NAME);
+  private static String canonical(Exchange exchange, List<String> names, Parts parts) {
+    List<Map.Entry<String, String>> sorted = new ArrayList<>();
+    Parameters.forEach(
+        exchange.query().raw(),
+        (name, value) -> {
+          if (!name.equals(NAME)) {
+            sorted.add(Map.entry(PercentEncoding.encode(name), PercentEncoding.encode(value)));
+          }
+        });
+    // Stable, as in MinIO: the last of a repeated parameter counts, so their order must be signed.
+    sorted.sort(Map.Entry.comparingByKey());
     StringBuilder text = new StringBuilder(512).append(exchange.method()).append('\n');
     text.append(PercentEncoding.encodePath(PercentDecoding.decode(Target.path(exchange), "path")))
         .append('\n');

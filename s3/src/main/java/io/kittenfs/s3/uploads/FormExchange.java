@@ -9,7 +9,7 @@ import io.kittenfs.http.Query;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.body.BulkInput;
 import io.kittenfs.s3.body.Form;
-import io.kittenfs.s3.operations.ObjectFields;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Tags;
 import java.io.ByteArrayOutputStream;
@@ -73,7 +73,7 @@ final class FormExchange extends InternalExchange {
     if (CharMatcher.javaIsoControl().matchesAnyOf(value)) {
       throw S3Error.invalid("The field " + name + " has a line end or another control character.");
     }
-    headers.put(name, ObjectFields.asBytes(value));
+    headers.put(name, RequestFields.asBytes(value));
   }
 
   @Override

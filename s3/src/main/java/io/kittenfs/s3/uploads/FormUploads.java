@@ -7,6 +7,7 @@ import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.operations.Buckets;
+import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
 import io.kittenfs.s3.protocol.S3Error;
@@ -25,6 +26,7 @@ public final class FormUploads {
 
   private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
   private final ObjectRoutes objects;
+  private final ObjectNames names;
   private final Buckets buckets;
   private final Signatures signatures;
   private final AccessControl control;
@@ -32,11 +34,13 @@ public final class FormUploads {
 
   public FormUploads(
       ObjectRoutes objects,
+      ObjectNames names,
       Buckets buckets,
       Signatures signatures,
       AccessControl control,
       InstantSource clock) {
     this.objects = objects;
+    this.names = names;
     this.buckets = buckets;
     this.signatures = signatures;
     this.control = control;
@@ -52,15 +56,16 @@ public final class FormUploads {
   public void store(Exchange exchange, Target bucket) throws IOException {
     Form form = new Form(exchange.body(), exchange.header("Content-Type").orElseThrow());
     unknownSenders.run(form::readFields);
-    Target target = bucket.withObject(form.required("key").replace("${filename}", form.fileName()));
-    if (target.bucket().isEmpty() || !target.isObject()) {
+    Target named = bucket.withObject(form.required("key").replace("${filename}", form.fileName()));
+    if (named.bucket().isEmpty() || !named.isObject()) {
       throw S3Error.invalid("Post the form to a bucket, with a key that is not empty.");
     }
     Signer signer = signatures.of(exchange, form);
+    Target target = names.resolve(named);
     signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
     Unsupported.refuseDemands(name -> form.field(name).isPresent());
     buckets.require(exchange, bucket);
-    FormExchange put = new FormExchange(exchange, form, allowedLengths(form, target));
+    FormExchange put = new FormExchange(exchange, form, allowedLengths(form, named));
     objects.put(put, signer, target.key());
     put.answered().forEach(field -> exchange.header(field.getName(), field.getValue()));
     answer(exchange, form, target, put.answered().get("ETag"));

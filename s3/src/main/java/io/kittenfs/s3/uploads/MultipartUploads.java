@@ -1,7 +1,9 @@
 package io.kittenfs.s3.uploads;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
+import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -48,8 +50,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -181,7 +185,7 @@ public final class MultipartUploads {
           ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      answer.refuse(S3Error.ofEither(e));
+      answer.refuse(S3Error.ofEither(e).about(target));
     }
   }
 
@@ -205,7 +209,8 @@ public final class MultipartUploads {
         XmlBody.read(
             CheckedBody.document(exchange, signer, Checks.ofBody(exchange)),
             "Part",
-            List.of("PartNumber", "ETag"),
+            Stream.concat(Stream.of("PartNumber", "ETag"), ObjectChecksum.ELEMENTS.stream())
+                .toList(),
             MAX_PARTS);
 
     Optional<String> done = etagOfComplete(id, target);
@@ -227,9 +232,15 @@ public final class MultipartUploads {
       if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
         throw new S3Error(400, "InvalidRequest", "The parts have " + bytes + " bytes.");
       }
+      objects.announceExpiry(exchange, target.key());
+      String type = exchange.header("x-amz-checksum-type").orElse("");
+      Map<String, String> sums = new TreeMap<>();
       String etag =
           answer.await(
               () -> {
+                sums.putAll(
+                    ObjectChecksum.verifyListed(
+                        wanted, parts.stream().map(Part::entry).toList(), partChecksums, type));
                 for (ObjectChecksum checksum : checksums) {
                   checksum.verify(parts.stream().map(Part::entry).toList(), partChecksums);
                 }
@@ -238,9 +249,11 @@ public final class MultipartUploads {
                 finish(id, stored + target.text(), uploaded);
                 return stored;
               });
-      answer.end(completed(exchange, target, etag));
+      Xml result = completed(exchange, target, etag);
+      sums.forEach(result::add);
+      answer.end(result);
     } catch (S3Error | KittenException e) {
-      answer.refuse(S3Error.ofEither(e));
+      answer.refuse(S3Error.ofEither(e).about(target));
     }
   }
 
@@ -406,8 +419,15 @@ public final class MultipartUploads {
           .add("PartNumber", part.number())
           .add("LastModified", part.entry().modifiedAt())
           .add("ETag", part.etag())
-          .add("Size", part.entry().size())
-          .end("Part");
+          .add("Size", part.entry().size());
+      partChecksums
+          .saved(part.entry())
+          .forEach(
+              (algorithm, sum) ->
+                  answer.add(
+                      "Checksum" + Ascii.toUpperCase(algorithm),
+                      BaseEncoding.base64().encode(sum.asBytes())));
+      answer.end("Part");
     }
     answer.write(exchange, 200);
   }

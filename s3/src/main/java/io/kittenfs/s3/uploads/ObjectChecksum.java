@@ -1,5 +1,7 @@
 package io.kittenfs.s3.uploads;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.http.Exchange;
@@ -8,8 +10,11 @@ import io.kittenfs.s3.body.Checksum;
 import io.kittenfs.s3.body.Crc;
 import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The checksum with which a client completes an upload. It covers either all bytes, or the
@@ -18,6 +23,76 @@ import java.util.Optional;
  * @param type {@code FULL_OBJECT}, {@code COMPOSITE}, or empty if the request does not say
  */
 record ObjectChecksum(String algorithm, String expected, String type) {
+  /** The elements with the checksum of a part in the list of parts. */
+  static final ImmutableList<String> ELEMENTS =
+      ImmutableList.of(
+          "ChecksumCRC32", "ChecksumCRC32C", "ChecksumCRC64NVME", "ChecksumSHA1", "ChecksumSHA256");
+
+  /**
+   * Compares the checksums in a list of parts with those of the parts.
+   *
+   * @param type as the request names it
+   * @return by element, the checksum of the whole for each algorithm that all parts have
+   */
+  static Map<String, String> verifyListed(
+      List<Map<String, String>> listed,
+      List<ListingEntry> parts,
+      PartChecksums checksums,
+      String type)
+      throws IOException {
+    Map<String, String> ofWhole = new TreeMap<>();
+    for (String element : ELEMENTS) {
+      String algorithm = Ascii.toLowerCase(element.substring("Checksum".length()));
+      List<byte[]> sums = new ArrayList<>();
+      for (int i = 0; i < parts.size(); i++) {
+        String claimed = listed.get(i).getOrDefault(element, "").strip();
+        if (!claimed.isEmpty()) {
+          byte[] sum = checksums.of(parts.get(i), algorithm);
+          if (!base64(sum).equals(claimed)) {
+            throw new S3Error(
+                400,
+                "InvalidPart",
+                "Part "
+                    + listed.get(i).get("PartNumber")
+                    + " has another "
+                    + element
+                    + ". Nothing was stored.");
+          }
+          sums.add(sum);
+        }
+      }
+      if (!sums.isEmpty() && sums.size() == parts.size()) {
+        ofWhole.put(
+            element,
+            full(algorithm, parts, sums)
+                .filter(any -> type.equals("FULL_OBJECT") || algorithm.equals("crc64nvme"))
+                .map(ObjectChecksum::base64)
+                .orElse(composite(algorithm, sums) + "-" + sums.size()));
+      }
+    }
+    return ofWhole;
+  }
+
+  private static String composite(String algorithm, List<byte[]> sums) {
+    Checksum all = Checksum.of(algorithm);
+    sums.forEach(sum -> all.sink().update(sum, 0, sum.length));
+    return base64(all.result().get());
+  }
+
+  /** That of all bytes; empty unless it is a CRC, which follows from those of the parts. */
+  private static Optional<byte[]> full(
+      String algorithm, List<ListingEntry> parts, List<byte[]> sums) {
+    return Crc.of(algorithm)
+        .map(
+            crc -> {
+              byte[] whole = crc.empty();
+              for (int i = 0; i < parts.size(); i++) {
+                whole = crc.concat(whole, sums.get(i), parts.get(i).size());
+              }
+              return whole;
+            });
+  }
+
   /** Those of a request. */
   static List<ObjectChecksum> of(Exchange exchange) {
     String type = exchange.header("x-amz-checksum-type").orElse("");
@@ -38,15 +113,12 @@ record ObjectChecksum(String algorithm, String expected, String type) {
    * @throws S3Error when they have another checksum
    */
   void verify(List<ListingEntry> parts, PartChecksums checksums) throws IOException {
-    Checksum composite = Checksum.of(algorithm);
-    Optional<Crc> crc = Crc.of(algorithm);
-    Optional<byte[]> whole = crc.map(Crc::empty);
+    List<byte[]> sums = new ArrayList<>();
     for (ListingEntry part : parts) {
-      byte[] sum = checksums.of(part, algorithm);
-      composite.sink().update(sum, 0, sum.length);
-      whole = whole.map(before -> crc.orElseThrow().concat(before, sum, part.size()));
+      sums.add(checksums.of(part, algorithm));
     }
-    String ofParts = base64(composite.result().get());
+    Optional<byte[]> whole = full(algorithm, parts, sums);
+    String ofParts = composite(algorithm, sums);
     if (!type.equals("FULL_OBJECT")
         && (expected.equals(ofParts) || expected.equals(ofParts + "-" + parts.size()))) {
       return;

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,14 +54,21 @@ final class PartChecksums {
 
   /** The checksum of one part. */
   byte[] of(ListingEntry part, String algorithm) throws IOException {
-    String name = tag(algorithm, part.etag());
+    HashCode saved = saved(part).get(algorithm);
+    return saved == null ? read(List.of(part), algorithm) : saved.asBytes();
+  }
+
+  /** Those that came with a part, by algorithm. */
+  Map<String, HashCode> saved(ListingEntry part) {
     String tags = keys.head(Key.of(part.key())).flatMap(value -> value.fields().tags()).orElse("");
+    Map<String, HashCode> sums = new TreeMap<>();
     for (String tag : Splitter.on('&').split(tags)) {
-      if (tag.startsWith(name)) {
-        return HashCode.fromString(tag.substring(name.length())).asBytes();
+      List<String> halves = Splitter.on(tag("", part.etag())).splitToList(tag);
+      if (halves.size() == 2 && halves.get(0).matches("[a-z0-9]+")) {
+        sums.put(halves.get(0), HashCode.fromString(halves.get(1)));
       }
     }
-    return read(List.of(part), algorithm);
+    return sums;
   }
 
   /** Computes the checksum of the bytes of these parts. */

@@ -4,6 +4,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
@@ -46,10 +47,24 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
 
   private Metadata tagged(Metadata before) {
     try {
-      return before.withFields(
-          before.fields().withTags(new String(tags, StandardCharsets.US_ASCII)));
+      RepresentationFields after =
+          before.fields().withTags(new String(tags, StandardCharsets.US_ASCII));
+      if (tags.length > 0 && !after.equals(before.fields())) {
+        after.without(RepresentationFields.TAGS).values().forEach(TagCommand::requireShort);
+      }
+      return before.withFields(after);
     } catch (KittenException e) {
       throw new Refusal(e.code(), e.getMessage());
+    }
+  }
+
+  /**
+   * Copies of earlier releases refuse to tag a value with a longer field, and all copies must do
+   * the same.
+   */
+  private static void requireShort(String name, String value) {
+    if (value.length() > (name.equals(RepresentationFields.METADATA) ? 3072 : 1024)) {
+      throw KittenException.invalid("The " + name + " is too long to change tags beside it.");
     }
   }
 }

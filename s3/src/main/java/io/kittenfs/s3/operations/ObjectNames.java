@@ -1,0 +1,30 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.base.CharMatcher;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+
+/**
+ * Finds the object that a client means. MinIO drops the slashes at the start of a key; AWS keeps
+ * them.
+ */
+public record ObjectNames(ClusterKeys keys, S3Settings settings) {
+  /** Whether {@link #resolve} has to ask the cluster. */
+  public boolean isAmbiguous(Target target) {
+    return settings.likeMinio() && target.object().startsWith("/");
+  }
+
+  /** An object that is stored with such slashes keeps its name. Check permissions on the result. */
+  public Target resolve(Target target) {
+    if (!isAmbiguous(target) || keys.head(target.key()).isPresent()) {
+      return target;
+    }
+    String rest = CharMatcher.is('/').trimLeadingFrom(target.object());
+    if (rest.isEmpty()) {
+      throw S3Error.invalid("A key needs more than slashes.");
+    }
+    return target.withObject(rest);
+  }
+}

@@ -1,0 +1,91 @@
+package io.kittenfs.s3.protocol;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Utf8;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.RequestHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The fields of a request, wherever they have travelled: as headers, or as parameters of a signed
+ * URL. Those of a form have become headers before. Names have any case, and each character of a
+ * value is a byte.
+ */
+public final class RequestFields implements RequestHeaders {
+  /** Beside those that begin with {@code x-amz-}. */
+  private static final Set<String> IN_URLS =
+      Set.of(
+          "content-type",
+          "content-encoding",
+          "content-language",
+          "content-disposition",
+          "cache-control",
+          "content-md5",
+          "expires");
+
+  private final Exchange exchange;
+  private final Map<String, String> inUrl = new HashMap<>();
+
+  public RequestFields(Exchange exchange) {
+    this.exchange = exchange;
+    Parameters parameters = Parameters.of(exchange);
+    parameters
+        .values()
+        .forEach(
+            (name, value) -> {
+              if (mayBeInUrl(name)) {
+                inUrl.put(Ascii.toLowerCase(name), asBytes(value));
+              }
+            });
+    if (parameters.has(Parameters.V2_ACCESS_KEY)
+        || exchange.header("Authorization").orElse("").startsWith("AWS ")) {
+      // Version 2 signs the header, and not the parameter.
+      inUrl.remove("content-type");
+    }
+  }
+
+  static boolean mayBeInUrl(String name) {
+    return Parameters.isOfAws(name) || IN_URLS.contains(Ascii.toLowerCase(name));
+  }
+
+  /** The URL wins, since it is signed and a header may not be. */
+  @Override
+  public List<String> headers(String name) {
+    return inUrl(name).map(List::of).orElseGet(() -> exchange.headers(name));
+  }
+
+  /** The value in the URL alone. */
+  public Optional<String> inUrl(String name) {
+    return inUrl.isEmpty()
+        ? Optional.empty()
+        : Optional.ofNullable(inUrl.get(Ascii.toLowerCase(name)));
+  }
+
+  /** All names, in lower case. */
+  public Stream<String> names() {
+    return Stream.concat(
+            exchange.headerNames().stream().map(Ascii::toLowerCase), inUrl.keySet().stream())
+        .distinct();
+  }
+
+  /** A value that is text in UTF-8. */
+  public Optional<String> text(String name) {
+    return header(name)
+        .map(
+            value -> {
+              byte[] bytes = value.getBytes(StandardCharsets.ISO_8859_1);
+              return Utf8.isWellFormed(bytes) ? new String(bytes, StandardCharsets.UTF_8) : value;
+            });
+  }
+
+  /** Text as the value of a header. */
+  public static String asBytes(String text) {
+    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+}

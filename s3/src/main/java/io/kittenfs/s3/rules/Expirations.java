@@ -1,0 +1,28 @@
+package io.kittenfs.s3.rules;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.model.PrefixRules;
+import java.time.Instant;
+import java.util.Comparator;
+
+/** Tells clients when a lifecycle rule deletes an object. */
+public record Expirations(AccessControl control) {
+  /** Sets {@code x-amz-expiration} by the rule that comes first, if any applies. */
+  public void announce(Exchange exchange, Key key, Instant modified) {
+    control.rules().expiries().stream()
+        .filter(rule -> rule.enabled() && key.text().startsWith(rule.prefix()))
+        .min(Comparator.comparingInt(PrefixRules.Expiry::days))
+        .ifPresent(
+            rule ->
+                exchange.header(
+                    "x-amz-expiration",
+                    "expiry-date=\"%s\", rule-id=\"%s\""
+                        .formatted(
+                            Conditions.httpDate(rule.dueFor(modified)),
+                            PercentEncoding.encode(rule.id()))));
+  }
+}
