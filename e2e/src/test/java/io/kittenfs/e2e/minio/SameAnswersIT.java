@@ -15,31 +15,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** MinIO and KittenFS give the same answers to the same requests, but for the listed ones. */
+/**
+ * MinIO and KittenFS give the same answers to the same requests, but for {@link
+ * AllowedDifferences}.
+ */
 @Tag("full")
 class SameAnswersIT {
-  private static final String REFUSED = "501 [Code=NotImplemented]";
-
-  /** What KittenFS answers where it differs on purpose; docs/s3.md has the reasons. */
-  private static final Map<String, String> DIFFERENCES =
-      Map.of(
-          "create again",
-          "200 []",
-          "public uploads",
-          REFUSED,
-          "a policy that denies",
-          REFUSED,
-          "expiry by tag",
-          REFUSED,
-          "versions",
-          REFUSED,
-          "object lock",
-          REFUSED,
-          "tags of a bucket",
-          REFUSED,
-          "the second part",
-          "400 [Code=InvalidPart]");
-
   private static final List<String> FIELDS =
       List.of(
           "ETag",
@@ -60,13 +41,17 @@ class SameAnswersIT {
     try (ServerProcess minio = ServerProcess.minio(directory.resolve("minio"));
         ServerProcess kittenfs = ServerProcess.kittenfs(directory.resolve("kittenfs"), Map.of())) {
       Map<String, String> expected = new Session(minio).play();
-      DIFFERENCES.forEach(
-          (request, answer) ->
-              assertThat(expected.put(request, answer))
-                  .as(request)
-                  .isNotNull()
-                  .isNotEqualTo(answer));
-      assertThat(Maps.difference(expected, new Session(kittenfs).play()).entriesDiffering())
+      AllowedDifferences allowed = AllowedDifferences.read();
+      assertThat(
+              Maps.filterEntries(
+                  Maps.difference(expected, new Session(kittenfs).play()).entriesDiffering(),
+                  it ->
+                      !allowed.allow(
+                          "%s; outcome: %s => %s"
+                              .formatted(
+                                  it.getKey(),
+                                  it.getValue().leftValue(),
+                                  it.getValue().rightValue()))))
           .isEmpty();
     }
   }
@@ -86,6 +71,11 @@ class SameAnswersIT {
       parts();
       policies();
       lifecycles();
+      send(
+          "no versions",
+          "PUT",
+          "/box?versioning",
+          "<VersioningConfiguration><Status>Suspended</Status></VersioningConfiguration>");
       send(
           "versions",
           "PUT",
@@ -200,6 +190,24 @@ class SameAnswersIT {
       anonymously("while open");
       send("DELETE /box?policy");
       anonymously("after");
+      Map<String, String> variants =
+          Map.of(
+              "pub/*",
+              "*/c*",
+              "box/pub/*",
+              "box/p*.jpg",
+              "GetObject",
+              "GetObj*t",
+              "\"s3:GetObject\"",
+              "[\"s3:GetObject\", \"s3:GetObjectVersion\"]",
+              "}]}",
+"""
+}, {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject", "Resource": "arn:aws:s3:::box/*"}]}""");
+      variants.forEach(
+          (part, other) -> {
+            send(other, "PUT", "/box?policy", policy.replace(part, other));
+            anonymously(other);
+          });
       send("another bucket", "PUT", "/box?policy", policy.replace("box/", "box2/"));
       send("public uploads", "PUT", "/box?policy", policy.replace("Get", "Put"));
       send("a policy that denies", "PUT", "/box?policy", policy.replace("Allow", "Deny"));
