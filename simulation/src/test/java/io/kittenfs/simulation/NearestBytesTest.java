@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,17 +23,20 @@ class NearestBytesTest {
 
   @TempDir private Path directory;
 
-  @Test
-  void aFollowerSendsItsOwnFileAndRepairsIt() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void eachCopySendsItsOwnFileAndRepairsIt(int placesAfterLeader) throws IOException {
     Scenario.playOnMachines(
         directory,
         3,
         test -> {
           test.put("key", LARGE);
           test.pause(Duration.ofSeconds(5));
-          int follower =
-              (test.ask("GET", "/explain/key").json().at("/owner/index").asInt() + 1) % 3;
-          Path file = FilesBelow.blobs(test.worker(follower).disk().data()).get(0);
+          int member =
+              (test.ask("GET", "/explain/key").json().at("/owner/index").asInt()
+                      + placesAfterLeader)
+                  % 3;
+          Path file = FilesBelow.blobs(test.worker(member).disk().data()).get(0);
           HashCode intact = contentOf(file);
           test.journal().allowErrors("is damaged");
 
@@ -42,11 +44,11 @@ class NearestBytesTest {
               List.<Consumer<Path>>of(
                   BitRot::flip, lost -> assertThat(lost.toFile().delete()).isTrue())) {
             fault.accept(file);
-            assertThat(test.ask(follower, "GET", "/kv/key").text()).isEqualTo(LARGE);
+            assertThat(test.ask(member, "GET", "/kv/key").text()).isEqualTo(LARGE);
             test.pause(Duration.ofSeconds(10));
             assertThat(contentOf(file)).isEqualTo(intact);
           }
-          assertThat(test.worker(follower).disk().cachedFiles()).isEmpty();
+          assertThat(test.worker(member).disk().cachedFiles()).isEmpty();
         });
   }
 

@@ -9,10 +9,7 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobKeeper;
-import io.kittenfs.store.blob.BlobReader;
-import io.kittenfs.store.blob.OpenBlob;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.command.ExpireCommand;
@@ -90,10 +87,7 @@ final class StoreReader {
         return Optional.of(new OpenInlineValue(record.get().metadata(), inline));
       }
       try {
-        BlobContent blob = BlobContent.of(record.get()).orElseThrow();
-        BlobReader file = blobs.open(blob);
-        StoredRecord found = record.get();
-        return Optional.of(new OpenBlob(found.metadata(), file, () -> blobs.damaged(found)));
+        return Optional.of(blobs.openValue(record.get()));
       } catch (IOException e) {
         // Most likely the value was replaced meanwhile, and a newer record names a newer file. The
         // system may report "no such file" or, while another thread reads the old file, "access

@@ -159,6 +159,19 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /**
+   * Opens the large value of a record as {@link #open} does. Other copies replace a damaged file.
+   */
+  public OpenValue openValue(StoredRecord record) throws IOException {
+    BlobContent blob = BlobContent.of(record).orElseThrow();
+    BlobReader file = open(blob);
+    Runnable damaged = () -> damaged(record);
+    return peers.hasOthers() && file.hasChecksums()
+        ? new OpenBlob(
+            record.metadata(), new RepairingReader(file, damaged, () -> open(blob)), () -> {})
+        : new OpenBlob(record.metadata(), file, damaged);
+  }
+
+  /**
    * Opens the file of a record if it is here and has checksums. Does not wait for a missing one,
    * which is fetched.
    */
