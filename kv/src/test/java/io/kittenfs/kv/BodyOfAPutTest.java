@@ -323,7 +323,7 @@ class BodyOfAPutTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1025, 10_000})
+  @ValueSource(ints = {4097, 10_000})
   void aTypeThatCouldNotBeSentBackIsRefused(int length) {
     String type = "image/" + "x".repeat(length - "image/".length());
     String form =
