@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,6 +67,13 @@ public final class Query {
   /** Refuses a query with parameters that cannot be decoded, whether or not the route uses them. */
   public void requireWellFormed() {
     parameters();
+  }
+
+  /** Passes on the name and the value of each parameter, in their order. */
+  public void forEach(BiConsumer<String, String> reader) {
+    for (Parameter parameter : parameters()) {
+      reader.accept(parameter.name(), parameter.value());
+    }
   }
 
   /** Refuses a malformed query, and ignores parameters that the route does not know. */

@@ -1,13 +1,10 @@
 package io.kittenfs.s3.protocol;
 
-import com.google.common.base.Splitter;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.PercentDecoding;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /**
  * The parameters of a request, decoded as AWS does: a plus is a space.
@@ -16,6 +13,7 @@ import java.util.function.BiConsumer;
  */
 public record Parameters(Map<String, String> values) {
   public static final String V2_ACCESS_KEY = "AWSAccessKeyId";
+  public static final String V2_SCHEME = "AWS ";
   public static final String V2_SIGNATURE = "Signature";
   public static final String V2_EXPIRES = "Expires";
 
@@ -31,24 +29,10 @@ public record Parameters(Map<String, String> values) {
       return NONE;
     }
     Map<String, String> values = new TreeMap<>();
-    forEach(exchange.query().raw(), values::put);
+    exchange.query().forEach(values::put);
     // Base64 has no space, and some signers leave its plus unescaped.
     values.computeIfPresent(V2_SIGNATURE, (name, signature) -> signature.replace(' ', '+'));
     return new Parameters(values);
-  }
-
-  /** Decodes the names and values in a query. */
-  public static void forEach(String query, BiConsumer<String, String> reader) {
-    for (String parameter : Splitter.on('&').omitEmptyStrings().split(query)) {
-      int equals = parameter.indexOf('=');
-      reader.accept(
-          decode(equals < 0 ? parameter : parameter.substring(0, equals)),
-          equals < 0 ? "" : decode(parameter.substring(equals + 1)));
-    }
-  }
-
-  private static String decode(String raw) {
-    return PercentDecoding.decode(raw.replace("+", "%20"), "query");
   }
 
   /** Whether a parameter or a header field is one of {@code x-amz-…}. */
@@ -67,6 +51,11 @@ public record Parameters(Map<String, String> values) {
 
   public boolean arePlain() {
     return values.isEmpty() || values.keySet().stream().allMatch(Parameters::isPlain);
+  }
+
+  /** Whether the request with these parameters has a signature of version 2. */
+  public boolean isSignedWithV2(Exchange exchange) {
+    return has(V2_ACCESS_KEY) || exchange.header("Authorization").orElse("").startsWith(V2_SCHEME);
   }
 
   public boolean has(String name) {

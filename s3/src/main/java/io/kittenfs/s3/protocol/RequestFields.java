@@ -34,17 +34,15 @@ public final class RequestFields implements RequestHeaders {
 
   public RequestFields(Exchange exchange) {
     this.exchange = exchange;
-    Parameters parameters = Parameters.of(exchange);
-    parameters
-        .values()
+    exchange
+        .query()
         .forEach(
             (name, value) -> {
               if (mayBeInUrl(name)) {
                 inUrl.put(Ascii.toLowerCase(name), asBytes(value));
               }
             });
-    if (parameters.has(Parameters.V2_ACCESS_KEY)
-        || exchange.header("Authorization").orElse("").startsWith("AWS ")) {
+    if (inUrl.containsKey("content-type") && Parameters.of(exchange).isSignedWithV2(exchange)) {
       // Version 2 signs the header, and not the parameter.
       inUrl.remove("content-type");
     }

@@ -2,6 +2,7 @@ package io.kittenfs.s3.protocol;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Query;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.PercentEncoding;
 import java.util.Map;
@@ -34,7 +35,7 @@ public record Tags(SortedMap<String, String> values) {
 
   private static Tags ofQuery(String text) {
     SortedMap<String, String> tags = new TreeMap<>();
-    Parameters.forEach(text, (key, value) -> add(tags, key, value));
+    new Query(text).forEach((key, value) -> add(tags, key, value));
     return new Tags(tags);
   }
 

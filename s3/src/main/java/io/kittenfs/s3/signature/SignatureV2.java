@@ -38,7 +38,6 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   /** The parameter with the end of a URL, in seconds since 1970. */
   static final String EXPIRES = Parameters.V2_EXPIRES;
 
-  private static final String SCHEME = "AWS ";
   private static final String DATE = "x-amz-date";
 
   /** Parameters that are signed, besides {@code response-…}. */
@@ -62,10 +61,6 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
           "versions",
           "website");
 
-  static boolean isIn(Exchange exchange, Parameters query) {
-    return query.has(ACCESS_KEY) || exchange.header("Authorization").orElse("").startsWith(SCHEME);
-  }
-
   static boolean isIn(Form form) {
     return form.field(ACCESS_KEY).isPresent();
   }
@@ -86,7 +81,11 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
           query.text(ACCESS_KEY), texts(exchange, query, target, end), query.text(NAME));
     }
     String[] parts =
-        exchange.header("Authorization").orElseThrow().substring(SCHEME.length()).split(":", 2);
+        exchange
+            .header("Authorization")
+            .orElseThrow()
+            .substring(Parameters.V2_SCHEME.length())
+            .split(":", 2);
     if (parts.length < 2) {
       throw S3Error.invalid("Authorization must be AWS ACCESS_KEY:SIGNATURE.");
     }

@@ -259,13 +259,14 @@ public record SignatureV4(
 
   private static String canonical(Exchange exchange, List<String> names, Parts parts) {
     List<Map.Entry<String, String>> sorted = new ArrayList<>();
-    Parameters.forEach(
-        exchange.query().raw(),
-        (name, value) -> {
-          if (!name.equals(NAME)) {
-            sorted.add(Map.entry(PercentEncoding.encode(name), PercentEncoding.encode(value)));
-          }
-        });
+    exchange
+        .query()
+        .forEach(
+            (name, value) -> {
+              if (!name.equals(NAME)) {
+                sorted.add(Map.entry(PercentEncoding.encode(name), PercentEncoding.encode(value)));
+              }
+            });
     // Stable, as in MinIO: the last of a repeated parameter counts, so their order must be signed.
     sorted.sort(Map.Entry.comparingByKey());
     StringBuilder text = new StringBuilder(512).append(exchange.method()).append('\n');

@@ -40,12 +40,12 @@ public final class Signatures {
     if (control.isOpen()) {
       return Signer.ANYBODY;
     }
-    if (!SignatureV2.isIn(exchange, parameters) && !SignatureV4.isIn(exchange, parameters)) {
+    if (!parameters.isSignedWithV2(exchange) && !SignatureV4.isIn(exchange, parameters)) {
       return Signer.NOBODY;
     }
     return signer(
         exchange,
-        SignatureV2.isIn(exchange, parameters)
+        parameters.isSignedWithV2(exchange)
             ? SignatureV2.of(exchange, parameters, target, clock.instant())
             : SignatureV4.of(exchange, parameters, clock.instant(), keys));
   }
