@@ -21,6 +21,9 @@ public final class RemoteRules implements RuleChanges {
   /** The route on masters. */
   public static final String PATH = "/local/rules";
 
+  /** The same route for changes with patterns. A master that would drop them lacks it. */
+  public static final String PATH_FOR_PATTERNS = PATH + "/patterns";
+
   /** Enough for a takeover, and for all nodes to learn of the change. */
   private static final Duration DEADLINE = Duration.ofSeconds(20);
 
@@ -48,9 +51,13 @@ public final class RemoteRules implements RuleChanges {
   @Override
   public void apply(PrefixRules.Change change) {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
+    boolean hasPatterns = change.open() != null && !change.open().patterns().isEmpty();
     try {
       sender.accept(
-          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(PATH))
+          http.request(
+                  NodeAddress.ofMaster(url),
+                  "POST",
+                  RequestTarget.of(hasPatterns ? PATH_FOR_PATTERNS : PATH))
               .body(http.body(change)),
           DEADLINE);
     } catch (NodeUnreachableException e) {

@@ -1,6 +1,7 @@
 package io.kittenfs.master.routes;
 
 import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.RuleChanges;
@@ -11,6 +12,7 @@ import io.kittenfs.master.registry.ChangeRules;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.WorkerFormat;
+import java.io.IOException;
 
 /**
  * Changes the rules for prefixes, for other nodes and for this master's own clients. Thread-safe.
@@ -34,17 +36,19 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   public void addTo(Routes forwarded) {
-    forwarded.post(
-        RemoteRules.PATH,
-        exchange -> {
-          decide(
-              JsonBodies.read(
-                  exchange,
-                  PrefixRules.Change.class,
-                  MAX_BODY_BYTES,
-                  "These rules are too many, or malformed."));
-          exchange.status(204);
-        });
+    forwarded
+        .post(RemoteRules.PATH, this::answer)
+        .post(RemoteRules.PATH_FOR_PATTERNS, this::answer);
+  }
+
+  private void answer(Exchange exchange) throws IOException {
+    decide(
+        JsonBodies.read(
+            exchange,
+            PrefixRules.Change.class,
+            MAX_BODY_BYTES,
+            "These rules are too many, or malformed."));
+    exchange.status(204);
   }
 
   @Override
