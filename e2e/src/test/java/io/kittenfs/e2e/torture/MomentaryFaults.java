@@ -223,7 +223,14 @@ final class MomentaryFaults {
   private Fault fillDisk() {
     Node node = anyMaster();
     Disk disk = machines.disk(node).orElseThrow();
-    return new Fault("full disk", List.of(node), disk::fill, disk::free);
+    return new Fault(
+        "full disk",
+        List.of(node),
+        disk::fill,
+        () -> {
+          disk.free();
+          cluster.restartIfCrashed(node);
+        });
   }
 
   private List<String> allBut(Node one) {

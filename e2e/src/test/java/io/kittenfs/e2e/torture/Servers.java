@@ -182,4 +182,17 @@ final class Servers implements RunningCluster {
       }
     }
   }
+
+  /**
+   * A disk that another program fills at once may crash the native LevelDB. The JVM then announces
+   * its report, and runs on while it writes that.
+   */
+  void restartIfCrashed(Node server) throws IOException {
+    if (server.log().contains(", pid=" + server.pid() + ", tid=")) {
+      await(server.name() + " has ended").until(() -> !server.isAlive());
+    }
+    if (!server.isAlive()) {
+      server.start();
+    }
+  }
 }
