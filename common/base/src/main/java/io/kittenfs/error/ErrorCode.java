@@ -47,6 +47,10 @@ public enum ErrorCode {
   LOCKED(423),
   /** No byte of the value lies in the requested range. */
   RANGE_NOT_SATISFIABLE(416),
+  /** The request line is too long for the owner of the key. */
+  URL_TOO_LONG(414),
+  /** The headers are too long for the owner of the key. */
+  HEADERS_TOO_LARGE(431),
   /** The request needs a feature that this server does not have. */
   NOT_IMPLEMENTED(501),
   /** A defect of this server, not a mistake of the caller. */

@@ -37,6 +37,8 @@ class RefusalProtocolTest {
     SAID.put(ErrorCode.UNAVAILABLE, "503");
     SAID.put(ErrorCode.KEY_REUSED, "422");
     SAID.put(ErrorCode.LOCKED, "423");
+    SAID.put(ErrorCode.URL_TOO_LONG, "414");
+    SAID.put(ErrorCode.HEADERS_TOO_LARGE, "431");
     SAID.put(ErrorCode.OUTCOME_UNKNOWN, "504");
     SAID.put(ErrorCode.DISK_FULL, "507");
   }

@@ -68,7 +68,8 @@ public final class S3Error extends RuntimeException {
       case PRECONDITION_FAILED -> new S3Error(412, "PreconditionFailed", refusal);
       case RANGE_NOT_SATISFIABLE -> new S3Error(416, "InvalidRange", refusal);
       case VALUE_TOO_LARGE -> new S3Error(400, "EntityTooLarge", refusal);
-      case INVALID_REQUEST, KEY_REUSED -> new S3Error(400, "InvalidRequest", refusal);
+      case INVALID_REQUEST, KEY_REUSED, URL_TOO_LONG, HEADERS_TOO_LARGE ->
+          new S3Error(400, "InvalidRequest", refusal);
       case DISK_FULL -> new S3Error(507, "InsufficientStorage", refusal);
       case UNAVAILABLE, SLOT_FROZEN -> new S3Error(503, "SlowDown", refusal);
       case LOCKED, CONFLICT -> new S3Error(409, "OperationAborted", refusal);
