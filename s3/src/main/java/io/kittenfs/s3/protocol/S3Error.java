@@ -77,10 +77,12 @@ public final class S3Error extends RuntimeException {
     };
   }
 
-  /** Names the bucket and the key in the answer. */
+  /** Names the bucket and the key in the answer, unless they are named already. */
   public S3Error about(Target target) {
-    bucket = target.bucket();
-    key = target.object();
+    if (bucket.isEmpty()) {
+      bucket = target.bucket();
+      key = target.object();
+    }
     return this;
   }
 
