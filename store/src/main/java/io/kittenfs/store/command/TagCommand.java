@@ -1,5 +1,6 @@
 package io.kittenfs.store.command;
 
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.KeyHash;
@@ -64,7 +65,8 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
    */
   private static void requireShort(String name, String value) {
     if (value.length() > (name.equals(RepresentationFields.METADATA) ? 3072 : 1024)) {
-      throw KittenException.invalid("The " + name + " is too long to change tags beside it.");
+      throw new Refusal(
+          ErrorCode.INVALID_REQUEST, "The " + name + " is too long to change tags beside it.");
     }
   }
 }
