@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,15 +121,23 @@ public final class RawClient {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     boolean whole = true;
     if (!isHead) {
-      whole = headers.containsKey("transfer-encoding") ? chunks(in, body) : rest(in, body);
       List<String> length = headers.get("content-length");
+      whole = headers.containsKey("transfer-encoding") ? chunks(in, body) : rest(in, body, length);
       whole &= length == null || body.size() == Long.parseLong(length.get(0));
     }
     return new Reply(status, headers, body.toByteArray(), whole);
   }
 
-  private static boolean rest(InputStream in, ByteArrayOutputStream body) throws IOException {
-    in.transferTo(body);
+  private static boolean rest(InputStream in, ByteArrayOutputStream body, List<String> length)
+      throws IOException {
+    try {
+      in.transferTo(body);
+    } catch (SocketException e) {
+      // A server that refuses a request without reading it resets the connection after its answer.
+      if (length == null || body.size() != Long.parseLong(length.get(0))) {
+        throw e;
+      }
+    }
     return true;
   }
 

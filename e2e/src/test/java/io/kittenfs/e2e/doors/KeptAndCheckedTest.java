@@ -51,7 +51,7 @@ class KeptAndCheckedTest extends ThroughEveryDoor {
   void aFieldThatCannotBeKeptIsRefused(Door door) {
     String key = door.key("bad-" + door.bodyBytes() + "-");
     for (String name : FIELDS.keySet()) {
-      for (String value : List.of("caf\u00e9", "x".repeat(1_025))) {
+      for (String value : List.of("caf\u00e9", "x".repeat(4_097))) {
         Reply refused =
             door.client().sendBody("PUT", door.put(key), door.body('b'), name + ": " + value);
         assertThat(refused.status()).isEqualTo(400);
@@ -103,7 +103,7 @@ class KeptAndCheckedTest extends ThroughEveryDoor {
             412,
             "If-Match: \"1\"",
             412,
-            "Content-Language: " + "x".repeat(1_025),
+            "Content-Language: " + "x".repeat(4_097),
             400,
             "Content-MD5: short",
             400);

@@ -58,7 +58,7 @@ class SafeWriteCannotDestroyTest {
           "LIST_BUCKETS",
           "HEAD_BUCKET",
           "GET_LOCATION",
-          "GET_VERSIONING",
+          "GET_NOTIFICATION",
           "LIST_OBJECTS",
           "LIST_VERSIONS",
           "LIST_UPLOADS",

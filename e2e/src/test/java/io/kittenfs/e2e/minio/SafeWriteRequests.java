@@ -124,6 +124,13 @@ final class SafeWriteRequests {
     all.put("DELETE_BUCKET", () -> client.s3("DELETE", "/" + choices.of("vault", "empty"), ""));
     all.put("POLICY", () -> client.s3("DELETE", "/vault?policy", ""));
     all.put(
+        "VERSIONING",
+        () ->
+            client.s3(
+                "PUT",
+                "/vault?versioning",
+                "<VersioningConfiguration><Status>Suspended</Status></VersioningConfiguration>"));
+    all.put(
         "LIFECYCLE",
         () ->
             client.s3(
