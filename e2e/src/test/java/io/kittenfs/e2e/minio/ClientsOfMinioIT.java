@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The clients that people use with MinIO work with the settings that they have. */
 @Tag("full")
@@ -130,12 +130,12 @@ class ClientsOfMinioIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"minio.js", "aws.js"})
-  void javaScript(String program) throws Exception {
+  @CsvSource({"minio.js, node", "aws.js, node", "browser.js, node chromium"})
+  void javaScript(String program, String needed) throws Exception {
     Path root = Path.of(System.getProperty("kittenfs.root"));
     assumeTrue(Files.exists(root.resolve("node_modules/minio")), "needs npm ci");
     server.run(
-        directory, "node", "node '" + root.resolve("e2e/src/test/js").resolve(program) + "'");
+        directory, needed, "node '" + root.resolve("e2e/src/test/js").resolve(program) + "'");
   }
 
   @Test
