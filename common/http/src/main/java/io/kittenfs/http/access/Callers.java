@@ -60,9 +60,7 @@ final class Callers {
       byHash.putIfAbsent(HashCode.fromString(token.sha256()), token);
       byId.putIfAbsent(token.id(), token);
       byAccessKey.putIfAbsent(token.accessKey(), token);
-      if (token.keys() != null) {
-        byHash.putIfAbsent(token.keys().hash(), token);
-      }
+      byHash.putIfAbsent(AccessToken.hashOf(token.accessKey() + ":" + token.secretKey()), token);
     }
   }
 
@@ -138,7 +136,7 @@ final class Callers {
     return changed;
   }
 
-  /** The candidates for a token: the password and, for chosen keys, "user:password". */
+  /** The candidates for a token: the password and, for S3 keys, "user:password". */
   private static List<String> passwords(String credentials) {
     int space = credentials.indexOf(' ');
     String scheme = credentials.substring(0, Math.max(0, space));
