@@ -2,6 +2,9 @@ package io.kittenfs.store.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.io.Files;
 import io.kittenfs.http.request.MediaTypes;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -19,6 +22,26 @@ import org.eclipse.jetty.http.MimeTypes;
 final class GuessedType extends FilterOutputStream {
   private static final int SNIFFED_BYTES = 512;
   private static final String UTF_8 = "; charset=utf-8";
+
+  /** Types of media that Jetty's table lacks, by extension. */
+  private static final ImmutableMap<String, String> MEDIA =
+      ImmutableMap.of(
+          "webm",
+          "video/webm",
+          "mkv",
+          "video/x-matroska",
+          "m4v",
+          "video/mp4",
+          "flac",
+          "audio/flac",
+          "m4a",
+          "audio/mp4",
+          "opus",
+          "audio/ogg",
+          "heic",
+          "image/heic",
+          "heif",
+          "image/heif");
 
   private final ByteBuffer first = ByteBuffer.allocate(SNIFFED_BYTES);
 
@@ -42,7 +65,10 @@ final class GuessedType extends FilterOutputStream {
 
   /** The content type of what was written, for a key or file name such as {@code notes/todo.md}. */
   String of(String name) {
-    String byName = MimeTypes.DEFAULTS.getMimeByExtension(name);
+    String byName =
+        MEDIA.getOrDefault(
+            Ascii.toLowerCase(Files.getFileExtension(name)),
+            MimeTypes.DEFAULTS.getMimeByExtension(name));
     if (byName == null) {
       return first.position() > 0 && isText() ? MediaTypes.TEXT : MediaTypes.BYTES;
     }
