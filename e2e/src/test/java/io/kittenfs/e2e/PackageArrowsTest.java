@@ -155,6 +155,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "kv",
+            "kv.zip",
             "kv.watch",
             "cluster",
             "keys",
@@ -506,6 +507,7 @@ class PackageArrowsTest {
         .from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
         .from(
             "s3.rules",
+            "http.request",
             "error",
             "http",
             "http.access",
@@ -574,6 +576,7 @@ class PackageArrowsTest {
             "wire")
         .from(
             "master.routes",
+            "cli",
             "cluster",
             "error",
             "http",
@@ -607,6 +610,7 @@ class PackageArrowsTest {
             "error",
             "keys",
             "model")
+        .from("kv.zip", "http", "http.access", "http.server", "wire", "error", "keys", "model")
         .check(CLASSES);
   }
 

@@ -48,6 +48,11 @@ final class KeyLinks {
         : "../".repeat(SLASH.countIn(prefix.substring(key.length())));
   }
 
+  /** The URL of all keys below the page as one ZIP file. */
+  String toZip() {
+    return "./" + route + ":zip?prefix=" + QUERY.escape(prefix);
+  }
+
   private static String path(String key) {
     return SEGMENT.escape(key).replace("%2F", "/");
   }

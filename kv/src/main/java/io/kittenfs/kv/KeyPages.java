@@ -148,7 +148,7 @@ final class KeyPages {
       for (; entry.isPresent(); entry = listing.next()) {
         out.write(row(links, entry.get(), prefix));
       }
-      out.write("</table>\n");
+      out.write("</table>\n<p>" + link(links.toZip(), "Download as ZIP") + "</p>\n");
     }
     out.write("</html>\n");
     out.flush();

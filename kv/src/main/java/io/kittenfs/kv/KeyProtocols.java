@@ -8,7 +8,9 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.kv.zip.ZipRoute;
 import io.kittenfs.tasks.Scheduler;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
@@ -45,6 +47,7 @@ public record KeyProtocols(
     new KvRoutes(keys, client.feeds(), new Explanation(client)::document, limits, clock, scheduler)
         .addTo(routes);
     PublicRoutes.addTo(routes, rules, limits.forwarding());
+    new ZipRoute(keys, limits, Path.of(System.getProperty("java.io.tmpdir"))).addTo(routes);
     s3Routes.addTo(routes, keys, rules, limits, s3, clock, scheduler, random);
   }
 }

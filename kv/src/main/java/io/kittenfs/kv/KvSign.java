@@ -8,8 +8,10 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.kv.zip.ZipRoute;
 import io.kittenfs.model.DurationText;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PercentEncoding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,10 +26,10 @@ final class KvSign {
   private static final int BODY_LIMIT = 8 << 10;
 
   private static final Set<String> FIELDS = Set.of("key", "method", "ttl");
-  private static final Set<String> METHODS = Set.of("GET", "PUT", "DELETE");
+  private static final Set<String> METHODS = Set.of("GET", "PUT", "DELETE", UrlSignature.ZIP);
   private static final String EXPLANATION =
       "Send a JSON object such as {\"key\": \"photos/cat.jpg\", \"method\": \"GET\", \"ttl\":"
-          + " \"1h\"}. The method is GET, PUT or DELETE.";
+          + " \"1h\"}. The method is GET, PUT, DELETE or, for a folder, ZIP.";
 
   private final AccessControl control;
 
@@ -44,18 +46,21 @@ final class KvSign {
     if (wanted.key() == null || wanted.method() == null || !METHODS.contains(wanted.method())) {
       throw invalid();
     }
-    Key key = Key.of(wanted.key());
+    boolean isZip = wanted.method().equals(UrlSignature.ZIP);
+    String key = isZip ? ZipRoute.requireFolder(wanted.key()) : Key.of(wanted.key()).text();
     Duration ttl =
         Optional.ofNullable(wanted.ttl()).flatMap(DurationText::parse).orElseThrow(KvSign::invalid);
-    UrlSignature signature = control.sign(exchange, wanted.method(), key.text(), ttl);
-    Json.write(exchange, 200, new SignedUrl(url(key.text(), signature), signature.end()));
+    UrlSignature signature = control.sign(exchange, wanted.method(), key, ttl);
+    String target =
+        isZip ? ZipRoute.PATH + "?prefix=" + PercentEncoding.encode(key) : KeyPath.target(key);
+    Json.write(
+        exchange,
+        200,
+        new SignedUrl(
+            target + (target.contains("?") ? "&" : "?") + signature.query(), signature.end()));
   }
 
   private static KittenException invalid() {
     return KittenException.invalid(EXPLANATION);
-  }
-
-  private static String url(String key, UrlSignature signature) {
-    return KeyPath.target(key) + (KeyPath.isSafeFor(key) ? "?" : "&") + signature.query();
   }
 }

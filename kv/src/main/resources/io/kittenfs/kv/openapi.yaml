@@ -237,6 +237,19 @@ paths:
           content:
             application/x-ndjson: {schema: {$ref: "#/components/schemas/BatchAnswer"}}
         default: {$ref: "#/components/responses/Problem"}
+  /kv:zip:
+    get:
+      tags: [keys]
+      summary: Download a folder as one ZIP file
+      parameters:
+        - {name: prefix, in: query, description: "the folder, with its slash", schema: {type: string}}
+        - {name: name, in: query, description: "only these files and folders below it", schema: {type: array, items: {type: string}}}
+      responses:
+        "200":
+          description: the archive; it breaks off if a value cannot be read
+          content:
+            application/zip: {schema: {type: string, format: binary}}
+        default: {$ref: "#/components/responses/Problem"}
   /kv:sign:
     post:
       tags: [keys]
@@ -928,7 +941,7 @@ components:
       additionalProperties: false
       properties:
         key: {type: string}
-        method: {enum: [GET, PUT, DELETE]}
+        method: {enum: [GET, PUT, DELETE, ZIP], description: "with ZIP, the key is a folder"}
         ttl: {type: string, description: "90 days at most, with a unit", example: 1h}
     SignedUrl:
       type: object

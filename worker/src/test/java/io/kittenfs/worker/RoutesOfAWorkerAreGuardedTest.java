@@ -121,6 +121,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /kv",
             "GET /kv/{key}",
             "GET /kv:changes",
+            "GET /kv:zip",
             "GET /map",
             "GET /metrics",
             "GET /minio/health/cluster",

@@ -79,6 +79,12 @@ public final class Bulkhead {
     return new Bulkhead(max, "Too many batches at once. Retry, or use another node.");
   }
 
+  /** For ZIP files. They also count as lists, and take at most a quarter of those places. */
+  public static Bulkhead forArchives(long heap) {
+    int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST) / 4);
+    return new Bulkhead(max, "Too many ZIP downloads at once. Try again later.");
+  }
+
   /** For requests that a master sends to workers while a client waits. */
   public static Bulkhead forQuestions() {
     return new Bulkhead(

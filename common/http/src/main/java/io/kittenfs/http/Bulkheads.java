@@ -11,17 +11,24 @@ import java.util.concurrent.Executor;
  * @param forwarding for requests that other nodes may have to answer
  * @param lists for lists over all workers
  * @param batches for batches
+ * @param archives for ZIP files
  * @param cleanup for deletions that no client waits for
  * @param waiters for requests that wait without a thread
  */
 public record Bulkheads(
-    Bulkhead forwarding, Bulkhead lists, Bulkhead batches, Executor cleanup, WaitLimit waiters) {
+    Bulkhead forwarding,
+    Bulkhead lists,
+    Bulkhead batches,
+    Bulkhead archives,
+    Executor cleanup,
+    WaitLimit waiters) {
   /** Those of a node whose process may use this many bytes of heap. */
   public static Bulkheads forHeap(long bytes, Scheduler scheduler) {
     return new Bulkheads(
         Bulkhead.forForwarding(),
         Bulkhead.forLists(bytes, scheduler),
         Bulkhead.forBatches(bytes),
+        Bulkhead.forArchives(bytes),
         new ThreadShare(scheduler.threads("cleanup"), 4),
         new WaitLimit(bytes, OpenFiles.read()));
   }

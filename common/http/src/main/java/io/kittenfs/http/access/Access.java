@@ -21,6 +21,11 @@ public enum Access {
 
   /** As {@link #PER_KEY} for a list; none for a prefix that anybody may list. */
   PER_LIST,
+  /**
+   * The right to read all keys with the prefix, or a URL signed for that. None if anybody may both
+   * list and read them.
+   */
+  PER_FOLDER,
   /** All rights. */
   ADMINS
 }

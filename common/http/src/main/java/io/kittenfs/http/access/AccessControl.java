@@ -83,15 +83,22 @@ public final class AccessControl {
   @CanIgnoreReturnValue
   public Exchange require(Exchange exchange, Access access, String start) {
     Optional<Exchange> ofAnybody =
-        (access == Access.PER_KEY_OR_SIGNED || access == Access.PER_LIST)
+        (access == Access.PER_KEY_OR_SIGNED
+                    || access == Access.PER_LIST
+                    || access == Access.PER_FOLDER)
                 && READING.contains(exchange.method())
-            ? PublicReads.admit(exchange, rules().open(), access == Access.PER_LIST, start)
+            ? PublicReads.admit(exchange, rules().open(), access, start)
             : Optional.empty();
     if (callers == null || access == Access.EVERYBODY) {
       return exchange;
     }
-    if (access == Access.PER_KEY_OR_SIGNED && UrlSignature.isIn(exchange.query())) {
-      return restricted(exchange, access, requireSigned(exchange, start));
+    if ((access == Access.PER_KEY_OR_SIGNED || access == Access.PER_FOLDER)
+        && UrlSignature.isIn(exchange.query())) {
+      return restricted(
+          exchange,
+          access,
+          requireSigned(
+              exchange, access == Access.PER_FOLDER ? UrlSignature.ZIP : exchange.method(), start));
     }
     if (ofAnybody.isPresent() && exchange.header("Authorization").isEmpty()) {
       return ofAnybody.get();
@@ -122,7 +129,7 @@ public final class AccessControl {
     switch (access) {
       case KNOWN -> {}
       case READERS -> require(caller, Right.READ);
-      case PER_KEY, PER_KEY_OR_SIGNED, PER_LIST -> {
+      case PER_KEY, PER_KEY_OR_SIGNED, PER_LIST, PER_FOLDER -> {
         require(caller, rightFor(exchange.method()), start);
         if (exchange.query().get(DRY_RUN).isPresent()) {
           // A dry run reveals which keys there are.
@@ -214,12 +221,12 @@ public final class AccessControl {
   }
 
   private static Right rightFor(String method) {
-    return READING.contains(method) ? Right.READ : Right.WRITE;
+    return READING.contains(method) || method.equals(UrlSignature.ZIP) ? Right.READ : Right.WRITE;
   }
 
   /** Checks a signed URL, which gives every sender the same access. */
-  private Caller requireSigned(Exchange exchange, String key) {
-    String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
+  private Caller requireSigned(Exchange exchange, String used, String key) {
+    String method = used.equals("HEAD") ? "GET" : used;
     Caller signer;
     try {
       signer = signed.signerOf(UrlSignature.of(exchange.query()), method, key);
@@ -241,7 +248,7 @@ public final class AccessControl {
   /**
    * Signs a URL with the token of a request.
    *
-   * @param method GET, which includes HEAD, PUT or DELETE
+   * @param method GET, which includes HEAD, PUT, DELETE or ZIP
    * @param ttl how long the URL is valid
    * @throws KittenException CONFLICT in a cluster without a secret, UNAUTHENTICATED without valid
    *     credentials, FORBIDDEN when the sender may not do this itself, INVALID_REQUEST when it has

@@ -21,9 +21,15 @@ final class PublicReads {
    * @param start the key, or the prefix of a list
    */
   static Optional<Exchange> admit(
-      Exchange exchange, PublicPrefixes open, boolean isList, String start) {
-    if (!(isList ? open.mayList(start) : open.mayRead(start))
-        || PRIVATE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+      Exchange exchange, PublicPrefixes open, Access access, String start) {
+    boolean isPublic =
+        switch (access) {
+          case PER_KEY_OR_SIGNED -> open.mayRead(start);
+          case PER_LIST -> open.mayList(start);
+          case PER_FOLDER -> open.mayList(start) && open.mayReadAll(start);
+          default -> false;
+        };
+    if (!isPublic || PRIVATE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       return Optional.empty();
     }
     BrowserGuard.shareWithAllSites(exchange);

@@ -20,6 +20,11 @@ import java.util.Optional;
  * @param signature HMAC-SHA-256 of method, until and key, in lower-case hex
  */
 public record UrlSignature(String token, String until, String signature) {
+  /**
+   * Takes the place of the method in the signature for a folder, which no request for a key has.
+   */
+  public static final String ZIP = "ZIP";
+
   /** The query parameters that it consists of. */
   public static final List<String> PARAMETERS = List.of("token", "until", "signature");
 

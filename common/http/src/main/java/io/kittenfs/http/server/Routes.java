@@ -480,7 +480,8 @@ public final class Routes {
 
   private void answer(Exchange exchange, Route route) {
     try {
-      route.handle(control.require(exchange, access, ""));
+      String start = access == Access.PER_FOLDER ? exchange.query().get("prefix").orElse("") : "";
+      route.handle(control.require(exchange, access, start));
     } catch (IOException | RuntimeException e) {
       Failures.answer(exchange, e);
     }

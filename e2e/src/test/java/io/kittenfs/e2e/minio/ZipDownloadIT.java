@@ -1,0 +1,120 @@
+package io.kittenfs.e2e.minio;
+
+import io.kittenfs.fixture.BitRot;
+import io.kittenfs.fixture.FilesBelow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A folder arrives as one ZIP file that unzip and Python read, from a server with 128 MB of heap.
+ */
+@Tag("full")
+class ZipDownloadIT {
+  private static final String FUNCTIONS =
+      """
+      admin() { curl -fsS -u "$KITTEN_TOKEN" "$@"; }
+      status() { curl -s -o /dev/null -w '%{http_code}' "$@"; }
+      sign() { admin -d '{"key": "'$2'", "method": "'$1'", "ttl": "1h"}' $URL/kv:sign | grep -o 'token=[^"]*'; }
+      unpacks_as() {
+        unzip -q got.zip -d one && diff -r one $1 && rm -r one &&
+          python3 -m zipfile -e got.zip two && diff -r two $1 && rm -r two
+      }
+      export LC_ALL=C.UTF-8
+      """;
+
+  @TempDir private static Path parent;
+  @AutoClose private static ServerProcess server;
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void start() throws IOException {
+    server = ServerProcess.kittenfs(parent.resolve("volume"), Map.of("_JAVA_OPTIONS", "-Xmx128m"));
+  }
+
+  private void run(String commands) throws Exception {
+    server.run(directory, "curl unzip python3", FUNCTIONS + commands);
+  }
+
+  @Test
+  void oddKeysStayInsideTheFolder() throws Exception {
+    run(
+        """
+        for key in ../x 'a%5Cb' C:x f f/g %C3%A9; do admin -X PUT -d x "$URL/kv?key=odd/$key"; done
+        admin -X PUT -H Content-Type:a/b -d '' "$URL/kv?key=odd/empty/"
+        mkdir -p expected/{%2E.,f%2F,empty}
+        printf x | tee expected/{%2E./x,a%5Cb,C%3Ax,f,f%2F/g,$'\\303\\251'}
+        admin -OJ "$URL/kv:zip?prefix=odd/"
+        mv odd.zip got.zip
+        unpacks_as expected
+        admin -o got.zip "$URL/kv:zip?prefix=odd/&name=f/&name=f/g&name=C:x"
+        [ "$(unzip -Z1 got.zip | xargs)" = 'C%3Ax f/g' ]
+        [ $(status -u "$KITTEN_TOKEN" "$URL/kv:zip?prefix=odd/&name=f&name=none") = 404 ]
+        [ $(status -u "$KITTEN_TOKEN" "$URL/kv:zip?prefix=odd") = 400 ]
+        """);
+  }
+
+  @Test
+  void itNeedsThePermissionToListAndToRead() throws Exception {
+    run(
+        """
+        admin -X PUT -d x "$URL/kv/{pub,other}/a"
+        zip="$URL/kv:zip?prefix"
+        [ $(status "$zip=pub/") = 401 ]
+        [ $(status "$zip=pub/&$(sign ZIP pub/)") = 200 ]
+        [ $(status "$zip=other/&$(sign ZIP pub/)") = 403 ]
+        [ $(status "$zip=pub/&$(sign GET pub/)") = 403 ]
+        token=$(admin -d '{"name": "a", "rights": ["read"], "prefixes": ["pub/"]}' $URL/tokens | grep -o 'kfs_[^"]*')
+        [ $(status -u :$token "$zip=pub/") = 200 ]
+        [ $(status -u :$token "$zip=&name=other/") = 403 ]
+        admin -X PUT "$URL/kv:public?prefix=pub/"
+        [ $(status "$zip=pub/") = 401 ]
+        admin -X PUT "$URL/kv:public?prefix=pub/&list=true"
+        [ $(status "$zip=pub/") = 200 ]
+        [ $(status "$zip=") = 401 ]
+        """);
+  }
+
+  @Test
+  void aDamagedValueBreaksItOff() throws Exception {
+    run("head -c 3000000 /dev/urandom | admin -T - $URL/kv/damaged/a");
+    FilesBelow.blobs(parent).stream()
+        .filter(file -> file.toFile().length() / 1000 == 3000)
+        .forEach(BitRot::flip);
+    run(
+        """
+        fails admin -o got.zip "$URL/kv:zip?prefix=damaged/"
+        [ -s got.zip ]
+        fails unzip -t got.zip
+        """);
+  }
+
+  @Tag("nightly")
+  @Test
+  void fiveGigabytes() throws Exception {
+    run(
+        """
+        mkdir large && head -c 9M /dev/urandom | tee large/a large/b >large/c && truncate -s 5GB large/b
+        admin -T 'large/{a,b,c}' $URL/kv/large/
+        """);
+    run("admin -o got.zip $URL/kv:zip?prefix=large/");
+    run("unpacks_as large");
+  }
+
+  @Tag("nightly")
+  @Test
+  void aHundredThousandFiles() throws Exception {
+    run(
+        """
+        mkdir many && seq 100000 | split -l 1 -a 5 -d - many/
+        admin -Z -T 'many/[00000-99999]' $URL/kv/many/ >answers 2>&1
+        """);
+    run("admin -o got.zip $URL/kv:zip?prefix=many/");
+    run("unpacks_as many");
+  }
+}

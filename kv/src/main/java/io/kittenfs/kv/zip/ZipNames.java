@@ -1,0 +1,53 @@
+package io.kittenfs.kv.zip;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.regex.Pattern;
+
+/**
+ * Turns keys into names that stay inside the folder into which an archive is unpacked, on any
+ * system. Different keys get different names. Used by one thread, with the keys in their order.
+ */
+final class ZipNames {
+  /** What a system may read as a path, and a percent sign that looks like the escape of one. */
+  private static final Pattern UNSAFE =
+      Pattern.compile("[\\\\:\\p{Cntrl}]|\\A\\.(?=[. ]*\\z)|%(?=[01][0-9A-F]|2[5EF]|3A|5C|7F)");
+
+  private static final String SLASH = "%2F";
+
+  /**
+   * The files with whose key the latest one begins, longest first. Only those can be in the way.
+   */
+  private final Deque<String> files = new ArrayDeque<>();
+
+  /**
+   * @param path a key without the prefix of the archive
+   */
+  String ofFile(String path) {
+    int start = path.lastIndexOf('/') + 1;
+    String name = folders(path) + escape(path.substring(start));
+    files.push(path);
+    return name;
+  }
+
+  /** The name of a path up to its last slash. A folder gives way to a file of the same name. */
+  String folders(String path) {
+    while (!files.isEmpty() && !path.startsWith(files.peek())) {
+      files.pop();
+    }
+    StringBuilder name = new StringBuilder();
+    for (int start = 0, end; (end = path.indexOf('/', start)) >= 0; start = end + 1) {
+      name.append(escape(path.substring(start, end)));
+      name.append(files.contains(path.substring(0, end)) ? SLASH : "").append('/');
+    }
+    return name.toString();
+  }
+
+  private static String escape(String segment) {
+    return segment.isEmpty()
+        ? SLASH
+        : UNSAFE
+            .matcher(segment)
+            .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)));
+  }
+}

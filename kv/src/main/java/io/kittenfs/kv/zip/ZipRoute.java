@@ -1,0 +1,148 @@
+package io.kittenfs.kv.zip;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkheads;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Query;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.Value;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Answers {@code GET /kv:zip?prefix=FOLDER/}, where each {@code name=} selects a file or a folder
+ * below the prefix. Thread-safe.
+ *
+ * @param temporary a directory for temporary files
+ */
+public record ZipRoute(ClusterKeys keys, Bulkheads limits, Path temporary) {
+  public static final String PATH = "/kv:zip";
+
+  public void addTo(Routes routes) {
+    routes.openTo(Access.PER_FOLDER).get(PATH, this::answer);
+  }
+
+  /** Returns a prefix, or refuses it if it names no folder. */
+  public static String requireFolder(String prefix) {
+    if (!prefix.isEmpty() && !Key.of(prefix).text().endsWith("/")) {
+      throw KittenException.invalid(
+          "A ZIP file contains a folder. End the prefix with a slash, as in photos/.");
+    }
+    return prefix;
+  }
+
+  private void answer(Exchange exchange) throws IOException {
+    String folder = requireFolder(exchange.query().get("prefix").orElse(""));
+    List<String> selection = selection(exchange.query(), folder);
+    limits
+        .archives()
+        .run(
+            () ->
+                limits
+                    .lists()
+                    .run(
+                        () -> {
+                          selection.forEach(this::requirePresent);
+                          exchange.begin(200, "application/zip");
+                          exchange.header("Content-Disposition", disposition(folder));
+                          exchange.header("Cache-Control", "no-store");
+                          if (!exchange.method().equals("HEAD")) {
+                            write(exchange.output(), folder, selection);
+                          }
+                        }));
+  }
+
+  /** Keys and folders in the order of a list, without those that a selected folder contains. */
+  private static List<String> selection(Query query, String folder) {
+    SortedSet<String> named = new TreeSet<>();
+    query.forEach(
+        (parameter, name) -> {
+          if (parameter.equals("name")) {
+            named.add(Key.of(folder + name).text());
+          }
+        });
+    List<String> selection = new ArrayList<>();
+    for (String path : named) {
+      String last = Iterables.getLast(selection, "");
+      if (!last.endsWith("/") || !path.startsWith(last)) {
+        selection.add(path);
+      }
+    }
+    return selection.isEmpty() ? List.of(folder) : selection;
+  }
+
+  private static boolean isFolder(String path) {
+    return path.isEmpty() || path.endsWith("/");
+  }
+
+  private void requirePresent(String path) {
+    if (isFolder(path)
+        ? keys.list(ListScope.of(path), Optional.empty(), 1).next().isEmpty()
+        : keys.head(Key.of(path)).isEmpty()) {
+      throw new KittenException(ErrorCode.NOT_FOUND, "Nothing is stored under \"" + path + "\".");
+    }
+  }
+
+  private static String disposition(String folder) {
+    String name =
+        Iterables.getLast(Splitter.on('/').omitEmptyStrings().split(folder), "files") + ".zip";
+    // curl -J reads only the first name.
+    return "attachment; filename=\"%s\"; filename*=UTF-8''%s"
+        .formatted(name.replaceAll("[^\\w. -]", "_"), PercentEncoding.encode(name));
+  }
+
+  private void write(OutputStream out, String folder, List<String> selection) throws IOException {
+    ZipNames names = new ZipNames();
+    try (ZipWriter zip = new ZipWriter(out, temporary)) {
+      for (String path : selection) {
+        if (!isFolder(path)) {
+          add(zip, names, folder, Key.of(path));
+          continue;
+        }
+        KeyListing listing = keys.list(ListScope.of(path), Optional.empty(), Integer.MAX_VALUE);
+        for (Optional<ListedKey> entry = listing.next();
+            entry.isPresent();
+            entry = listing.next()) {
+          if (!path.isEmpty() || !entry.get().key().text().startsWith(PartKey.PREFIX)) {
+            add(zip, names, folder, entry.get().key());
+          }
+        }
+      }
+      zip.finish();
+    }
+  }
+
+  /** Leaves out a key that has been deleted since it was listed, as a later list would. */
+  private void add(ZipWriter zip, ZipNames names, String folder, Key key) throws IOException {
+    Optional<Value> found = keys.get(key, ReadOptions.NONE);
+    if (found.isEmpty()) {
+      return;
+    }
+    try (Value value = found.get()) {
+      String path = key.text().substring(folder.length());
+      String name =
+          isFolder(path) && value.length() == 0 ? names.folders(path) : names.ofFile(path);
+      if (!name.isEmpty()) {
+        zip.add(name, value.info().modified(), value.length(), value::writeTo);
+      }
+    }
+  }
+}

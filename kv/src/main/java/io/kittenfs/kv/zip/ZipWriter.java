@@ -1,0 +1,227 @@
+package io.kittenfs.kv.zip;
+
+import com.google.common.base.Preconditions;
+import com.google.common.collect.Comparators;
+import com.google.common.io.CountingOutputStream;
+import com.google.common.io.LittleEndianDataOutputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+
+/**
+ * Streams a ZIP file, with ZIP64 where sizes need it. The writers of the JDK and of Commons
+ * Compress keep the central directory on the heap; this one keeps it in a file. Without {@link
+ * #finish}, no program takes the output for a whole archive. Used by one thread.
+ *
+ * <p>The records are those of PKWARE's APPNOTE, section 4.3. Entries are deflated at level 0: some
+ * programs cannot read a stored entry whose checksum follows it.
+ */
+final class ZipWriter implements Closeable {
+  private static final int LOCAL_HEADER = 0x04034b50;
+  private static final int DESCRIPTOR = 0x08074b50;
+  private static final int CENTRAL_HEADER = 0x02014b50;
+  private static final int ZIP64_END = 0x06064b50;
+  private static final int ZIP64_LOCATOR = 0x07064b50;
+  private static final int END = 0x06054b50;
+  private static final int ZIP64_EXTRA = 0x0001;
+  private static final int TIME_EXTRA = 0x5455;
+  private static final int TIME_EXTRA_BYTES = 9;
+  private static final int VERSION = 20;
+  private static final int ZIP64_VERSION = 45;
+  private static final int MADE_ON_UNIX = 3 << 8;
+  private static final int UTF_8_AND_DESCRIPTOR = 1 << 11 | 1 << 3;
+  private static final int FILE_MODE = 0100644 << 16;
+  private static final int FOLDER_MODE = 040755 << 16;
+  private static final long MAX_32 = 0xffffffffL;
+  private static final int MAX_16 = 0xffff;
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** Leaves room for what deflating adds, since the header must announce ZIP64. */
+  private static final long MAX_SMALL_ENTRY = MAX_32 - (16 << 20);
+
+  private static final Instant FIRST_TIME = Instant.parse("1980-01-01T00:00:00Z");
+  private static final Instant LAST_TIME = Instant.ofEpochSecond(MAX_32);
+
+  /** The bytes of an entry. */
+  @FunctionalInterface
+  interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  private final CountingOutputStream counted;
+  private final LittleEndianDataOutputStream out;
+  private final FileChannel scratch;
+  private final LittleEndianDataOutputStream directory;
+  private final Deflater deflater = new Deflater(Deflater.NO_COMPRESSION, true);
+  private final DeflaterOutputStream deflated;
+  private long entries;
+
+  /**
+   * @param temporary the directory for the central directory
+   */
+  ZipWriter(OutputStream target, Path temporary) throws IOException {
+    counted = new CountingOutputStream(new BufferedOutputStream(target, BUFFER_BYTES));
+    out = new LittleEndianDataOutputStream(counted);
+    deflated = new DeflaterOutputStream(counted, deflater, BUFFER_BYTES);
+    scratch =
+        FileChannel.open(
+            Files.createTempFile(temporary, "kittenfs-zip", null),
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE);
+    directory =
+        new LittleEndianDataOutputStream(
+            new BufferedOutputStream(Channels.newOutputStream(scratch)));
+  }
+
+  private record Entry(byte[] name, Instant time, long size, long offset) {
+    boolean isLarge() {
+      return size > MAX_SMALL_ENTRY;
+    }
+
+    boolean needsZip64() {
+      return isLarge() || offset >= MAX_32;
+    }
+  }
+
+  /** Adds a file or, if the name ends in a slash, a folder. */
+  void add(String name, Instant modified, long size, Content content) throws IOException {
+    Instant time = Comparators.max(FIRST_TIME, Comparators.min(modified, LAST_TIME));
+    Entry entry = new Entry(name.getBytes(StandardCharsets.UTF_8), time, size, counted.getCount());
+    writeLocalHeader(entry);
+    CRC32 checksum = new CRC32();
+    deflater.reset();
+    content.writeTo(new CheckedOutputStream(deflated, checksum));
+    deflated.finish();
+    Preconditions.checkState(deflater.getBytesRead() == size, "%s has another size", name);
+    long packed = deflater.getBytesWritten();
+    ints(out, DESCRIPTOR, checksum.getValue());
+    if (entry.isLarge()) {
+      longs(out, packed, size);
+    } else {
+      ints(out, packed, size);
+    }
+    writeCentralHeader(
+        entry, checksum.getValue(), packed, name.endsWith("/") ? FOLDER_MODE : FILE_MODE);
+    entries++;
+  }
+
+  private void writeLocalHeader(Entry entry) throws IOException {
+    long[] zip64 = new long[entry.isLarge() ? 2 : 0];
+    ints(out, LOCAL_HEADER);
+    writeMethodAndTime(out, entry);
+    ints(out, 0, entry.isLarge() ? MAX_32 : 0, entry.isLarge() ? MAX_32 : 0);
+    shorts(out, entry.name().length, extraBytes(zip64));
+    writeNameAndExtras(out, entry, zip64);
+  }
+
+  private void writeCentralHeader(Entry entry, long checksum, long packed, int mode)
+      throws IOException {
+    boolean isWide = entry.needsZip64();
+    long[] zip64 = isWide ? new long[] {entry.size(), packed, entry.offset()} : new long[0];
+    ints(directory, CENTRAL_HEADER);
+    shorts(directory, MADE_ON_UNIX | ZIP64_VERSION);
+    writeMethodAndTime(directory, entry);
+    ints(directory, checksum, isWide ? MAX_32 : packed, isWide ? MAX_32 : entry.size());
+    // No comment, the first disk, and no internal attributes.
+    shorts(directory, entry.name().length, extraBytes(zip64), 0, 0, 0);
+    ints(directory, mode, isWide ? MAX_32 : entry.offset());
+    writeNameAndExtras(directory, entry, zip64);
+  }
+
+  private static void writeMethodAndTime(DataOutput to, Entry entry) throws IOException {
+    LocalDateTime time = LocalDateTime.ofInstant(entry.time(), ZoneOffset.UTC);
+    shorts(
+        to,
+        entry.needsZip64() ? ZIP64_VERSION : VERSION,
+        UTF_8_AND_DESCRIPTOR,
+        Deflater.DEFLATED,
+        time.getHour() << 11 | time.getMinute() << 5 | time.getSecond() >> 1,
+        (time.getYear() - 1980) << 9 | time.getMonthValue() << 5 | time.getDayOfMonth());
+  }
+
+  private static int extraBytes(long[] zip64) {
+    return TIME_EXTRA_BYTES + (zip64.length == 0 ? 0 : 4 + zip64.length * Long.BYTES);
+  }
+
+  private static void writeNameAndExtras(DataOutput to, Entry entry, long[] zip64)
+      throws IOException {
+    to.write(entry.name());
+    if (zip64.length > 0) {
+      shorts(to, ZIP64_EXTRA, zip64.length * Long.BYTES);
+      longs(to, zip64);
+    }
+    shorts(to, TIME_EXTRA, TIME_EXTRA_BYTES - 4);
+    // Only the time of the last change follows.
+    to.writeByte(1);
+    ints(to, entry.time().getEpochSecond());
+  }
+
+  /** Writes the central directory, which makes the archive whole. */
+  void finish() throws IOException {
+    long start = counted.getCount();
+    directory.flush();
+    long length = Channels.newInputStream(scratch.position(0)).transferTo(counted);
+    if (entries >= MAX_16 || start + length >= MAX_32) {
+      writeZip64End(start, length);
+    }
+    int count = (int) Math.min(entries, MAX_16);
+    ints(out, END);
+    shorts(out, 0, 0, count, count);
+    ints(out, Math.min(length, MAX_32), Math.min(start, MAX_32));
+    shorts(out, 0);
+    out.flush();
+  }
+
+  private void writeZip64End(long start, long length) throws IOException {
+    int restOfRecord = 44;
+    ints(out, ZIP64_END);
+    longs(out, restOfRecord);
+    shorts(out, ZIP64_VERSION, ZIP64_VERSION);
+    ints(out, 0, 0);
+    longs(out, entries, entries, length, start);
+    ints(out, ZIP64_LOCATOR, 0);
+    longs(out, start + length);
+    ints(out, 1);
+  }
+
+  private static void shorts(DataOutput to, int... values) throws IOException {
+    for (int value : values) {
+      to.writeShort(value);
+    }
+  }
+
+  private static void ints(DataOutput to, long... values) throws IOException {
+    for (long value : values) {
+      to.writeInt((int) value);
+    }
+  }
+
+  private static void longs(DataOutput to, long... values) throws IOException {
+    for (long value : values) {
+      to.writeLong(value);
+    }
+  }
+
+  /** Leaves the target open. */
+  @Override
+  public void close() throws IOException {
+    deflater.end();
+    scratch.close();
+  }
+}
