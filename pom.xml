@@ -38,6 +38,7 @@
   </modules>
 
   <properties>
+    <commonmark.version>0.33.0</commonmark.version>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Same sources, same jars, byte for byte. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

@@ -27,12 +27,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.google.zxing</groupId>
-      <artifactId>core</artifactId>
-      <version>3.5.4</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-app</artifactId>
       <scope>test</scope>

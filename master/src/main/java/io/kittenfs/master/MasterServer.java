@@ -213,7 +213,8 @@ public final class MasterServer implements Closeable {
                       exchange -> connections.misdirected(exchange, routes.control()));
                   ApiDescription.addTo(routes);
                   Console.addTo(routes);
-                  new CredentialRoutes(routes.control(), tls).addTo(routes);
+                  new CredentialRoutes(routes.control(), tls, settings.http().s3().buckets())
+                      .addTo(routes);
                   new StandbyRoutes(node, figures).addTo(routes, forwarded);
                   new AdminRoutes(node, proxy, figures, clock, engine.name(), fsync).addTo(routes);
                   routes

@@ -31,6 +31,7 @@ class RoutesOfAMasterAreGuardedTest {
     "GET /ready/here",
     "GET /ui",
     "GET /ui/",
+    "GET /ui/manual",
     "GET /ui/{file}",
     "HEAD /ca.pem",
     "HEAD /health",
@@ -43,6 +44,7 @@ class RoutesOfAMasterAreGuardedTest {
     "HEAD /ready/here",
     "HEAD /ui",
     "HEAD /ui/",
+    "HEAD /ui/manual",
     "HEAD /ui/{file}"
   };
 
@@ -135,11 +137,13 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /stats",
             "GET /ui",
             "GET /ui/",
+            "GET /ui/manual",
             "GET /ui/{file}",
             "GET /whoami",
             "GET /workers",
             "GET /workers/{index}",
-            "GET /workers/{index}/stats");
+            "GET /workers/{index}/stats",
+            "POST /ui/qr");
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");
     assertThat(others.openTo(bearer(writer)))
         .filteredOn(route -> !route.endsWith(" /whoami"))
@@ -169,6 +173,7 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /kv",
             "GET /kv/{key}",
             "GET /kv:changes",
+            "GET /kv:zip",
             "GET /map",
             "GET /metrics",
             "GET /minio/health/cluster",
@@ -183,11 +188,13 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /stats",
             "GET /ui",
             "GET /ui/",
+            "GET /ui/manual",
             "GET /ui/{file}",
             "GET /whoami",
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
+            "POST /ui/qr",
             BATCH,
             SIGN);
   }
@@ -213,6 +220,7 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /ready/here",
             "GET /ui",
             "GET /ui/",
+            "GET /ui/manual",
             "GET /ui/{file}",
             "HEAD /ca.pem",
             "HEAD /health",
@@ -225,6 +233,7 @@ class RoutesOfAMasterAreGuardedTest {
             "HEAD /ready/here",
             "HEAD /ui",
             "HEAD /ui/",
+            "HEAD /ui/manual",
             "HEAD /ui/{file}",
             "GET /whoami",
             "HEAD /whoami",

@@ -1,5 +1,6 @@
 package io.kittenfs.master.routes;
 
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.PageFiles;
 import io.kittenfs.http.server.Routes;
 import java.util.Map;
@@ -13,8 +14,10 @@ public final class Console {
 
   private Console() {}
 
-  /** Adds the files of the console. */
+  /** Adds the files of the console, and the routes that only it uses. */
   public static void addTo(Routes routes) {
+    routes.openTo(Access.EVERYBODY).get(PATH + "/manual", Manual::answer);
+    routes.openTo(Access.READERS).post(PATH + "/qr", QrCodes::answer);
     PageFiles.addTo(
         routes,
         PATH,

@@ -1,6 +1,7 @@
 package io.kittenfs.master.routes;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.List;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
@@ -21,8 +23,13 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 public final class CredentialRoutes {
   private final AccessControl control;
   private final NodeTls tls;
+  private final List<String> buckets;
 
-  public CredentialRoutes(AccessControl control, NodeTls tls) {
+  /**
+   * @param buckets those that exist because the settings name them
+   */
+  public CredentialRoutes(AccessControl control, NodeTls tls, Collection<String> buckets) {
+    this.buckets = List.copyOf(buckets);
     this.control = control;
     this.tls = tls;
   }
@@ -31,17 +38,22 @@ public final class CredentialRoutes {
    * The answer to {@code GET /whoami}.
    *
    * @param kind {@code token}, {@code secret}, or {@code anybody} in a cluster without a secret
+   * @param id of the token; omitted without one
    * @param name of the token; omitted without one
    * @param prefixes empty for all keys
    * @param hasCa whether there is a {@code /ca.pem}
+   * @param buckets those of {@code --buckets} that the sender may read
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Sender(
       String kind,
+      String id,
       String name,
       List<AccessToken.Right> rights,
       List<String> prefixes,
-      boolean hasCa) {}
+      boolean hasCa,
+      List<String> buckets,
+      String version) {}
 
   public void addTo(Routes routes) {
     routes
@@ -53,15 +65,30 @@ public final class CredentialRoutes {
   private Sender sender(Exchange exchange) {
     return control
         .tokenOf(exchange)
-        .map(token -> new Sender("token", token.name(), token.rights(), token.prefixes(), hasCa()))
+        .map(
+            token ->
+                new Sender(
+                    "token",
+                    token.id(),
+                    token.name(),
+                    token.rights(),
+                    token.prefixes(),
+                    hasCa(),
+                    buckets.stream()
+                        .filter(it -> token.has(AccessToken.Right.READ) && token.isFor(it + "/"))
+                        .toList(),
+                    NodeVersion.text()))
         .orElseGet(
             () ->
                 new Sender(
                     control.isOpen() ? "anybody" : "secret",
                     null,
+                    null,
                     List.of(AccessToken.Right.ADMIN),
                     List.of(),
-                    hasCa()));
+                    hasCa(),
+                    buckets,
+                    NodeVersion.text()));
   }
 
   private boolean hasCa() {

@@ -1,0 +1,82 @@
+package io.kittenfs.master.routes;
+
+import com.google.common.io.Resources;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+
+/**
+ * Shows the pages of {@code docs/} from the jar, so that the console links to the manual of its own
+ * version.
+ */
+final class Manual {
+  private static final String HEAD =
+      """
+      <!doctype html>
+      <html lang="en">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <title>KittenFS manual</title>
+      <link rel="icon" href="/ui/kitten.svg">
+      <link rel="stylesheet" href="/ui/console.css">
+      <main class="manual">
+      <p><a href="/ui">Console</a> · <a href="/ui/manual">Contents</a></p>
+      """;
+
+  private Manual() {}
+
+  /** Answers with the page that {@code ?page=} names, or with the table of contents. */
+  static void answer(Exchange exchange) throws IOException {
+    String page = exchange.query().get("page").orElse("README.md");
+    URL file =
+        find(page)
+            .orElseThrow(
+                () ->
+                    new KittenException(
+                        ErrorCode.NOT_FOUND,
+                        "The manual has no such page. Its contents are at /ui/manual."));
+    List<Extension> extensions = List.of(TablesExtension.create(), HeadingAnchorExtension.create());
+    String html =
+        HtmlRenderer.builder()
+            .extensions(extensions)
+            .attributeProviderFactory(
+                context ->
+                    (node, tag, attributes) ->
+                        attributes.computeIfPresent(
+                            "href", (name, link) -> target(page, link).orElse(null)))
+            .build()
+            .render(
+                Parser.builder()
+                    .extensions(extensions)
+                    .build()
+                    .parse(Resources.toString(file, StandardCharsets.UTF_8)));
+    exchange.begin(200, "text/html; charset=utf-8");
+    exchange.header(
+        "Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src 'self'");
+    exchange.output().write((HEAD + html + "</main>\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Optional<URL> find(String page) {
+    return Optional.of(page)
+        .filter(name -> name.matches("([a-z]+/)?[\\w-]+\\.md"))
+        .map(name -> Manual.class.getResource("/io/kittenfs/console/manual/" + name));
+  }
+
+  /** Empty for a file that only the sources have. */
+  private static Optional<String> target(String page, String link) {
+    URI target = URI.create(page).resolve(link);
+    return target.isAbsolute()
+        ? Optional.of(link)
+        : find(target.getPath()).map(found -> "?page=" + target);
+  }
+}
