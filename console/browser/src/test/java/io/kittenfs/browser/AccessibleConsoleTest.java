@@ -36,7 +36,7 @@ class AccessibleConsoleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"390, dark", "1280, light"})
+  @CsvSource({"375, dark", "1200, light"})
   void onThisScreen(int width, String scheme) {
     SmallCluster cluster = SETUP.cluster();
     String token = cluster.token();
@@ -51,11 +51,26 @@ class AccessibleConsoleTest {
     page.press("Show as list");
     page.press("a");
     check("dialog pre", width);
+    page.press("Share");
+    check(".qr", width);
+    page.press("Close");
     page.press("Delete");
     page.awaitText("Deleted 1 file.");
     page.press("Select b");
     check("table", width);
-    Map.of("deleted", "table", "overview", ".ranking", "workers", ".slots")
+    page.press("Move");
+    check(".picker button", width);
+    Map.of(
+            "buckets",
+            "table",
+            "keys/?find=c",
+            "table",
+            "deleted",
+            "table",
+            "overview",
+            ".ranking",
+            "workers",
+            "table")
         .forEach(
             (name, shown) -> {
               page.open(name);
@@ -70,5 +85,21 @@ class AccessibleConsoleTest {
     page.press("Close");
     page.press("Log out");
     check(".login", width);
+    page.find(".login input")
+        .sendKeys(
+            cluster
+                .master()
+                .sendText(
+                    "POST",
+                    "/tokens",
+                    "{\"name\": \"a\", \"rights\": [\"write\"]}",
+                    GuardedRoutes.bearer(token))
+                .json()
+                .path("token")
+                .asText(),
+            Keys.ENTER);
+    check(".empty", width);
+    browser.get(page.origin() + "/ui/manual?page=s3.md");
+    check(".manual", width);
   }
 }

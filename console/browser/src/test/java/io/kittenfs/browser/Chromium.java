@@ -30,12 +30,18 @@ final class Chromium extends ChromeDriver {
         new ChromeOptions()
             .setBinary(program("chromium").orElseThrow().toString())
             // Containers run tests as root, which has no sandbox, and their /dev/shm is small.
-            .addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage")
+            .addArguments(
+                "--headless=new",
+                "--window-size=1200," + HEIGHT,
+                "--no-sandbox",
+                "--disable-dev-shm-usage")
             .addArguments(
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--no-proxy-server",
-                "--host-resolver-rules=MAP " + HOST_NAME + " 127.0.0.1"));
+                "--host-resolver-rules=MAP "
+                    + HOST_NAME
+                    + " 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"));
   }
 
   /** Whether Chromium and its driver are installed. */

@@ -3,11 +3,17 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.http.access.GuardedRoutes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WindowType;
 
 /** The console has its own login, and makes tokens for other programs. */
 @NeedsChromium
@@ -30,7 +36,7 @@ class LoginTest {
 
     page.logIn(shown.get(0));
     page.awaitNames("config");
-    assertThat(page.texts("nav a")).containsExactly("Files", "Deleted", "Overview");
+    assertThat(page.texts("nav a")).containsExactly("Files", "Deleted", "Buckets", "Overview");
     String id =
         cluster
             .master()
@@ -68,5 +74,54 @@ class LoginTest {
     page.press("Log out");
     page.find(".login");
     assertThat(page.browser().executeScript("return sessionStorage.length")).isEqualTo(0L);
+  }
+
+  private JsonNode token(String name, String rest) {
+    return cluster
+        .master()
+        .sendText(
+            "POST",
+            "/tokens",
+            "{\"name\": \"" + name + "\", " + rest + "}",
+            GuardedRoutes.bearer(GuardedRoutes.SECRET))
+        .json();
+  }
+
+  @Test
+  void s3KeysLogInAndANewTabNeedsNoLogin() {
+    JsonNode token = token("twin", "\"rights\": [\"admin\"]");
+    String accessKey = token.path("access_key").asText();
+    page.logIn(token.path("secret_key").asText() + Keys.TAB + accessKey);
+    String first = page.browser().getWindowHandle();
+    page.browser().switchTo().newWindow(WindowType.TAB);
+    page.open("access");
+    page.awaitText(accessKey);
+    page.press("New token");
+    page.type("twin", Keys.ENTER);
+    page.awaitText("A token has this name already.");
+    page.press("Cancel");
+    page.press("Delete twin");
+    page.awaitText("You are logged in with this token.");
+    page.press("Cancel");
+    page.press("Log out");
+    page.browser().switchTo().window(first);
+    page.find(".login");
+  }
+
+  @Test
+  void aTokenThatOnlyWritesGetsAPageToDropFilesOn(@TempDir Path directory) throws IOException {
+    page.logIn(
+        token("sender", "\"rights\": [\"write\"], \"prefixes\": [\"sent/\"]")
+            .path("token")
+            .asText());
+    page.find("#files")
+        .sendKeys(Files.write(directory.resolve("scan"), new byte[100_000]).toString());
+    page.awaitText("Stored 1 file.");
+    assertThat(
+            cluster
+                .master()
+                .send("GET", "/kv/sent/scan", GuardedRoutes.bearer(GuardedRoutes.SECRET))
+                .body())
+        .hasSize(100_000);
   }
 }

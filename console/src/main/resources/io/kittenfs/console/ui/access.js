@@ -5,7 +5,6 @@ import {badge, button, card, confirm, copyable, dialog, empty, field, heading, s
 import {time, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
-import {linkTo} from './folder.js';
 
 const CA_FILE = '~/Downloads/ca.pem';
 
@@ -28,8 +27,8 @@ const present = (token, caller) => {
     caller.has_ca && h('div.row.apart', {}, h('small', {}, `It expects the certificate in ${CA_FILE}.`), certificate())).classList.add('wide');
 };
 
-/** @type {(caller: Caller, draw: () => Promise<void>) => void} */
-const create = (caller, draw) => {
+/** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => void} */
+const create = (tokens, caller, draw) => {
   const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{1,64}', title: 'Letters, digits and . _ @ -', placeholder: 'laptop'});
   const folder = h('input', {placeholder: 'backups'});
   const rights = select({
@@ -41,6 +40,7 @@ const create = (caller, draw) => {
     content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl)],
     label: 'Create',
     action: async () => {
+      if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
       const prefix = folder.value.trim();
       present(await ask('POST', url('/tokens', {endpoint: location.origin, ca_file: caller.has_ca ? CA_FILE : null}), {
         name: name.value,
@@ -53,16 +53,19 @@ const create = (caller, draw) => {
   });
 };
 
-/** @type {(tokens: Token[], draw: () => Promise<void>) => HTMLElement} */
-const list = (tokens, draw) => table([['Token', 'name'], ['Rights'], ['Files'], ['Created'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
-  h('strong', {}, token.name),
+/** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => HTMLElement} */
+const list = (tokens, caller, draw) => table([['Token', 'name'], ['Access key'], ['Permissions'], ['Files'], ['Created'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
+  h('div.row', {}, h('strong', {}, token.name), token.id === caller.id && badge('info', 'this login')),
+  h('code', {}, token.access_key ?? token.id),
   h('div.row', {}, token.rights.map(right => badge(right === 'admin' ? 'warn' : 'neutral', right))),
   token.prefixes?.map(visible).join(', ') ?? 'All',
   time(token.created_at),
   time(token.expires_at) ?? 'Never',
   button('Delete', () => confirm({
     title: `Delete the token ${token.name}`,
-    content: 'Programs that use it will be refused, and the links that it signed stop working.',
+    content: [token.id === caller.id && h('strong.bad', {}, 'You are logged in with this token. To log in again, you will need another token or the cluster’s secret.'),
+      h('p', {}, 'Programs that use it will be refused, and the links that it signed stop working.')],
+    word: token.id === caller.id && 'delete',
     label: 'Delete',
     isDangerous: true,
     action: () => ask('DELETE', `/tokens/${token.id}`).then(draw),
@@ -77,16 +80,12 @@ export async function access({page, caller}) {
       copyable('kittenfs serve --host ADDRESS', 'the command')));
   }
   async function draw() {
-    /** @type {[Token[], {read: string[], list: string[]}]} */
-    const [tokens, open] = await Promise.all([ask('GET', '/tokens'), ask('GET', '/kv:public')]);
-    const folders = [...new Set([...open.read, ...open.list, ...(open.patterns ?? [])])];
+    /** @type {Token[]} */
+    const tokens = await ask('GET', '/tokens');
     show(page,
-      heading('Access', button([icon('plus'), 'New token'], () => create(caller, draw), {className: 'primary'})),
-      tokens.length ? list(tokens, draw) : empty('key', 'No tokens yet', h('p', {}, 'Give each program a token of its own. It comes with keys for S3.')),
-      h('div.columns', {},
-        card('Public folders', h('p', {}, folders.length ? 'These need no token. Open one to change that.' : 'All files are private. To publish a folder, open it under Files.'),
-          h('div.row', {}, folders.map(folder => h('a.button', {href: linkTo(folder.replace(/[^/]*\*.*/s, ''))}, icon('globe'), visible(folder))))),
-        caller.has_ca && card('Certificate', h('p', {}, 'This cluster has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate()))));
+      heading('Access', button([icon('plus'), 'New token'], () => create(tokens, caller, draw), {className: 'primary'})),
+      tokens.length ? list(tokens, caller, draw) : empty('key', 'No tokens yet', h('p', {}, 'Give each program a token of its own. It comes with keys for S3.')),
+      caller.has_ca && card('Certificate', h('p', {}, 'This cluster has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate())));
   }
   await draw();
 }

@@ -1,9 +1,9 @@
 // The parts of the cluster's answers that the console reads. openapi.yaml describes them.
 
-interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string }
+interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string; held?: boolean }
 interface KeyPage { keys: Value[]; prefixes?: string[]; next: string | null }
-interface Caller { kind: 'anybody' | 'secret' | 'token'; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean }
-interface Token { id: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string }
+interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; buckets: string[]; version: string }
+interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
 interface Problem { type: string; text: string; remedy: string; planned?: boolean }
 interface ClusterStatus { replicas: number | null; problems: Problem[]; usable_bytes?: number; keep_deleted_seconds?: number }
@@ -12,4 +12,6 @@ interface WorkerStatus { index: number; url: string; state: string; draining: bo
 interface Group { kind: string; slots: number; members: {worker: number}[] }
 interface Rebalance { state: string; slots_total: number; slots_done: number; bytes_per_second: number; eta_seconds: number | null; waiting_for: string | null; members?: {add?: number; remove?: number}[] }
 interface Step { time: string; reads: number; writes: number; failures: number; p50_ms: number; p99_ms: number }
-interface ClusterEvent { time: string; level: string; text: string }
+interface ClusterEvent { time: string; type: string; level: string; text: string }
+interface PublicFolders { read: string[]; list: string[]; patterns?: string[] }
+interface LifecycleRule { prefix: string; days: number; enabled: boolean }

@@ -3,17 +3,30 @@
 /** @typedef {Record<string, string | number | boolean | null | undefined>} Parameters */
 /** @typedef {{headers?: Record<string, string>, body?: string, signal?: AbortSignal}} Options */
 
+const UNKNOWN = 'A change may or may not have been made.';
+
+/** @type {Record<number, string>} for people who manage files: the store's own messages are written for programmers */
+const PLAIN = {
+  404: 'The file is no longer there.',
+  412: 'The file was changed meanwhile. Look at it again.',
+  503: 'The store cannot do this at the moment. Try again, or see Overview.',
+  504: `The store did not confirm it. ${UNKNOWN}`,
+  507: 'The disk is full. Delete files, or add space.',
+};
+
 /** A refused request; the message says what to do. */
 export class Refusal extends Error {
   /**
    * @param {number} status 0 without an answer
    * @param {string} body of the answer
+   * @param {boolean} isAboutFiles
    */
-  constructor(status, body) {
-    super(status ? `The answer has the status ${status}.` : 'KittenFS does not answer. A change may or may not have been made.');
+  constructor(status, body, isAboutFiles = true) {
+    super(status === 413 ? 'The file is larger than the proxy allows.' : `KittenFS ${status ? 'has failed' : 'does not answer'}. ${UNKNOWN}`);
     this.status = status;
     try {
-      this.message = JSON.parse(body).detail ?? this.message;
+      const {detail = this.message} = JSON.parse(body);
+      this.message = isAboutFiles ? PLAIN[status] ?? (status >= 500 || status === 421 ? this.message : detail) : detail;
     } catch {
       // The answer did not come from KittenFS.
     }
@@ -46,7 +59,7 @@ export const send = async (method, path, {headers, body, signal} = {}) => {
       throw method === 'GET' ? new Error('KittenFS does not answer. Is it running?') : new Refusal(0, '');
     });
   if (response.status === 401 && !headers?.Authorization) dispatchEvent(new Event('unauthenticated'));
-  if (!response.ok) throw new Refusal(response.status, await response.text());
+  if (!response.ok) throw new Refusal(response.status, await response.text(), path.startsWith('/kv'));
   return response;
 };
 
@@ -70,7 +83,7 @@ export async function ask(method, path, document, options = {}) {
 export const changeMany = async (method, path, done) => {
   const lines = await (await send(method, path)).text().catch(() => '{}');
   const last = JSON.parse(lines.trim().split('\n').at(-1) || '{}');
-  if (!(done in last)) throw new Error(last.detail ?? `The answer broke off, and only some files may have been ${done}. Try again.`);
+  if (!(done in last)) throw new Error(`Only some files may have been ${done}. ${last.status ? new Refusal(last.status, JSON.stringify(last)).message : 'Try again.'}`);
   return last[done];
 };
 

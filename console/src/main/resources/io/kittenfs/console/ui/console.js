@@ -7,7 +7,9 @@ import {icon} from './icons.js';
 import {ask, hasStatus} from './api.js';
 import {login, logOut, may} from './login.js';
 import {verdict} from './health.js';
-import {files, deletedFiles} from './files.js';
+import {address} from './address.js';
+import {files, deletedFiles, dropBox} from './files.js';
+import {buckets} from './buckets.js';
 import {overview} from './overview.js';
 import {workers} from './workers.js';
 import {access} from './access.js';
@@ -24,14 +26,19 @@ import {access} from './access.js';
 const PAGES = [
   {name: 'keys', label: 'Files', icon: 'folder', right: 'read', draw: files},
   {name: 'deleted', label: 'Deleted', icon: 'trash', right: 'read', draw: deletedFiles},
+  {name: 'buckets', label: 'Buckets', icon: 'archive', right: 'read', draw: buckets},
   {name: 'overview', label: 'Overview', icon: 'overview', right: 'read', draw: overview},
   {name: 'workers', label: 'Workers', icon: 'machine', right: 'admin', draw: workers},
   {name: 'access', label: 'Access', icon: 'key', right: 'admin', draw: access},
 ];
 
+/** @type {(caller: Caller) => typeof PAGES} */
+const pagesOf = caller => (may(caller, 'read') ? PAGES : [{name: 'send', label: 'Send files', icon: 'upload', right: 'write', draw: dropBox}]);
+
 const main = byId('page');
 const health = h('span');
 let leaving = new AbortController();
+let shown = '';
 
 /** @type {Caller | null} */
 let known = null;
@@ -44,17 +51,18 @@ async function checkHealth() {
 /** @type {(caller: Caller, current: string) => void} */
 const drawFrame = (caller, current) => show(byId('frame'),
   h('a.brand', {href: '#/'}, h('img', {src: '/ui/kitten.svg', alt: '', width: 28, height: 28}), 'KittenFS'),
-  h('nav', {'aria-label': 'Pages'}, PAGES.filter(page => may(caller, page.right)).map(page =>
+  h('nav', {'aria-label': 'Pages'}, pagesOf(caller).filter(page => may(caller, page.right)).map(page =>
     h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
-  h('div.account', {}, health, sessionStorage.getItem('authorization')
+  h('div.account', {}, may(caller, 'read') && health,
+    h('div.row', {}, h('a', {href: '/ui/manual', target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), sessionStorage.getItem('authorization')
     && h('div.row.apart.top', {}, h('small', {}, caller.name ?? 'Cluster secret'), iconButton('logout', 'Log out', logOut))));
 
 async function open() {
   leaving.abort();
   leaving = new AbortController();
   const left = leaving.signal;
-  const [, name, ...rest] = location.hash.split('/');
-  const wanted = PAGES.find(page => page.name === name) ?? PAGES[0];
+  const {page: name, path, withoutFile} = address();
+  shown = withoutFile;
   const page = h('div.page');
   document.querySelectorAll('dialog').forEach(box => box.close());
   show(main, page);
@@ -62,14 +70,17 @@ async function open() {
     /** @type {Caller} */
     const caller = known ??= await ask('GET', '/whoami');
     if (left.aborted) return;
+    const wanted = pagesOf(caller).find(each => each.name === name) ?? pagesOf(caller)[0];
     drawFrame(caller, wanted.name);
-    if (!may(caller, wanted.right)) throw new Error(`It needs a token with the right ${wanted.right}. Log in with another one.`);
-    checkHealth();
-    every(5, left, checkHealth);
-    await wanted.draw({page, caller, path: decodeURIComponent(rest.join('/')), left});
+    if (!may(caller, wanted.right)) throw new Error(`It needs a token with the permission ${wanted.right}. Log in with another one.`);
+    if (may(caller, 'read')) {
+      checkHealth();
+      every(5, left, checkHealth);
+    }
+    await wanted.draw({page, caller, path: decodeURIComponent(path), left});
   } catch (failure) {
     if (hasStatus(failure, 401)) return;
-    show(page, heading(wanted.label), empty('bad', 'This page cannot be shown', h('p', {}, message(reason(failure))), button('Try again', open)));
+    show(page, heading('KittenFS'), empty('bad', 'This page cannot be shown', h('p', {}, message(reason(failure))), button('Try again', open)));
   }
 }
 
@@ -84,7 +95,14 @@ addEventListener('unauthenticated', () => {
   main.querySelector('input')?.focus();
 });
 addEventListener('hashchange', () => {
+  if (address().withoutFile === shown) return;
   open();
   main.focus();
+});
+addEventListener('keydown', event => {
+  const isTyping = event.target instanceof HTMLInputElement && event.target.type !== 'checkbox';
+  if (event.key !== 'z' || !(event.ctrlKey || event.metaKey) || isTyping || document.querySelector('dialog')) return;
+  event.preventDefault();
+  [...byId('notices').querySelectorAll('button')].findLast(control => control.ariaKeyShortcuts)?.click();
 });
 open();

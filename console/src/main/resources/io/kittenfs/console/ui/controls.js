@@ -15,7 +15,7 @@ import {icon} from './icons.js';
 export function notice(text, undo) {
   /** @type {HTMLElement} */
   const line = h('div.notice', {}, h('p', {}, message(text)),
-    undo && button('Undo', () => undo().then(() => line.remove())),
+    undo && button('Undo', () => undo().then(() => line.remove()), {title: 'Ctrl+Z', 'aria-keyshortcuts': 'Control+Z'}),
     iconButton('close', 'Dismiss', () => line.remove()));
   byId('notices').append(line);
   setTimeout(() => line.remove(), undo ? 60_000 : 10_000);

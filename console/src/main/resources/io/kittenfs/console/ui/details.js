@@ -1,68 +1,21 @@
 // The dialog of one file.
 
 import {h, show} from './dom.js';
-import {button, confirm, copyable, dialog, field, notice} from './controls.js';
+import {button, confirm, dialog, field, notice} from './controls.js';
 import {counted, reason, size, time, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, send, url, valueOf} from './api.js';
+import {address, enterFile, leaveFile} from './address.js';
 import {may} from './login.js';
-import {folderOf, kindOf} from './folder.js';
-import {isPicture, picture} from './pictures.js';
+import {folderOf, lookUp, nameOf} from './folder.js';
+import {changed} from './live.js';
+import {download, share} from './links.js';
+import {noPreview, preview} from './preview.js';
 import {remove} from './deletion.js';
-import {qr} from './qr.js';
-
-/** @typedef {() => Promise<void>} Changed */
-
-const MAX_TEXT_BYTES = 256 << 10;
+import {askWhereTo, rename} from './destination.js';
 
 /** @param {Value} value */
-async function preview(value) {
-  if (isPicture(value)) return h('div.preview', {}, await picture(value, 1400));
-  if (kindOf({key: value.key, value}) !== 'text' || value.size > MAX_TEXT_BYTES) return null;
-  return h('pre.preview', {tabIndex: 0}, await (await send('GET', valueOf(value.key))).text());
-}
-
-/**
- * A URL that needs no token. The secret cannot sign, so a tab that has it creates a token for that.
- * @type {(key: string, caller: Caller, ttl: string) => Promise<string>}
- */
-const signed = async (key, caller, ttl) => {
-  if (caller.kind === 'secret' && !sessionStorage.getItem('signer')) {
-    sessionStorage.setItem('signer', (await ask('POST', '/tokens', {name: 'console-links', rights: ['read'], ttl: '30d'})).token);
-  }
-  const signer = sessionStorage.getItem('signer');
-  try {
-    return (await ask('POST', '/kv:sign', {key, method: 'GET', ttl}, signer ? {headers: {Authorization: `Bearer ${signer}`}} : {})).url;
-  } catch (failure) {
-    sessionStorage.removeItem('signer');
-    throw failure;
-  }
-};
-
-/** @type {(link: string, isSigned: boolean) => void} */
-const share = (link, isSigned) => dialog('Share',
-  h('p', {}, isSigned ? 'Anyone with this link can open the file for seven days, while the token that signed it is valid.' : 'Anyone who reaches this store can open this link.'),
-  copyable(link, 'the link'),
-  ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname) ? h('small', {}, 'It works on this machine only, because it names localhost.') : qr(link));
-
-/** @type {(value: Value, title: 'Copy' | 'Move', changed: Changed) => void} */
-const copy = (value, title, changed) => {
-  const target = h('input', {value: value.key, required: true});
-  confirm({
-    title,
-    content: field('New name, with its folders', target),
-    label: title,
-    action: async () => {
-      await send('PUT', valueOf(target.value, title === 'Move' ? {modified_at: value.modified_at, expires_at: value.expires_at} : {}),
-        {headers: {'Kitten-Copy-From': encodeURIComponent(value.key), 'Kitten-Copy-If-Match': value.etag, 'If-None-Match': '*'}});
-      if (title === 'Move') await send('DELETE', valueOf(value.key), {headers: {'If-Match': value.etag}});
-      await changed();
-    },
-  });
-};
-
-/** @type {(value: Value, changed: Changed) => void} */
-const expire = (value, changed) => {
+function expire(value) {
   const ttl = h('input', {value: '7d', required: true, pattern: '0|[0-9]+(m|h|d)', title: 'Such as 30m, 12h or 7d'});
   confirm({
     title: 'Expiry',
@@ -70,25 +23,23 @@ const expire = (value, changed) => {
     label: 'Save',
     action: () => send('PATCH', valueOf(value.key, {ttl: ttl.value})).then(changed),
   });
-};
+}
 
 /** @type {(key: string, etag: string) => Promise<{etag: string}>} */
 const swapVersions = (key, etag) => ask('POST', url('/kv:undo', {key}), undefined, {headers: {'If-Match': etag}});
 
-/** @type {(value: Value, caller: Caller, isPublic: boolean, changed: Changed) => void} */
-export const details = (value, caller, isPublic, changed) => {
+/** @type {(value: Value, caller: Caller, isPublic: boolean, steps: import('./dom.js').Child) => HTMLDialogElement} */
+const details = (value, caller, isPublic, steps) => {
   const {key} = value;
-  const name = key.slice(folderOf(key).length) || key;
-  const needsSignature = caller.kind !== 'anybody' && !isPublic;
+  const name = visible(nameOf(key));
+  const item = {key, value};
   const [content, former] = [h('div'), h('div')];
-  /** @param {string} ttl */
-  const link = async ttl => new URL(needsSignature ? await signed(key, caller, ttl) : valueOf(key), location.href).href;
   /** @type {(label: string, action: () => unknown) => HTMLElement | false} */
   const change = (label, action) => may(caller, 'write') && button(label, () => {
     box.close();
     return action();
   });
-  const box = dialog(visible(name), content,
+  const box = dialog(name, steps, content,
     h('dl.facts', {}, Object.entries({
       Size: `${size(value.size)} (${counted(value.size, 'byte')})`,
       Type: value.content_type,
@@ -98,19 +49,59 @@ export const details = (value, caller, isPublic, changed) => {
     }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
     former,
     h('div.row', {},
-      button([icon('download'), 'Download'], async () => h('a', {href: await link('1m'), download: name}).click(), {className: 'primary'}),
-      button('Share', async () => share(await link('7d'), needsSignature)),
-      change('Copy', () => copy(value, 'Copy', changed)),
-      change('Move', () => copy(value, 'Move', changed)),
-      change('Expiry', () => expire(value, changed)),
-      change('Delete', () => remove([{key, value}], changed))));
+      button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), {className: 'primary'}),
+      button('Share', () => share(caller, key, isPublic)),
+      change('Rename', () => rename(caller, item)),
+      change('Copy', () => askWhereTo(caller, 'Copy', [item])),
+      change('Move', () => askWhereTo(caller, 'Move', [item])),
+      change('Expiry', () => expire(value)),
+      change('Delete', () => remove([item]))));
   box.classList.add('wide');
-  preview(value).then(shown => show(content, shown), failure => show(content, h('small', {}, `No preview: ${reason(failure)}`)));
-  ask('GET', url('/kv', {prefix: key, deleted: 'all', limit: 1})).then((/** @type {KeyPage} */ {keys: [kept]}) => show(former, kept?.key === key
+  preview(value, caller).then(shown => show(content, shown), failure => show(content, noPreview(reason(failure))));
+  lookUp(key, {deleted: 'all'}).then(kept => show(former, kept
     && h('div.row.apart.well', {}, h('span', {}, `It replaced a version with ${size(kept.size)} from `, time(kept.modified_at), '.'),
       change('Restore that version', async () => {
         const {etag} = await swapVersions(key, value.etag);
-        notice(`Restored the former version of ${visible(name)}.`, () => swapVersions(key, etag).then(changed));
+        notice(`Restored the former version of ${name}.`, () => swapVersions(key, etag).then(changed));
         await changed();
       }))), failure => show(former, h('small', {}, `Former versions are unknown: ${reason(failure)}`)));
+  return box;
 };
+
+/**
+ * Keeps the dialog of a file and the URL in step.
+ * @param {import('./console.js').Visit} visit
+ * @param {() => Value[]} files those of the page, in their order
+ * @param {(key: string) => boolean} isPublic
+ */
+export function viewer({caller, left}, files, isPublic) {
+  /** @type {HTMLDialogElement | undefined} */
+  let shown;
+  /** @type {(value: Value, pressed?: number) => void} */
+  const open = (value, pressed) => {
+    const all = files();
+    const position = all.findIndex(other => other.key === value.key);
+    const steps = ['Previous file', 'Next file'].map((label, side) => {
+      const neighbour = all[position + 2 * side - 1];
+      return button(label, () => open(neighbour, side), {disabled: !neighbour});
+    });
+    shown?.close();
+    enterFile(value.key);
+    const box = shown = details(value, caller, isPublic(value.key), position >= 0 && all.length > 1 && h('div.row.apart', {}, steps));
+    if (pressed !== undefined) steps[pressed].focus();
+    box.addEventListener('close', () => box === shown && !left.aborted && address().open === value.key && leaveFile());
+    box.addEventListener('keydown', event => {
+      if (!event.altKey && !(event.target instanceof HTMLMediaElement)) steps[['ArrowLeft', 'ArrowRight'].indexOf(event.key)]?.click();
+    });
+  };
+  const followUrl = async () => {
+    const key = address().open;
+    if (key === null) return shown?.close();
+    const value = await lookUp(key);
+    if (left.aborted || address().open !== key) return;
+    if (value) open(value);
+    else notice(`${visible(nameOf(key))} is no longer there.`);
+  };
+  addEventListener('hashchange', () => followUrl().catch(failure => notice(reason(failure))), {signal: left});
+  return {open, followUrl};
+}

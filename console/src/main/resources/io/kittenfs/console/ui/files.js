@@ -1,21 +1,25 @@
-// The pages of files: those of a folder, and the deleted ones.
+// The pages of files: those of a folder, the deleted ones, and the page of a token that may only write.
 
 import {h, released, show} from './dom.js';
-import {button, confirm, empty, field, heading, select} from './controls.js';
+import {button, confirm, empty, field, heading, iconButton} from './controls.js';
 import {number, visible} from './format.js';
 import {icon} from './icons.js';
-import {ask, pages, url} from './api.js';
+import {ask} from './api.js';
+import {address, linkTo} from './address.js';
 import {covers, may} from './login.js';
-import {MAX_ITEMS, folderOf, itemsOf, linkTo, usage} from './folder.js';
+import {MAX_ITEMS, createFolder, deleted, folderOf, contents, usage} from './folder.js';
 import {Listing} from './listing.js';
-import {follow} from './live.js';
-import {details} from './details.js';
+import {changed, drawOnChange, follow} from './live.js';
+import {isBelow, visibility} from './buckets.js';
+import {viewer} from './details.js';
 import {remove, restore} from './deletion.js';
+import {askWhereTo, nameInput, rename} from './destination.js';
+import {download} from './links.js';
+import {searcher} from './search.js';
 import {uploadControls} from './upload.js';
 
 /** @import {Visit} from './console.js' */
 /** @import {Item} from './folder.js' */
-/** @typedef {{read: string[], list: string[]}} PublicFolders */
 
 /** @type {(prefix: string, root: string, page: string) => import('./dom.js').Child} */
 const breadcrumbs = (prefix, root, page) => ['', ...prefix.match(/[^/]*\/|[^/]+/g) ?? []].map((part, index, parts) => {
@@ -33,24 +37,20 @@ const reader = (listing, {caller, path, left}, isDeleted) => {
   let reads = 0;
   return async () => {
     const read = ++reads;
-    const prefixes = covers(caller, path) ? [path] : caller.prefixes.filter(own => own.startsWith(path));
-    if (!isDeleted && !covers(caller, path)) return listing.set(prefixes.map(key => ({key})), true);
     /** @type {Item[]} */
     const items = [];
-    for (const prefix of prefixes) {
-      for await (const page of pages(isDeleted ? {prefix, deleted: true} : {prefix, delimiter: '/'}, left)) {
-        if (read !== reads) return;
-        const isFirst = read === 1 && items.length === 0;
-        items.push(...itemsOf(page, prefix));
-        if (page.next && items.length >= MAX_ITEMS) {
-          show(remark, `These are only the first ${number(items.length)}.`, button('Find all that begin with the filter', () => {
-            location.hash = linkTo(folderOf(path) + listing.filter.value, isDeleted ? 'deleted' : 'keys');
-          }));
-          return listing.set(items, false);
-        }
-        if (page.next && isFirst) listing.set(items, false);
-        if (page.next && read === 1) show(remark, `Reading the folder: ${number(items.length)} so far…`);
+    for await (const page of (isDeleted ? deleted : contents)(caller, path, left)) {
+      if (read !== reads) return;
+      const isFirst = read === 1 && items.length === 0;
+      items.push(...page.items);
+      if (page.hasMore && items.length >= MAX_ITEMS) {
+        show(remark, `These are only the first ${number(items.length)}.`, button('Find all that begin with the filter', () => {
+          location.hash = linkTo(folderOf(path) + listing.filter.value, isDeleted ? 'deleted' : 'keys');
+        }));
+        return listing.set(items, false);
       }
+      if (page.hasMore && isFirst) listing.set(items, false);
+      if (page.hasMore && read === 1) show(remark, `Reading the folder: ${number(items.length)} so far…`);
     }
     await released();
     if (read !== reads) return;
@@ -59,32 +59,15 @@ const reader = (listing, {caller, path, left}, isDeleted) => {
   };
 };
 
-/** @type {(prefixes: string[], key: string) => boolean} */
-const isBelow = (prefixes, key) => prefixes.some(prefix => key.startsWith(prefix));
-
-/** @type {(folder: string, open: PublicFolders, changed: () => Promise<void>) => HTMLElement} */
-const visibility = (folder, open, changed) => {
-  const now = isBelow(open.list, folder) ? 'list' : isBelow(open.read, folder) ? 'read' : 'private';
-  return button(now === 'private' ? [icon('lock'), 'Private'] : [icon('globe'), 'Public'], () => {
-    const choice = select({private: 'Private: only with a token', read: 'Public: anyone can read its files', list: 'Public: anyone can read and list its files'}, now);
-    confirm({
-      title: `Who can read ${visible(folder)}`,
-      content: field('Access', choice, 'This replaces what was set for the folders inside it.'),
-      label: 'Save',
-      action: () => (choice.value === 'private' ? ask('DELETE', url('/kv:public', {prefix: folder}))
-        : ask('PUT', url('/kv:public', {prefix: folder, list: choice.value === 'list'}))).then(changed),
-    });
-  });
-};
-
 /** @param {string} parent */
 function newFolder(parent) {
-  const name = h('input', {required: true, pattern: '[^\\/]+', title: 'A name without a slash'});
+  const name = nameInput();
   confirm({
     title: 'New folder',
-    content: field('Name', name, 'A folder exists as long as it has files.'),
-    label: 'Open',
-    action: () => {
+    content: field('Name', name),
+    label: 'Create',
+    action: async () => {
+      await createFolder(`${parent}${name.value}/`);
       location.hash = linkTo(`${parent}${name.value}/`);
     },
   });
@@ -94,51 +77,74 @@ function newFolder(parent) {
 export async function files(visit) {
   const {page, caller, path, left} = visit;
   if (!covers(caller, path) && caller.prefixes.length === 1) return location.replace(linkTo(caller.prefixes[0]));
+  const {find} = address();
   const folder = folderOf(path);
   const mayWrite = may(caller, 'write') && covers(caller, path);
   const mayPublish = may(caller, 'admin') && caller.kind !== 'anybody';
+  const whole = !find && path === folder && covers(caller, folder) && [{key: folder}];
   /** @type {PublicFolders} */
   let open = {read: [], list: []};
   const access = h('div');
+  const dialogs = viewer(visit, () => listing.files(), key => isBelow(open.read, key));
+  /** @type {Listing} */
   const listing = new Listing({
     folder,
     isDeleted: false,
-    opener: ({key, value}, content) => (value
-      ? button(content, () => details(value, caller, isBelow(open.read, key), draw), {className: 'text item'})
-      : h('a.item', {href: linkTo(key)}, content)),
+    opener: ({key, value}, content) => (value ? button(content, () => dialogs.open(value), {className: 'text item'}) : h('a.item', {href: linkTo(key)}, content)),
     isPublic: ({key}) => isBelow(open.read, key) && !isBelow(open.read, folder),
     measure: async key => [...(await usage(key, left)).values()]
       .reduce((all, one) => ({keys: all.keys + one.keys, bytes: all.bytes + one.bytes}), {keys: 0, bytes: 0}),
-    actions: mayWrite && (items => button([icon('trash'), 'Delete'], () => remove(items, draw))),
-    nothing: () => empty('folder', path ? 'This folder is empty' : 'No files yet', mayWrite
-      && h('p', {}, 'Drop files or folders here, or copy them with ', h('code', {}, 'kittenfs cp'), ' or any S3 program.')),
+    actions: covers(caller, path) && ((items, areAll) => [
+      button([icon('download'), 'Download'], () => download(caller, folder, (areAll && items.length > 1 && whole) || items)),
+      mayWrite && [
+        items.length === 1 && button('Rename', () => rename(caller, items[0])),
+        button('Move', () => askWhereTo(caller, 'Move', items)),
+        button([icon('trash'), 'Delete'], () => remove(items))]]),
+    shortcuts: mayWrite ? {Delete: remove, F2: items => items.length === 1 && rename(caller, items[0])} : {},
+    search: text => {
+      location.hash = `${linkTo(path)}?find=${encodeURIComponent(text)}`;
+    },
+    nothing: () => (find ? empty('file', 'Nothing found') : empty('folder', path ? 'This folder is empty' : 'No files yet', mayWrite
+      && h('p', {}, 'Drop files or folders here, or copy them with ', h('code', {}, 'kittenfs cp'), ' or any S3 program.'))),
   }, left);
-  const read = reader(listing, visit, false);
+  show(page, find ? heading(`“${visible(find)}” in ${visible(path) || 'all files'}`, h('a.button', {href: linkTo(path)}, 'End the search'))
+    : heading(breadcrumbs(path, 'Files', 'keys'), whole && iconButton('download', 'Download this folder', () => download(caller, folder, whole), {className: 'plain desktop'}), access,
+      mayWrite && [button('New folder', () => newFolder(folder)), uploadControls(folder, page, changed)]), listing.element);
+  const read = find ? searcher(listing, visit, find) : reader(listing, visit, false);
   /** @returns {Promise<void>} */
   async function draw() {
-    if (left.aborted) return;
     if (mayPublish) open = await ask('GET', '/kv:public');
     show(access, mayPublish && folder && visibility(folder, open, draw));
     await read();
   }
-  show(page, heading(breadcrumbs(path, 'Files', 'keys'), access,
-    mayWrite && [button('New folder', () => newFolder(folder)), uploadControls(folder, page, draw)]), listing.element);
-  await (covers(caller, path) ? follow(path, left, draw) : draw());
+  drawOnChange(left, draw);
+  await (covers(caller, path) && !find ? follow(path, left, draw) : draw());
+  if (!document.querySelector('dialog')) await dialogs.followUrl();
 }
 
 /** @param {Visit} visit */
 export async function deletedFiles(visit) {
-  /** @type {Listing} */
+  const {page, caller, path, left} = visit;
   const listing = new Listing({
-    folder: folderOf(visit.path),
+    folder: folderOf(path),
     isDeleted: true,
-    opener: (_, content) => h('div.item', {}, content),
+    opener: (_, content) => h('div.item', {tabIndex: -1}, content),
     isPublic: () => false,
     measure: async () => undefined,
-    actions: may(visit.caller, 'write') && (items => button([icon('undo'), 'Restore'], () => restore(items).finally(read), {className: 'primary'})),
+    actions: may(caller, 'write') && (items => button([icon('undo'), 'Restore'], () => restore(items), {className: 'primary'})),
+    shortcuts: {},
     nothing: () => empty('trash', 'No deleted files', h('p', {}, 'Deleted files wait here for a while. To get a replaced version back, open its file.')),
-  }, visit.left);
+  }, left);
   const read = reader(listing, visit, true);
-  show(visit.page, heading(breadcrumbs(visit.path, 'Deleted', 'deleted')), listing.element);
-  await read();
+  show(page, heading(breadcrumbs(path, 'Deleted', 'deleted')), listing.element);
+  drawOnChange(left, read);
+  await (covers(caller, path) ? follow(path, left, read) : read());
+}
+
+/** @param {Visit} visit */
+export async function dropBox({page, caller, path}) {
+  const folder = covers(caller, path) ? path : caller.prefixes[0];
+  show(page, heading('Send files', caller.prefixes.filter(other => other !== folder).map(other => h('a.button', {href: linkTo(other, 'send')}, visible(other)))),
+    empty('upload', 'Drop files or folders here', h('p', {}, folder && `They go to ${visible(folder)}. `, 'Your token can store files, but cannot show them.'),
+      h('div.row', {}, uploadControls(folder, page, changed))));
 }

@@ -1,8 +1,10 @@
 // The content of a folder: how it is read, sorted and measured.
 
-import {pages} from './api.js';
+import {ask, hasStatus, pages, send, url, valueOf} from './api.js';
+import {covers, prefixesWithin} from './login.js';
 
-/** @typedef {{key: string, value?: Value, usage?: Usage}} Item a file with its value, or a folder */
+/** @typedef {{key: string, value?: Value, marker?: Value, usage?: Usage}} Item a file with its value, or a folder; a bucket may have a marker outside */
+/** @typedef {{items: Item[], exists: boolean, hasMore: boolean}} Part of a list */
 /** @typedef {{keys: number, bytes: number}} Usage */
 /** @typedef {{column: 'name' | 'size' | 'time', isDescending: boolean}} Order */
 
@@ -11,11 +13,47 @@ export const MAX_ITEMS = 250_000;
 
 const NAMES = new Intl.Collator('en', {numeric: true});
 
-/** @type {(prefix: string, page?: string) => string} */
-export const linkTo = (prefix, page = 'keys') => `#/${page}/${encodeURIComponent(prefix)}`;
+export const BUCKET_NAME = '[a-z0-9][a-z0-9.\\-]{1,61}[a-z0-9]';
+
+const BUCKET = new RegExp(`^${BUCKET_NAME}/$`);
+const BUCKET_MARKERS = '.s3/buckets/';
 
 /** @param {string} key */
 export const folderOf = key => key.slice(0, key.lastIndexOf('/') + 1);
+
+/** @param {string} key of a file or a folder */
+export const parentOf = key => folderOf(key.slice(0, -1));
+
+/** @param {string} key of a file or a folder */
+export const nameOf = key => key.slice(parentOf(key).length).replace(/(?<=.)\/$/s, '');
+
+/** @type {(name: string, part: string) => boolean} macOS stores accents as separate characters */
+export const contains = (name, part) => name.normalize().toLowerCase().includes(part.normalize().toLowerCase());
+
+/** @param {string} folder */
+export const isBucket = folder => BUCKET.test(folder);
+
+/** @param {string} key */
+export const isInternal = key => key.startsWith('.s3/');
+
+/**
+ * The key of the empty value that lets an empty folder exist, as S3 programs expect it.
+ * @param {string} folder
+ */
+export const markerOf = folder => (isBucket(folder) ? BUCKET_MARKERS + nameOf(folder) : folder);
+
+/** @param {Value} value */
+export const isMarker = ({key, size}) => size === 0 && (key.endsWith('/') || key.startsWith(BUCKET_MARKERS));
+
+/** @param {string} folder */
+export const createFolder = folder => send('PUT', valueOf(markerOf(folder)), {headers: {'If-None-Match': '*', 'Content-Type': 'application/x-directory'}, body: ''})
+  .catch(failure => Promise.reject(hasStatus(failure, 412) ? new Error('That name exists already.') : failure));
+
+/** @type {(key: string, parameters?: import('./api.js').Parameters) => Promise<Value | undefined>} */
+export const lookUp = async (key, parameters) => {
+  const {keys: [first]} = await ask('GET', url('/kv', {prefix: key, limit: 1, ...parameters}));
+  return first?.key === key ? first : undefined;
+};
 
 /** @param {Item} item */
 export const timeOf = ({value}) => value?.deleted_at ?? value?.modified_at;
@@ -26,6 +64,8 @@ export const kindOf = ({value}) => {
   const [family] = value.content_type.split('/');
   if (family === 'image' || family === 'video' || family === 'audio' || family === 'text') return family;
   if (/[/+](json|xml|yaml|toml|javascript)\b/.test(value.content_type)) return 'text';
+  if (/\.(mp4|m4v|mov|webm|mkv)$/i.test(value.key)) return 'video';
+  if (/\.(mp3|m4a|flac|ogg|opus|wav)$/i.test(value.key)) return 'audio';
   return /\.(zip|tar|t?gz|xz|zst|bz2|7z|iso)$/i.test(value.key) ? 'archive' : 'file';
 };
 
@@ -33,10 +73,42 @@ export const kindOf = ({value}) => {
  * The items of a page. S3 programs mark a folder with an empty value, which is no file in it.
  * @type {(page: KeyPage, prefix: string) => Item[]}
  */
-export const itemsOf = (page, prefix) => [
+const itemsOf = (page, prefix) => [
   ...(page.prefixes ?? []).map(key => ({key})),
   ...page.keys.filter(value => value.key !== folderOf(prefix) || value.size > 0).map(value => ({key: value.key, value})),
 ];
+
+/**
+ * The buckets that exist even without files, with their markers.
+ * @type {(caller: Caller, signal?: AbortSignal) => Promise<Map<string, Item>>}
+ */
+const createdBuckets = async (caller, signal) => {
+  /** @type {Item[]} */
+  const items = caller.buckets.map(name => ({key: `${name}/`}));
+  for await (const page of pages({prefix: BUCKET_MARKERS}, signal)) items.push(...page.keys.map(marker => ({key: `${nameOf(marker.key)}/`, marker})));
+  return new Map(items.map(item => [item.key, item]));
+};
+
+/**
+ * What is directly in a folder, as far as the caller may see it.
+ * @type {(caller: Caller, prefix: string, signal?: AbortSignal) => AsyncGenerator<Part, void>}
+ */
+export const contents = async function* (caller, prefix, signal) {
+  if (!covers(caller, prefix)) return yield {items: prefixesWithin(caller, prefix).map(key => ({key})), exists: true, hasMore: false};
+  const buckets = covers(caller, '') && (!prefix || isBucket(prefix)) ? await createdBuckets(caller, signal) : new Map();
+  const pending = prefix ? [] : [...buckets.values()];
+  for await (const page of pages({prefix, delimiter: '/'}, signal)) {
+    const items = [...pending.splice(0), ...itemsOf(page, prefix).filter(({key}) => prefix || !(isInternal(key) || buckets.has(key)))];
+    yield {items, exists: items.length + page.keys.length > 0 || buckets.has(prefix), hasMore: Boolean(page.next)};
+  }
+};
+
+/** @type {typeof contents} the deleted files below a prefix */
+export const deleted = async function* (caller, path, signal) {
+  for (const prefix of prefixesWithin(caller, path)) {
+    for await (const page of pages({prefix, deleted: true}, signal)) yield {items: itemsOf(page, prefix), exists: true, hasMore: Boolean(page.next)};
+  }
+};
 
 /**
  * Folders come first.
@@ -60,7 +132,7 @@ export async function usage(prefix, signal) {
   /** @type {Map<string, Usage>} */
   const folders = new Map();
   for await (const page of pages({prefix}, signal)) {
-    for (const {key, size} of page.keys) {
+    for (const {key, size} of page.keys.filter(value => !isMarker(value))) {
       const folder = key.slice(0, key.indexOf('/', prefix.length) + 1) || prefix;
       const {keys, bytes} = folders.get(folder) ?? {keys: 0, bytes: 0};
       folders.set(folder, {keys: keys + 1, bytes: bytes + size});

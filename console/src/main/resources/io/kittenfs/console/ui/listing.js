@@ -1,10 +1,10 @@
 // Shows items as a table or a grid, a page at a time, and lets the user sort, filter and select them.
 
 import {h, show} from './dom.js';
-import {badge, button, empty, iconButton} from './controls.js';
+import {attempt, badge, button, empty, iconButton} from './controls.js';
 import {counted, number, size, time, visible} from './format.js';
 import {icon} from './icons.js';
-import {kindOf, sorted, timeOf} from './folder.js';
+import {contains, kindOf, sorted, timeOf} from './folder.js';
 import {Thumbnails} from './pictures.js';
 
 /** @import {Child} from './dom.js' */
@@ -17,7 +17,9 @@ import {Thumbnails} from './pictures.js';
  * @property {(item: Item, content: Child) => HTMLElement} opener
  * @property {(item: Item) => boolean} isPublic
  * @property {(key: string) => Promise<Item['usage']>} measure a folder
- * @property {((items: Item[]) => Child) | false} actions for a selection
+ * @property {((items: Item[], areAll: boolean) => Child) | false} actions for a selection
+ * @property {Record<string, (items: Item[]) => unknown>} shortcuts by key, for the selection or the item with the focus
+ * @property {(text: string) => void} [search] below the folder
  * @property {() => Child} nothing is shown without items
  */
 
@@ -33,6 +35,10 @@ export class Listing {
   /** @type {Order} */
   #order;
   #first = 0;
+  /** The key from which Shift-click selects. */
+  #anchor = '';
+  /** The position on the page of the item that last had the focus. */
+  #cursor = 0;
   #isComplete = false;
   #behaviour;
   #thumbnails;
@@ -50,6 +56,45 @@ export class Listing {
     this.#thumbnails = new Thumbnails(left);
     this.#order = {column: behaviour.isDeleted ? 'time' : 'name', isDescending: behaviour.isDeleted};
     this.filter.addEventListener('input', () => this.#match(0));
+    this.filter.addEventListener('keydown', ({key}) => key === 'Enter' && this.filter.value && behaviour.search?.(this.filter.value));
+    this.#body.addEventListener('focusin', () => {
+      this.#cursor = Math.max(0, this.#focused());
+    });
+    addEventListener('keydown', event => this.#press(event), {signal: left});
+  }
+
+  /** The files that pass the filter, in their order. */
+  files() {
+    return this.#matches.flatMap(item => item.value ?? []);
+  }
+
+  #rows() {
+    return [...this.#body.querySelectorAll('tbody tr, .grid li')];
+  }
+
+  #focused() {
+    return this.#rows().findIndex(row => row.contains(document.activeElement));
+  }
+
+  /** @param {number} position on the page; the nearest item gets the focus */
+  #focus(position) {
+    const rows = this.#rows();
+    const opener = rows[Math.max(0, Math.min(position, rows.length - 1))]?.querySelector('.item');
+    if (opener instanceof HTMLElement) opener.focus();
+  }
+
+  /** @param {KeyboardEvent} event */
+  #press(event) {
+    if (event.altKey || event.ctrlKey || event.metaKey || document.querySelector('dialog') || (event.target === this.filter && event.key !== 'ArrowDown')) return;
+    const [rows, position] = [this.#rows(), this.#focused()];
+    const columns = rows.filter(row => row.getBoundingClientRect().top === rows[0].getBoundingClientRect().top).length;
+    const step = {ArrowDown: columns, ArrowUp: -columns, ArrowRight: 1, ArrowLeft: -1, Home: -PAGE_ITEMS, End: PAGE_ITEMS}[event.key];
+    const items = this.#chosen.size || position < 0 ? this.#selection() : [this.#matches[this.#first + position]];
+    const shortcut = this.#behaviour.shortcuts[event.key];
+    if (step && (position >= 0 || event.key === 'ArrowDown')) this.#focus(position < 0 ? 0 : position + step);
+    else if (shortcut && items.length && !event.repeat) attempt(this.#body, () => shortcut(items));
+    else return;
+    event.preventDefault();
   }
 
   /**
@@ -66,8 +111,8 @@ export class Listing {
 
   /** @param {number} first the position of the page to show */
   #match(first) {
-    const text = this.filter.value.toLowerCase();
-    this.#matches = text ? this.#items.filter(item => this.#name(item).toLowerCase().includes(text)) : this.#items;
+    const text = this.filter.value;
+    this.#matches = text ? this.#items.filter(item => contains(this.#name(item), text)) : this.#items;
     // What the user cannot see must not be deleted.
     this.#chosen = new Set(this.#selection().map(item => item.key));
     this.#first = first < this.#matches.length ? first : 0;
@@ -85,7 +130,8 @@ export class Listing {
   }
 
   #draw() {
-    const {actions, isDeleted, nothing} = this.#behaviour;
+    const {actions, isDeleted, nothing, search} = this.#behaviour;
+    const hadFocus = this.element.contains(document.activeElement);
     const isGrid = !isDeleted && localStorage.getItem('view') === 'grid';
     const shown = this.#matches.slice(this.#first, this.#first + PAGE_ITEMS);
     /** @type {(view: 'list' | 'grid', label: string) => HTMLElement} */
@@ -94,20 +140,25 @@ export class Listing {
       this.#draw();
     }, {'aria-pressed': String(isGrid === (view === 'grid'))});
     show(this.#tools, actions && this.#chosen.size > 0
-      ? [h('strong', {}, `${number(this.#chosen.size)} selected`), actions(this.#selection())]
-      : !isDeleted && h('div.switch', {}, choice('list', 'Show as list'), choice('grid', 'Show as grid')));
+      ? [h('strong', {}, `${number(this.#chosen.size)} selected`), actions(this.#selection(), this.#isComplete && this.#chosen.size === this.#items.length)]
+      : [search && this.filter.value && button('Search all folders below', () => search(this.filter.value)),
+        !isDeleted && h('div.switch', {}, choice('list', 'Show as list'), choice('grid', 'Show as grid'))]);
     this.element.classList.toggle('bare', this.#items.length === 0);
     this.#thumbnails.keepOnly(isGrid ? shown : []);
     if (this.#items.length === 0) show(this.#body, nothing());
-    else if (shown.length === 0) show(this.#body, empty('file', 'No name contains that', h('p', {}, 'Change the filter, or look in another folder.')));
+    else if (shown.length === 0) show(this.#body, empty('file', 'No name contains that', h('p', {}, search ? 'Press Enter to search all folders below this one.' : 'Change the filter.')));
     else show(this.#body, isGrid ? this.#grid(shown) : this.#table(shown), this.#pager(shown.length));
+    if (hadFocus && !this.element.contains(document.activeElement)) this.#focus(this.#cursor);
   }
 
   /** @type {(label: string, items: Item[], count: number, disabled?: boolean) => Child} */
   #checkbox = (label, items, count, disabled) => this.#behaviour.actions && h('input', {
     type: 'checkbox', 'aria-label': label, disabled, checked: count === items.length, indeterminate: count > 0 && count < items.length,
-    onchange: () => {
-      items.forEach(({key}) => (count === items.length ? this.#chosen.delete(key) : this.#chosen.add(key)));
+    onclick: (/** @type {MouseEvent} */ event) => {
+      const ends = [this.#anchor, items[0].key].map(key => this.#matches.findIndex(item => item.key === key));
+      const range = event.shiftKey && items.length === 1 && ends[0] >= 0 ? this.#matches.slice(Math.min(...ends), Math.max(...ends) + 1) : items;
+      this.#anchor = items[0].key;
+      range.forEach(({key}) => (count === items.length ? this.#chosen.delete(key) : this.#chosen.add(key)));
       this.#draw();
     },
   });

@@ -3,6 +3,17 @@
 import {isInUse, pause} from './dom.js';
 import {ask, url} from './api.js';
 
+/** @type {() => Promise<void>} */
+let redraw = async () => {};
+
+/** Shows a change that the user has made, on whichever page is open by now. */
+export const changed = () => redraw();
+
+/** @type {(left: AbortSignal, draw: () => Promise<void>) => void} */
+export const drawOnChange = (left, draw) => {
+  redraw = async () => (left.aborted ? undefined : draw().catch(failure => (left.aborted ? undefined : Promise.reject(failure))));
+};
+
 /**
  * Draws a folder now, and again after changes. A large or busy one takes at most a tenth of the time.
  * @type {(prefix: string, left: AbortSignal, draw: () => Promise<void>) => Promise<void>}

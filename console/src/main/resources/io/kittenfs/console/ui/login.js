@@ -10,30 +10,53 @@ export const may = (caller, right) => caller.rights.some(own => own === right ||
 /** @type {(caller: Caller, prefix: string) => boolean} */
 export const covers = (caller, prefix) => !caller.prefixes.length || caller.prefixes.some(own => prefix.startsWith(own));
 
-export function logOut() {
+/** @type {(caller: Caller, prefix: string) => string[]} what the caller may list of a prefix, each key once */
+export const prefixesWithin = (caller, prefix) => (covers(caller, prefix) ? [prefix]
+  : caller.prefixes.filter(own => own.startsWith(prefix) && !caller.prefixes.some(other => other !== own && own.startsWith(other))));
+
+/** Open tabs pass their login to a new one, so that nothing is kept once all are closed. Stored pages run no script that could listen. */
+const tabs = new BroadcastChannel('login');
+
+function forget() {
   sessionStorage.clear();
   location.replace('/ui');
+}
+
+tabs.addEventListener('message', ({data}) => {
+  const authorization = sessionStorage.getItem('authorization');
+  if (authorization && data === 'wanted') tabs.postMessage({authorization});
+  if (authorization && data === 'ended') forget();
+});
+
+export function logOut() {
+  tabs.postMessage('ended');
+  forget();
 }
 
 /** @param {() => unknown} then runs after the login */
 export function login(then) {
   const password = h('input', {type: 'password', autocomplete: 'current-password', required: true, autofocus: true});
   const user = h('input', {autocomplete: 'username', autocapitalize: 'none'});
-  const submit = async () => {
-    const pair = new TextEncoder().encode(`${user.value.trim()}:${password.value.trim()}`);
-    const authorization = `Basic ${btoa(String.fromCharCode(...pair))}`;
+  /** @param {string} authorization */
+  const enter = async authorization => {
     await ask('GET', '/whoami', undefined, {headers: {Authorization: authorization}}).catch(failure => {
       throw hasStatus(failure, 401) ? new Error('That is not valid here. It may be mistyped, expired or deleted.') : failure;
     });
+    if (!tabs.onmessage) return;
+    tabs.onmessage = null;
     sessionStorage.clear();
     sessionStorage.setItem('authorization', authorization);
     await then();
   };
+  const submit = () => enter(`Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.value.trim()}:${password.value.trim()}`)))}`);
+  // If the other tab's login is no longer valid, the form stays.
+  tabs.onmessage = ({data}) => data.authorization && enter(data.authorization).catch(() => {});
+  tabs.postMessage('wanted');
   return h('div.login.stack', {},
     h('img', {src: '/ui/kitten.svg', alt: '', width: 56, height: 56}),
     h('h1', {}, 'Log in to KittenFS'),
     h('div.card', {}, form([
-      field('Token or password', password, [h('code', {}, 'kittenfs serve'), ' printed a token at its first start. The cluster’s secret works, too.']),
-      field('User name', user, 'Only with a password.'),
+      field('Token, password or secret key', password, [h('code', {}, 'kittenfs serve'), ' printed a token at its first start. The cluster’s secret works, too.']),
+      field('User name or access key', user, 'Not needed with a token.'),
     ], h('button.primary', {}, 'Log in'), submit)));
 }

@@ -6,7 +6,8 @@ import {counted, duration, message, number, size, time, visible} from './format.
 import {ask} from './api.js';
 import {MILLISECONDS, PER_SECOND, chart} from './charts.js';
 import {disk, health, isUp, keepDrawing, progress, state} from './health.js';
-import {linkTo, usage} from './folder.js';
+import {linkTo} from './address.js';
+import {usage} from './folder.js';
 import {covers} from './login.js';
 
 const STEP_SECONDS = 10;
@@ -17,13 +18,14 @@ const MEASURED_UNASKED = 20_000;
 /** @type {(workers: WorkerStatus[], part: (worker: WorkerStatus) => number) => number} */
 const sum = (workers, part) => workers.reduce((all, worker) => all + part(worker), 0);
 
-/** @type {(status: ClusterStatus, workers: WorkerStatus[]) => HTMLElement} */
-const figures = (status, workers) => h('dl.figures', {}, [
+/** @type {(status: ClusterStatus, workers: WorkerStatus[], version: string) => HTMLElement} */
+const figures = (status, workers, version) => h('dl.figures', {}, [
   // Only the leader of a group counts its files.
   status.problems.some(problem => problem.type === 'not-ready') ? ['Stored', 'unknown', 'until all files can be read']
     : ['Stored', size(sum(workers, worker => worker.cluster_bytes)), `in ${counted(sum(workers, worker => worker.cluster_keys), 'file')}`],
   ['Room left', status.usable_bytes === undefined ? 'unknown' : size(status.usable_bytes), status.replicas === 1 ? 'with one copy' : 'with three copies'],
-  ['Workers up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(new Set(workers.map(worker => new URL(worker.url).hostname)).size, 'machine')}`],
+  workers.length === 1 ? ['Version', version.split('+')[0], 'on one machine']
+    : ['Workers up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(new Set(workers.map(worker => new URL(worker.url).hostname)).size, 'machine')}`],
   ['Undo', status.keep_deleted_seconds ? duration(status.keep_deleted_seconds) : 'off', 'for deleted files'],
 ].map(([name, value, remark]) => h('div.card', {}, h('dt', {}, name), h('dd.figure', {}, value), h('dd', {}, remark))));
 
@@ -51,10 +53,13 @@ async function largestFolders(left) {
 
 /** @param {WorkerStatus[]} workers */
 const machines = workers => h('ul.machines', {}, workers.map(worker => h('li', {},
-  h('div', {}, h('strong', {}, new URL(worker.url).hostname), h('small', {}, `Worker ${worker.index}`)), disk(worker), state(worker))));
+  h('div', {}, h('strong', {}, new URL(worker.url).hostname), workers.length > 1 && h('small', {}, `Worker ${worker.index}`)), disk(worker), state(worker))));
+
+/** @param {ClusterEvent} event */
+const mattersOnOneMachine = ({type, level}) => !type.startsWith('slots-') && (level === 'warn' || !/^(worker|master)-/.test(type));
 
 /** @param {ClusterEvent[]} all */
-const events = all => (all.length === 0 ? h('p.quiet', {}, 'Nothing has happened since the master started.')
+const events = all => (all.length === 0 ? h('p.quiet', {}, 'Nothing has happened since the start.')
   : h('ul.events', {}, all.slice(-6).reverse().map(event =>
     h('li', {}, h('small', {}, time(event.time)), h(event.level === 'warn' ? 'span.warn' : 'span', {}, message(event.text))))));
 
@@ -77,10 +82,10 @@ export async function overview({page, caller, left}) {
       ['/', '/workers', '/rebalance', '/events', '/history'].map(route => ask('GET', route)));
     keys = sum(workers, worker => worker.cluster_keys);
     show(verdict, health(status));
-    show(top, progress(rebalance), figures(status, workers));
+    show(top, progress(rebalance), figures(status, workers, caller.version));
     show(space, spaceOnDisks(workers));
     show(hosts, machines(workers));
-    show(latest, events(happened));
+    show(latest, events(workers.length > 1 ? happened : happened.filter(mattersOnOneMachine)));
     // The latest step is not over yet.
     charts.forEach(each => each.update(history.slice(0, -1)));
   });

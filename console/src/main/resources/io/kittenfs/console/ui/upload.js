@@ -4,7 +4,8 @@ import {h, byId, show} from './dom.js';
 import {button, notice} from './controls.js';
 import {counted, number, reason, size, visible} from './format.js';
 import {icon} from './icons.js';
-import {Refusal, ask, credentials, hasStatus, inParallel, url, valueOf} from './api.js';
+import {Refusal, credentials, hasStatus, inParallel, valueOf} from './api.js';
+import {lookUp} from './folder.js';
 
 /** @typedef {{file: File, key: string, replaces?: boolean, isTwin?: boolean}} Upload */
 
@@ -49,8 +50,8 @@ async function headersOf({file, replaces}) {
 const store = async (upload, signal, progress) => {
   const {file, key} = upload;
   if (upload.isTwin) throw new Error('another file of this upload has the same name');
-  // Only the condition of the PUT is safe from other uploads.
-  if (!upload.replaces && file.size > MAX_UNASKED_BYTES && (await ask('GET', url('/kv', {prefix: key, limit: 1}))).keys[0]?.key === key) {
+  // Only the condition of the PUT is safe from other uploads. A token that may only write cannot ask.
+  if (!upload.replaces && file.size > MAX_UNASKED_BYTES && await lookUp(key).catch(() => false)) {
     throw new Refusal(412, '');
   }
   const request = new XMLHttpRequest();

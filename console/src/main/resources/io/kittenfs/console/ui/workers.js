@@ -33,8 +33,8 @@ const remove = async (worker, change) => {
   });
 };
 
-/** @type {(worker: WorkerStatus, change: Change) => HTMLElement} */
-const actions = (worker, change) => {
+/** @type {(worker: WorkerStatus, isAlone: boolean, change: Change) => HTMLElement} */
+const actions = (worker, isAlone, change) => {
   const path = `/workers/${worker.index}`;
   /** @type {(label: string, action: () => unknown) => HTMLElement} */
   const control = (label, action) => button(label, action, {'aria-label': `${label}: worker ${worker.index}`});
@@ -43,8 +43,8 @@ const actions = (worker, change) => {
       const {adopted, conflicts} = await ask('POST', `${path}/adopt`);
       notice(`Adopted ${counted(adopted, 'key')}. ${conflicts} stayed, because the cluster has another value for them.`);
     }),
-    control(worker.draining ? 'Cancel draining' : 'Drain', () => change(worker.draining ? 'DELETE' : 'POST', `${path}/drain`)),
-    control('Remove', () => remove(worker, change)));
+    (!isAlone || worker.draining) && control(worker.draining ? 'Cancel draining' : 'Drain', () => change(worker.draining ? 'DELETE' : 'POST', `${path}/drain`)),
+    !isAlone && control('Remove', () => remove(worker, change)));
 };
 
 /** @type {(status: ClusterStatus, all: WorkerStatus[], change: Change) => HTMLElement} */
@@ -105,8 +105,8 @@ export async function workers({page, caller, left}) {
     show(body, progress(rebalance),
       table([['Worker', 'name'], ['State'], ['Since'], ['Data', 'number'], ['Disk'], ['Actions', 'actions']], all.map(worker => [
         [h('strong', {}, `Worker ${worker.index}`), h('small', {}, new URL(worker.url).host)], state(worker), time(worker.since),
-        size(worker.space?.values ?? worker.cluster_bytes), disk(worker), actions(worker, change)])),
-      h('div.columns', {}, copies(status, all, change), slots(map.slots, rebalance, change)));
+        size(worker.space?.values ?? worker.cluster_bytes), disk(worker), actions(worker, all.length === 1, change)])),
+      h('div.columns', {}, copies(status, all, change), all.length > 1 && slots(map.slots, rebalance, change)));
   }
   await keepDrawing(verdict, left, draw);
   show(page, heading('Workers', button([icon('plus'), 'Add a machine'], () => explainJoining(caller), {className: 'primary'})), verdict, body);

@@ -1,0 +1,85 @@
+// Links that need no token: for downloads, for previews, and to share.
+
+import {h, show} from './dom.js';
+import {attempt, copyable, dialog, field, select} from './controls.js';
+import {time} from './format.js';
+import {ask, url, valueOf} from './api.js';
+import {nameOf} from './folder.js';
+
+/** @import {Item} from './folder.js' */
+/** @typedef {{url: string, expires_at?: string}} Link */
+
+/** Proxies refuse longer request lines. */
+const MAX_URL_LENGTH = 8000;
+
+/**
+ * Browsers name a download after its path, but remove the segments . and .. from it.
+ * @param {string} key
+ */
+const pathOf = key => (/(^|\/)\.\.?(\/|$)|\0|\/$/.test(key) ? valueOf(key) : `/kv/${key.split('/').map(encodeURIComponent).join('/')}`);
+
+/**
+ * The secret cannot sign, so a tab that has it creates a token for that.
+ * @type {(caller: Caller, method: 'GET' | 'ZIP', key: string, ttl: string) => Promise<Link>}
+ */
+const sign = async (caller, method, key, ttl) => {
+  if (caller.kind === 'secret' && !sessionStorage.getItem('signer')) {
+    sessionStorage.setItem('signer', (await ask('POST', '/tokens', {name: 'console-links', rights: ['read'], ttl: '30d'})).token);
+  }
+  const signer = sessionStorage.getItem('signer');
+  try {
+    return await ask('POST', '/kv:sign', {key, method, ttl}, signer ? {headers: {Authorization: `Bearer ${signer}`}} : {});
+  } catch (failure) {
+    sessionStorage.removeItem('signer');
+    throw failure;
+  }
+};
+
+/** @type {(caller: Caller, key: string, ttl: string) => Promise<string>} */
+export const linkToFile = async (caller, key, ttl) => (caller.kind === 'anybody' ? pathOf(key) : (await sign(caller, 'GET', key, ttl)).url);
+
+/**
+ * Saves one file as it is, and anything else as a ZIP file.
+ * @type {(caller: Caller, folder: string, items: Item[]) => Promise<void>}
+ */
+export const download = async (caller, folder, items) => {
+  const [{key, value}] = items;
+  if (items.length === 1 && value) return h('a', {href: await linkToFile(caller, key, '1h'), download: nameOf(key)}).click();
+  const prefix = items.length === 1 ? key : folder;
+  const names = items.length === 1 ? [] : items.map(item => `&name=${encodeURIComponent(item.key.slice(folder.length))}`);
+  const href = (caller.kind === 'anybody' ? url('/kv:zip', {prefix}) : (await sign(caller, 'ZIP', prefix, '1m')).url) + names.join('');
+  if (href.length > MAX_URL_LENGTH) throw new Error('That is too many names for one download. Select fewer, or download the whole folder.');
+  // The browser would report a refusal without its reason.
+  const {ok, status} = await fetch(href, {method: 'HEAD', headers: {'Kitten-Console': 'true'}});
+  if (!ok) throw new Error(status === 404 ? 'A folder is empty, or a file is no longer there.' : 'The download cannot begin now. Try again later.');
+  h('a', {href, download: ''}).click();
+};
+
+/** @param {string} link */
+async function qrCode(link) {
+  if (['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)) return h('small', {}, 'It works on this machine only, because it names localhost.');
+  // A long link has no code.
+  const code = await ask('POST', '/ui/qr', undefined, {body: link}).catch(() => null);
+  return code && h('svg.qr', {viewBox: `0 0 ${code.size} ${code.size}`, role: 'img', 'aria-label': 'The link as a QR code'}, h('path', {d: code.path, fill: '#000'}));
+}
+
+/** @type {(caller: Caller, key: string, isPublic: boolean) => Promise<void>} */
+export const share = async (caller, key, isPublic) => {
+  const isSigned = caller.kind !== 'anybody' && !isPublic;
+  const lifetime = select({'1h': 'An hour', '1d': 'A day', '7d': 'Seven days', '30d': '30 days'}, '7d');
+  const place = h('div.stack');
+  const draw = async () => {
+    const ttl = lifetime.value;
+    show(place);
+    /** @type {Link} */
+    const {url: path, expires_at: end} = isSigned ? await sign(caller, 'GET', key, ttl) : {url: pathOf(key)};
+    const link = location.origin + path;
+    const code = await qrCode(link);
+    if (ttl !== lifetime.value) return draw();
+    show(place, h('p', {}, end ? ['Anyone with this link can open the file until ', time(end), ', unless you delete the token that signed it.']
+      : 'Anyone who reaches this store can open this link.'), copyable(link, 'the link'), code);
+  };
+  lifetime.addEventListener('change', () => attempt(lifetime, draw));
+  await draw();
+  dialog('Share', isSigned && field('The link works for', lifetime), place);
+};

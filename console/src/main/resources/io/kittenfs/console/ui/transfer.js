@@ -1,0 +1,142 @@
+// Copies and moves files and folders. The store copies each file; a move then deletes exactly the version that was copied.
+
+import {h, byId} from './dom.js';
+import {button, confirm, notice} from './controls.js';
+import {counted, number, reason, visible} from './format.js';
+import {ask, hasStatus, inParallel, pages, send, url, valueOf} from './api.js';
+import {MAX_ITEMS, isMarker, lookUp, markerOf} from './folder.js';
+import {changed} from './live.js';
+
+/** @import {Item} from './folder.js' */
+/** @typedef {'Copy' | 'Move'} Verb */
+/** @typedef {{value: Value, target: string}} Step */
+/** @typedef {Step & {etag: string, existed: boolean}} Done with the version at the target, and whether the target existed */
+
+/** @type {(pairs: [Item, string][]) => Promise<Step[]>} */
+const plan = async pairs => {
+  /** @type {Map<string, Step>} */
+  const steps = new Map();
+  /** @type {(value: Value, wanted: string) => void} */
+  const add = (value, wanted) => {
+    const target = isMarker(value) && !steps.has(markerOf(wanted)) ? markerOf(wanted) : wanted;
+    if (steps.has(target)) throw new Error(`Two files would be named ${visible(target)}. Nothing was changed.`);
+    if (steps.size === MAX_ITEMS) throw new Error(`That is more than ${number(MAX_ITEMS)} files. Use \`kittenfs mv\`. Nothing was changed.`);
+    steps.set(target, {value, target});
+  };
+  for (const [{key, value, marker}, target] of pairs) {
+    if (target === key) throw new Error(`${visible(key)} is there already. Choose another name or folder.`);
+    if (!value && target.startsWith(key)) throw new Error('A folder cannot go into itself.');
+    if (marker) add(marker, target);
+    if (value) add(value, target);
+    else for await (const page of pages({prefix: key})) page.keys.forEach(each => add(each, target + each.key.slice(key.length)));
+  }
+  const clash = [...steps.values()].find(({value}) => steps.has(value.key));
+  if (clash) throw new Error(`${visible(clash.value.key)} would be replaced before it has moved. Rename it first.`);
+  return [...steps.values()];
+};
+
+/** @type {(step: Step, keepsTimes: boolean, replaces: boolean) => Promise<Done | null>} null if the target is in the way */
+const copy = async (step, keepsTimes, replaces) => {
+  const {value, target} = step;
+  try {
+    const response = await send('PUT', valueOf(target, keepsTimes ? {modified_at: value.modified_at, expires_at: value.expires_at} : {}),
+      {headers: {'Kitten-Copy-From': encodeURIComponent(value.key), 'Kitten-Copy-If-Match': value.etag, ...(!replaces && {'If-None-Match': '*'})}});
+    return {...step, etag: (await response.json()).etag, existed: response.status === 200};
+  } catch (failure) {
+    const present = !replaces && hasStatus(failure, 412) && await lookUp(target);
+    if (!present) throw failure;
+    // Folders merge.
+    return isMarker(value) ? {...step, etag: present.etag, existed: true} : null;
+  }
+};
+
+/** @param {Caller} caller */
+const mayDestroy = caller => !caller.rights.includes('safe_write');
+
+/**
+ * Deletes a file that has a copy, so that it does not appear under Deleted. Deleting for good would also remove a held version.
+ * @type {(caller: Caller, key: string, etag: string) => Promise<unknown>}
+ */
+const vacate = async (caller, key, etag) => {
+  const forever = mayDestroy(caller) && !(await lookUp(key, {deleted: 'all'}))?.held;
+  return send('DELETE', valueOf(key, {forever: forever || null}), {headers: {'If-Match': etag}});
+};
+
+/** @type {(steps: Step[]) => string} */
+const amount = steps => {
+  const files = steps.filter(({value}) => !isMarker(value)).length;
+  return files ? counted(files, 'file') : counted(steps.length, 'folder');
+};
+
+/**
+ * Runs the steps while the tray shows their progress.
+ * @template {Step} T
+ * @param {T[]} steps
+ * @param {(step: T) => Promise<unknown>} action
+ */
+async function withProgress(steps, action) {
+  const stop = new AbortController();
+  const bar = h('progress', {max: steps.length, value: 0, 'aria-label': 'Files that are done'});
+  const place = h('div.card.stack', {}, h('div.row.apart', {}, `Working on ${amount(steps)}…`, button('Stop', () => stop.abort(new Error('Stopped.')))), bar);
+  byId('uploads').append(place);
+  addEventListener('beforeunload', event => event.preventDefault(), {signal: stop.signal});
+  await inParallel(steps, async step => {
+    stop.signal.throwIfAborted();
+    await action(step).catch(failure => Promise.reject(new Error(`${visible(step.value.key)}: ${reason(failure)}`)));
+    bar.value++;
+  }).finally(() => {
+    stop.abort();
+    place.remove();
+  });
+}
+
+/** @type {(caller: Caller, moved: Set<Done>) => Promise<void>} what fails stays in the set, for another attempt */
+const moveBack = async (caller, moved) => {
+  const steps = [...moved];
+  await withProgress(steps, async step => {
+    const {value, target, etag, existed} = step;
+    if (!await copy({value: {...value, key: target, etag}, target: value.key}, mayDestroy(caller), false)) throw new Error('Another file has this name now.');
+    moved.delete(step);
+    if (!existed) await vacate(caller, target, etag);
+    else if (!isMarker(value)) {
+      await ask('POST', url('/kv:undo', {key: target}), undefined, {headers: {'If-Match': etag}})
+        .catch(() => Promise.reject(new Error('It is back, but the file that it replaced could not be restored.')));
+    }
+  }).finally(changed);
+  notice(`Moved ${amount(steps)} back.`);
+};
+
+/** @type {(caller: Caller, verb: Verb, steps: Step[], replaces: boolean) => Promise<void>} */
+const run = async (caller, verb, steps, replaces) => {
+  /** @type {Set<Done>} */
+  const done = new Set();
+  /** @type {Step[]} */
+  const blocked = [];
+  const failure = await withProgress(steps, async step => {
+    const copied = await copy(step, verb === 'Move' && mayDestroy(caller), replaces);
+    if (!copied) return blocked.push(step);
+    if (verb === 'Move') await vacate(caller, step.value.key, step.value.etag);
+    return done.add(copied);
+  }).then(() => '', reason);
+  await changed().catch(() => {});
+  const result = done.size ? `${verb === 'Move' ? 'Moved' : 'Copied'} ${done.size < steps.length ? 'only ' : ''}${amount([...done])}.` : '';
+  if (failure || result) notice(`${failure} ${result}`.trim(), verb === 'Move' && done.size ? () => moveBack(caller, done) : undefined);
+  if (failure || blocked.length === 0) return;
+  confirm({
+    title: blocked.length === 1 ? 'The file exists already' : `${amount(blocked)} exist already`,
+    content: h('pre.preview', {tabIndex: 0}, blocked.slice(0, 100).map(({target}) => visible(target)).join('\n'), blocked.length > 100 && '\n…'),
+    label: 'Replace',
+    isDangerous: true,
+    action: () => void run(caller, verb, blocked, true),
+  });
+};
+
+/**
+ * Checks what would happen, and returns once the work has begun.
+ * @type {(caller: Caller, verb: Verb, pairs: [item: Item, target: string][]) => Promise<void>}
+ */
+export const transfer = async (caller, verb, pairs) => {
+  const steps = await plan(pairs);
+  if (steps.length === 0) throw new Error('The folder has no files.');
+  void run(caller, verb, steps, false);
+};
