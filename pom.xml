@@ -499,7 +499,7 @@
                 <requireUpperBoundDeps/>
                 <bannedDependencies>
                   <excludes>
-                    <!-- Cannot read what the native library wrote: docs/design/storage.md. -->
+                    <!-- Cannot read what the native library wrote: the package io.kittenfs.leveldb. -->
                     <exclude>org.iq80.leveldb:*</exclude>
                   </excludes>
                 </bannedDependencies>

@@ -55,7 +55,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Only the library, where the loader of leveldbjni-all looks after linux64: docs/design/storage.md. -->
+            <!-- Only the library, where the loader of leveldbjni-all looks after linux64: the package io.kittenfs.leveldb. -->
             <id>native-library-for-arm64</id>
             <phase>generate-resources</phase>
             <goals>

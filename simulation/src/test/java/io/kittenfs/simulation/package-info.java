@@ -2,5 +2,48 @@
  * A whole cluster in virtual time: the real master, workers and stores, on simulated threads,
  * network and databases. A seed decides everything, so each run can be repeated. Begin with {@code
  * RandomRun}; docs/design/simulation.md has the design and its limits.
+ *
+ * <h2>A random run</h2>
+ *
+ * <p>{@code RandomRun} starts two to four workers, with a secret, and one copy or three. Twelve
+ * clients send 1,000 reads and conditional writes of a few keys through all nodes, and another
+ * stores large values. Three consumers follow the feed, stall, change nodes and go back to older
+ * cursors. Two S3 clients sign with a token, and store, upload in parts, copy and delete objects,
+ * while the owner of their bucket replaces that token and sets a lifecycle rule. For two seeds of
+ * three, each master shares its process with a worker in a {@code KittenServer}, as with {@code
+ * kittenfs serve}; otherwise they run apart, as their jars do. Meanwhile:
+ *
+ * <ul>
+ *   <li>processes are killed, stopped in an orderly way and frozen;
+ *   <li>disks are full or very slow for a while, and the file of a large value is damaged;
+ *   <li>one node or all lose their power, also in the middle of a write;
+ *   <li>nodes are cut off and then asked for keys that others have just written, links fail in one
+ *       direction, and requests arrive late;
+ *   <li>ports of a machine are closed in one direction, or its link to one other machine is cut;
+ *   <li>workers join and are drained, and the number of copies changes;
+ *   <li>the master or a member loses its disk, and silent members are replaced.
+ * </ul>
+ *
+ * <p>More than half of the runs have three machines with a master each. There, administrators
+ * create and delete tokens and reserve indices; the acting master is interrupted in a decision;
+ * machines are cut off, vanish, and return empty or from a backup. No acknowledged decision may be
+ * undone, no index or group id given twice, and ten seconds after the loss of a machine both others
+ * must have created a token.
+ *
+ * <p>Afterwards the cluster must come to rest by itself. Every key must be readable and listed, the
+ * history must be linearizable, each consumer must have the list, and no node may have logged an
+ * error that the faults do not explain.
+ *
+ * <p>Each read of an object must show the last acknowledged write, or one whose outcome is unknown
+ * ({@code ObjectModel}). In the end the rule must have deleted the old objects below its prefix and
+ * no others, and every node must refuse the deleted tokens.
+ *
+ * <p>A machine is then half cut off ({@code HalfCutMachine}). With three copies, the others must
+ * serve all keys ten seconds later. A machine that does not must report {@code not-ready} and, with
+ * three copies, fail {@code /ready/here}; {@code /health} must stay 200 everywhere. Torture makes
+ * the same check ({@code Availability}), and has the same S3 clients.
+ *
+ * <p>{@code Scenario} runs steps that are written by hand, as in {@code RecoveryTest}. They can
+ * also change records, remove files and set clocks.
  */
 package io.kittenfs.simulation;

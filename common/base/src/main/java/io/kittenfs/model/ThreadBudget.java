@@ -2,8 +2,8 @@ package io.kittenfs.model;
 
 /**
  * How many of a node's request threads may wait at a time, by reason. Nodes call each other, so
- * some threads must always remain for the requests that others wait for: docs/design/http.md has
- * the proof, and {@code ThreadBudgetTest} checks these numbers.
+ * some threads must always remain for the requests that others wait for: the package
+ * io.kittenfs.http.server has the proof, and {@code ThreadBudgetTest} checks these numbers.
  */
 public final class ThreadBudget {
   /**

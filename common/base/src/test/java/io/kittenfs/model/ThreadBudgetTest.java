@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The limits for threads that docs/design/http.md describes. */
+/** The limits for threads that the package io.kittenfs.http.server describes. */
 class ThreadBudgetTest {
   /** For requests that nothing else may delay: those that other nodes wait for. */
   private static final int LEFT = 48;

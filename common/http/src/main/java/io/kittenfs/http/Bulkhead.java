@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Limits how many requests of one kind may hold a thread of this node while they wait for other
- * requests. More are refused, so that threads remain for those others. See docs/design/http.md.
- * Safe for use by many threads.
+ * requests. More are refused, so that threads remain for those others. See the package
+ * io.kittenfs.http.server. Safe for use by many threads.
  */
 public final class Bulkhead {
   /** Three times what a list takes: values and other requests need memory, too. */

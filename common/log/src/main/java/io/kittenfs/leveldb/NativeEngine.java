@@ -40,7 +40,7 @@ final class NativeEngine implements Engine {
   /**
    * Whether a synced write of this engine survives a loss of power on this system. The libraries
    * for Windows and macOS do not flush the disk's own cache, and the one for Windows replaces a
-   * file in two steps; see docs/design/storage.md.
+   * file in two steps; see the package io.kittenfs.leveldb.
    *
    * @param system as in {@code os.name}
    */

@@ -1,5 +1,5 @@
 /**
- * Requests that wait for changes: {@code ?wait=} and {@code /kv:changes}; see
- * docs/design/changes.md.
+ * Requests that wait for changes: {@code ?wait=} and {@code /kv:changes}; see the package
+ * io.kittenfs.store.feed.
  */
 package io.kittenfs.kv.watch;

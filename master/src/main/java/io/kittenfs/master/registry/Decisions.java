@@ -9,7 +9,7 @@ import io.kittenfs.wire.SavedRegistry;
 
 /**
  * Turns changes into decisions of a cluster with several masters. Each method returns the registry
- * that this master may then use. See docs/design/masters.md.
+ * that this master may then use. See the package io.kittenfs.master.standby.
  */
 final class Decisions {
   /**

@@ -1,5 +1,45 @@
 /**
  * Implements {@link io.kittenfs.raft.Consensus} with Apache Ratis. The only package that uses
  * {@code org.apache.ratis}, which it hides from all others.
+ *
+ * <h2>Apache Ratis</h2>
+ *
+ * <p>The members agree on one log with Apache Ratis 3.3.0 over gRPC. Only {@code
+ * io.kittenfs.raft.ratis} uses it, behind the interface {@code Consensus}; so the log of commands
+ * and its lease are tested against a deterministic fake. SOFAJRaft was the second choice: its log
+ * lies in RocksDB, and its lease has the weakness that docs/design/replication.md describes.
+ * MicroRaft has neither a log on disk nor a network.
+ *
+ * <p>Before you upgrade Ratis, run {@code ChangeOfMembersTest} with {@code -Pfull}: a joining
+ * member must neither vote nor stand for election until the leader has caught it up. Check also
+ * that {@code SegmentScan} and {@code VoteFile} can still read its files.
+ *
+ * <p>Deviations from the defaults of Ratis:
+ *
+ * <ul>
+ *   <li><b>The database is the snapshot.</b> It knows up to which entry it is complete, so applying
+ *       an entry needs no sync. {@code LogCompaction} looks for old log files every second, and
+ *       syncs the database before they are removed. It keeps old entries only for members that lack
+ *       them: at most {@code --log-kept} bytes, and two files on a full disk.
+ *   <li><b>Addresses are names</b> ({@code kitten:///w3-1f2e3d4c}), resolved when needed. So a
+ *       worker can move without a change of members. If all three addresses changed at once, the
+ *       members could not reach each other to agree on new ones.
+ *   <li><b>A silent member is tried every 250 ms</b>, not after growing pauses of up to five
+ *       seconds.
+ *   <li><b>Logs are opened one by one</b>, and their ends examined first ({@code TornTail}): space
+ *       is allocated ahead, so a half-written end is a wrong checksum to Ratis, not an end.
+ *   <li><b>Exceptions of the state machine do not reach Ratis</b>, whose thread would spin while a
+ *       group closes. The copy stops and is closed; the group goes on.
+ *   <li><b>No priorities.</b> Ratis elects nobody while a member of higher priority votes against,
+ *       even if that member cannot reach any other. The master asks a leader to hand over instead.
+ *   <li><b>Repeated entries are taken once</b> ({@code GuardedAppends}). Ratis would otherwise
+ *       forget later changes of members, and could answer before an entry is on disk.
+ *   <li><b>A request without a previous entry commits only its own entries</b> ({@code
+ *       GuardedAppends}). Ratis would commit one more, which may be from a former leader and could
+ *       then never be replaced.
+ *   <li><b>A replaced leader's list of members is ignored</b> ({@code LateConfigurations}).
+ *   <li><b>Clients of Ratis are refused</b>: otherwise any client could append entries.
+ *   <li><b>Reads do not go through Ratis</b>, neither its linearizable reads nor its lease.
+ * </ul>
  */
 package io.kittenfs.raft.ratis;

@@ -1,2 +1,39 @@
-/** The rows of a store: their keys, their formats and their meaning. */
+/**
+ * The rows of a store: their keys, their formats and their meaning.
+ *
+ * <h2>Layers</h2>
+ *
+ * <p>A slot has more than its visible records ({@code Layer}): one layer keeps deleted and replaced
+ * values, at most one for each key, and one the results of writes with an {@code Idempotency-Key}.
+ * A layer is a generation of its own, whose number has one more bit. So all that works on
+ * generations works on layers: counters, digests, sweeps, snapshots, moves. An index by time
+ * removes the oldest records first.
+ *
+ * <ul>
+ *   <li>The command that replaces a value also keeps it ({@code KeepingCommand}), and the one that
+ *       stores a value also stores its result ({@code IdempotentPut}, {@code IdempotentChange}), so
+ *       all copies do the same. The file of a large value stays where it is.
+ *   <li>{@code HoldingCommand} uses a third layer, which a full disk does not touch. A key is in
+ *       that one or in that of kept values, so an undo has one meaning. The leader decides whether
+ *       such a change is safe ({@code SafeWrites}), and submits it on condition that the key is
+ *       unchanged; so the rule can get stricter without a new command.
+ *   <li>The master sends the time for which values are kept only when all workers know these
+ *       commands. A worker keeps it in {@code identity.json}. Until it has received one, it adds
+ *       nothing to the layers and removes nothing.
+ * </ul>
+ *
+ * <p>Each worker also reports the format that it reads, and the master returns the lowest. A
+ * replicated store submits the commands of format 2 only when that is 2 or more. Format 3 adds the
+ * command that saves the registry, held values, and the fields for tags and the MD5 of parts. Those
+ * move with their slots, so a store with one copy waits for the format, too. Format 4 adds trailers
+ * and joined blobs, which never leave their worker, and the marks and horizons of the feed, which
+ * wait for all.
+ *
+ * <h2>Hashes</h2>
+ *
+ * <p>A record lies under SHA-512/256 of its key. Its first ten bits are the slot. All nodes must
+ * agree on it, and a different hash needs a new store layout ({@code FormatCommand}) with a
+ * migration. Values have a SHA-256, for which processors have instructions, and which users can
+ * compare with {@code sha256sum}.
+ */
 package io.kittenfs.store.record;

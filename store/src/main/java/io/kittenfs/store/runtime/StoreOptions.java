@@ -28,7 +28,7 @@ public record StoreOptions(
     Duration pause,
     Supplier<Optional<Duration>> keepDeleted,
     IntSupplier commonFormat) {
-  /** See the measurements in docs/design/storage.md. */
+  /** See the measurements in the package io.kittenfs.store.blob. */
   public static final int DEFAULT_INLINE_MAX = 64 << 10;
 
   /** Options with a pause of one second, and without verification of the disk. */

@@ -1,5 +1,35 @@
 /**
  * Which members of a group can call each other, and the hand-over by a leader that some cannot
  * call. Raft does not notice that, because it uses another port and only the leader's own calls.
+ *
+ * <h2>When a leader is half cut off</h2>
+ *
+ * <p>Raft needs only the leader's own calls, on its own port. So it keeps a leader whose worker
+ * port is closed, or that one machine cannot reach. Therefore the members of a group call each
+ * other every second, and exchange who has not answered for two seconds ({@code PeerWatch}). A link
+ * is broken if either end cannot call the other.
+ *
+ * <ul>
+ *   <li><b>A leader hands over</b> if, for three rounds, a fit member has more working links than
+ *       it can have ({@code GroupLinks}). If one link of three is cut, the third member leads, and
+ *       all machines serve. If only Raft connects the leader to the others, any of them leads.
+ *   <li><b>A leader with a slow disk hands over</b>, too, because it answers no write before its
+ *       own log has it. A disk is slow for 30 seconds after a write has waited two seconds ({@code
+ *       DiskLatency}). The successor must have as many working links, and no slow disk.
+ *   <li><b>It refuses the master's order</b> to hand over to a member with more broken links or a
+ *       slow disk, unless it is unfit itself. So leadership does not alternate.
+ *   <li>The worker decides this, because the same fault may keep the master from giving orders. It
+ *       uses the usual transfer, so a wrong decision costs only a pause.
+ *   <li>Heartbeats carry the same lists, for {@code link-down} and {@code not-ready}. With one
+ *       copy, workers call each other only for these reports.
+ * </ul>
+ *
+ * <p><b>The price:</b> with three workers, two small requests a second from each.
+ *
+ * <p><b>Known gaps.</b> A leader of an earlier release does not hand over. A worker calls the
+ * leaders of only ten groups besides its own. With more than three machines, a cut link may keep
+ * one end from a group that the other end leads; {@code /ready/here} fails there. A closed Raft
+ * port shows only as {@code copies-stalled}, once a follower is behind; that of a leader has no
+ * effect until another member leads. A slow disk shows only while a log writes to it.
  */
 package io.kittenfs.worker.links;

@@ -1,2 +1,90 @@
-/** The HTTP service of a node on Javalin and Jetty: routes, guards, limits, graceful stop. */
+/**
+ * The HTTP service of a node on Javalin and Jetty: routes, guards, limits, graceful stop.
+ *
+ * <p>How a node serves requests, and why threads cannot run out in a circle.
+ *
+ * <h2>Two ways into a node</h2>
+ *
+ * <p>Javalin 7 on Jetty 12.1 serves all routes but those that end in a key. {@code /kv}, {@code
+ * /get}, {@code /put}, {@code /delete} and their counterparts below {@code /local} have a Jetty
+ * handler in front of Javalin ({@code KeyHandler}): Javalin's chain costs more processor time than
+ * the rest of a small request, and the same route answered about three times as many through the
+ * handler. Routes are written against {@code Exchange}, so only the two adapters differ; both use
+ * the same access checks.
+ *
+ * <p>Keys need the raw request target, because a decoded path does not distinguish {@code %2F} from
+ * a slash.
+ *
+ * <h2>Requests without threads</h2>
+ *
+ * <p>Small GETs and PUTs are answered on the threads that read from connections ({@code
+ * NonBlockingRoute}): a value from memory at once, a write by the log's thread when it is durable,
+ * and a key of another worker by Jetty's client. Waking a thread costs more than such a request
+ * does: without one, a GET takes 27 to 29 µs of processor time instead of 36 to 40. Everything
+ * unusual goes to the {@code KeyRoute} of the same path, on a thread that may wait.
+ *
+ * <ul>
+ *   <li>A non-blocking route that refuses has changed nothing, so the other may start again. Only a
+ *       write whose fate is unknown ends there, with a 504.
+ *   <li>A GET of a key in this process that repeats the header fields of an earlier one on its
+ *       connection, byte for byte, is answered before Jetty parses it ({@code GetFastPath}): 1.4
+ *       times as many per second. It passes the same guards and the same route, with fields that
+ *       were parsed from those same bytes. {@code JAVA_OPTS=-Dkittenfs.http.no-repeated-reads=true}
+ *       turns this off, to compare.
+ *   <li>S3 requests take the same two ways. They use {@code tryGet} and {@code tryPut} of {@code
+ *       ClusterKeys} first.
+ *   <li>If more than a quarter of the reads take over 100 µs, because values are not in memory,
+ *       reads get threads for a second.
+ *   <li>Once an answer is being passed to the client, it is not asked for again.
+ *   <li>A small body that is still arriving does not hold a thread; the route begins again when it
+ *       is complete.
+ * </ul>
+ *
+ * <p>The price: GET and PUT exist twice, and {@code AnswersWithoutAThreadTest} compares them.
+ *
+ * <h2>Threads</h2>
+ *
+ * <p>Nodes ask each other, so full pools could wait for each other in a circle. Such a circle
+ * cannot form:
+ *
+ * <ul>
+ *   <li>Routes below {@code /local} never wait for a request thread of another node. The one
+ *       exception, files of large values, asks {@code /local/groups}, which sends no requests.
+ *   <li>Whatever waits is bounded. Of 544 threads at most 96 wait for owners of keys, 16 for lists,
+ *       batches and ZIP files, 192 for a turn at those, 32 for frozen slots, 32 for files of large
+ *       values, and 128 for bodies of large values. 48 are left for {@code /local} and moves. A
+ *       master has no frozen slots or files; up to 64 of its threads wait for the acting master.
+ *       {@code ThreadBudget} has the numbers, and {@code ThreadBudgetTest} adds them up.
+ * </ul>
+ *
+ * <p>Requests beyond a bound get a 503 with {@code Retry-After}; large bodies wait without a
+ * thread. At most 16 requests wait for one silent worker. After five seconds none waits any longer:
+ * one request a second checks whether the worker is back.
+ *
+ * <h2>Requests that wait</h2>
+ *
+ * <p>A read with {@code ?wait=} and a request for the feed hold no thread, but a connection. At its
+ * limit on connections a node accepts none, not even for {@code /health}. So {@code WaitLimit}
+ * gives waiting requests a fifth of them: a process may run a master and a worker, and each answer
+ * may need a connection to another node. A request of HTTP/2 counts as a connection.
+ *
+ * <p>Jetty does not read from a connection of HTTP/1.1 while a request is open, so {@code
+ * InputWatch} does, and ends the wait when the client leaves. The idle timeout is suspended until
+ * the answer begins ({@code WaitingClient}): otherwise it fails an answer that is written just as
+ * it expires.
+ *
+ * <h2>TLS and HTTP/2</h2>
+ *
+ * <p>TLS is that of Java. {@code sslcontext-kickstart-for-pem} reads PEM files and replaces
+ * certificates in clients while they are used; the server gets a whole new {@code SSLContext},
+ * because a handshake asks for key and certificate separately. The library adds 10 MB (Bouncy
+ * Castle) to each jar.
+ *
+ * <p>HTTP/2 is offered only over TLS: clients hardly use it in clear, and its {@code Upgrade} is a
+ * known way past proxies. {@code Http2Connections} turns each request into what HTTP/1.1 would
+ * send, so routes know one protocol. The flow-control window of a connection has room for all of
+ * its requests (16 MiB); with a smaller one, bodies that wait for a thread would block those that
+ * have one. Nodes use HTTP/1.1 among themselves: only there can a closed connection be noticed
+ * before a write is sent.
+ */
 package io.kittenfs.http.server;
