@@ -122,7 +122,10 @@ public final class RawClient {
     boolean whole = true;
     if (!isHead) {
       List<String> length = headers.get("content-length");
-      whole = headers.containsKey("transfer-encoding") ? chunks(in, body) : rest(in, body, length);
+      whole =
+          headers.containsKey("transfer-encoding")
+              ? chunks(in, body)
+              : rest(in, body, status == 204 ? List.of("0") : length);
       whole &= length == null || body.size() == Long.parseLong(length.get(0));
     }
     return new Reply(status, headers, body.toByteArray(), whole);

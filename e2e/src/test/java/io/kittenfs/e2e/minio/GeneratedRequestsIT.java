@@ -6,6 +6,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.kittenfs.http.Reply;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,12 @@ class GeneratedRequestsIT {
 
     /** The facts of a list are those of all its pages. */
     Map<String, String> ask(S3Request request) {
-      Reply reply = sender.send(request, upload);
+      Reply reply;
+      try {
+        reply = sender.send(request, upload);
+      } catch (UncheckedIOException e) {
+        return Map.of(AnswerFacts.OUTCOME, e.getMessage());
+      }
       if (request.labels.contains("CreateMultipartUpload") && reply.status() == 200) {
         upload = SigningClient.uploadId(reply);
       }

@@ -4,6 +4,7 @@ import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,10 +22,6 @@ class ZipDownloadIT {
       admin() { curl -fsS -u "$KITTEN_TOKEN" "$@"; }
       status() { curl -s -o /dev/null -w '%{http_code}' "$@"; }
       sign() { admin -d '{"key": "'$2'", "method": "'$1'", "ttl": "1h"}' $URL/kv:sign | grep -o 'token=[^"]*'; }
-      unpacks_as() {
-        unzip -q got.zip -d one && diff -r one $1 && rm -r one &&
-          python3 -m zipfile -e got.zip two && diff -r two $1 && rm -r two
-      }
       export LC_ALL=C.UTF-8
       """;
 
@@ -51,7 +48,10 @@ class ZipDownloadIT {
         printf x | tee expected/{%2E./x,a%5Cb,C%3Ax,f,f%2F/g,$'\\303\\251'}
         admin -OJ "$URL/kv:zip?prefix=odd/"
         mv odd.zip got.zip
-        unpacks_as expected
+        """);
+    assertUnpacksAs("expected");
+    run(
+        """
         admin -o got.zip "$URL/kv:zip?prefix=odd/&name=f/&name=f/g&name=C:x"
         [ "$(unzip -Z1 got.zip | xargs)" = 'C%3Ax f/g' ]
         [ $(status -u "$KITTEN_TOKEN" "$URL/kv:zip?prefix=odd/&name=f&name=none") = 404 ]
@@ -103,7 +103,7 @@ class ZipDownloadIT {
         admin -T 'large/{a,b,c}' $URL/kv/large/
         """);
     run("admin -o got.zip $URL/kv:zip?prefix=large/");
-    run("unpacks_as large");
+    assertUnpacksAs("large");
   }
 
   @Tag("nightly")
@@ -111,10 +111,18 @@ class ZipDownloadIT {
   void aHundredThousandFiles() throws Exception {
     run(
         """
-        mkdir many && seq 100000 | split -l 1 -a 5 -d - many/
-        admin -Z -T 'many/[00000-99999]' $URL/kv/many/ >answers 2>&1
+        seq 0 99999 | awk '{ printf "{\\"put\\": \\"many/%d\\", \\"value\\": \\"%d\\"}\\n", $1, $1 }' | split -l 1000 - batch
+        for lines in batch*; do admin --data-binary @$lines $URL/kv:batch; done | grep -c '"status":201' | grep -x 100000
         """);
+    run("mkdir many && for n in {0..99999}; do printf $n >many/$n; done");
     run("admin -o got.zip $URL/kv:zip?prefix=many/");
-    run("unpacks_as many");
+    assertUnpacksAs("many");
+  }
+
+  private void assertUnpacksAs(String folder) throws Exception {
+    for (String unpack : List.of("unzip -q got.zip -d out", "python3 -m zipfile -e got.zip out")) {
+      run(unpack);
+      run("diff -r out " + folder + " && rm -r out");
+    }
   }
 }
