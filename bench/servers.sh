@@ -107,6 +107,28 @@ END
     -s3.config="$scratch/s3.json"
 }
 
+start_garage() {
+  garage=$(free_port)
+  export GARAGE_CONFIG_FILE=$scratch/garage.toml
+  cat >"$GARAGE_CONFIG_FILE" <<END
+metadata_dir = "$scratch/garage/meta"
+data_dir = "$scratch/garage/data"
+replication_factor = 1
+rpc_bind_addr = "127.0.0.1:$(free_port)"
+rpc_secret = "$secret"
+[s3_api]
+s3_region = "us-east-1"
+api_bind_addr = "127.0.0.1:$garage"
+END
+  start_peer garage "http://127.0.0.1:$garage/" garage server
+  {
+    garage layout assign -z here -c 10G "$(garage node id -q | cut -c -16)"
+    garage layout apply --version 1
+    garage key import --yes "$access_key" "$secret"
+    garage key allow --create-bucket "$access_key"
+  } >"$scratch/garage-setup.log" 2>&1
+}
+
 # Three members.
 start_etcd() {
   local number cluster="" port peer=() data protection=()
