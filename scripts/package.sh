@@ -15,7 +15,7 @@ mkdir -p "$target"
 target=$(cd "$target" && pwd)
 java=$(find_java)
 build_if_needed "$java"
-version=$("$ROOT/kittenfs" --version | sed 's/.* //')
+version=$("$ROOT/kittenfs" --version | sed -e 's/.* //' -e '/SNAPSHOT/!s/+.*//')
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
@@ -45,6 +45,7 @@ manual() {
 
 name=kittenfs-$version
 install_files "$scratch/$name"
+install -m 644 "$ROOT/scripts/installed.cmd" "$scratch/$name/bin/kittenfs.cmd"
 tar -C "$scratch" --owner=0 --group=0 -czf "$target/$name.tar.gz" "$name"
 say "$target/$name.tar.gz"
 
@@ -74,7 +75,7 @@ Priority: optional
 Depends: libc6, libstdc++6, zlib1g
 Installed-Size: $(du -sk "$root/usr" | cut -f 1)
 Description: small store for files and values
- KittenFS stores files and values of any size and serves them over HTTP, on one machine or on many, with one copy
+ KittenFS stores files and values of any size and serves them over S3 and HTTP, on one machine or on many, with one copy
  or three. "kittenfs serve" starts it.
 CONTROL
 cat >"$root/DEBIAN/postinst" <<'POSTINST'
