@@ -6,10 +6,17 @@
 
   <groupId>io.kittenfs</groupId>
   <artifactId>kittenfs</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>KittenFS</name>
-  <description>An actually simple distributed key-value store: a master, workers, curl.</description>
+  <description>A self-hosted object store with an S3 API, a plain HTTP API and a web console.</description>
+
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
 
   <scm>
     <connection>scm:git:file:///.</connection>
@@ -38,7 +45,7 @@
   </modules>
 
   <properties>
-    <commonmark.version>0.33.0</commonmark.version>
+    <isInternal>true</isInternal>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Same sources, same jars, byte for byte. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -69,6 +76,7 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
 
     <awssdk.version>2.59.7</awssdk.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>2.22.4</jackson.version>
     <okhttp.version>5.5.1</okhttp.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -684,6 +692,53 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- For scripts/release.sh. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <skip>${isInternal}</skip>
+              <doclint>all,-missing</doclint>
+              <excludePackageNames>*.internal</excludePackageNames>
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>library-for-users</id>
+      <activation>
+        <file>
+          <exists>${basedir}/public-api.txt</exists>
+        </file>
+      </activation>
+      <properties>
+        <isInternal>false</isInternal>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.kittenfs</groupId>
     <artifactId>kittenfs</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>kittenfs-worker</artifactId>

@@ -4,7 +4,7 @@
   <!-- Only the class path of bench/junit.sh. -->
   <groupId>io.kittenfs</groupId>
   <artifactId>kittenfs-bench-junit</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
 
   <dependencies>
     <dependency>

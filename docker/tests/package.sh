@@ -1,38 +1,85 @@
 #!/usr/bin/env bash
-# The Debian package, on a Debian without Java.
+# The files of a release, each used without the checkout.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=docker/test-lib.sh
 . "${self%/*}/../test-lib.sh"
 
 debian=$cluster-debian
-remove_cluster() { docker rm -f -v "$debian"; }
+release=$scratch/release
+remove_cluster() { docker rm -f -v "$debian" "$cluster-image" "$cluster-archive"; }
 
-makes_packages() {
-  quietly "$ROOT/scripts/package.sh" "$scratch/packages"
-  ls "$scratch/packages"/*.tar.gz "$scratch/packages"/*.deb
+builds() {
+  quietly "$ROOT/scripts/release.sh" "$release"
+  cd "$release"
+  sha256sum -c SHA256SUMS
+  contains "$(cat THIRD-PARTY.txt)" io.javalin:javalin
+  ! grep -i 'unknown license' THIRD-PARTY.txt || fail "a dependency has no licence"
 }
-set_up "package.sh makes an archive and a Debian package" makes_packages
+set_up "release.sh builds all files" builds
+version=$(dpkg-deb -f "$release"/*.deb Version)
 
-installs() {
-  docker run --detach --name "$debian" --publish 127.0.0.1::3000 --entrypoint sleep \
-    "${KITTEN_RUNTIME_IMAGE:-debian:bookworm-slim}" 3600 \
-    >/dev/null
+keeps_a_file() { # CONTAINER
+  local address
+  address=http://$(address_of "$1" 3000)
+  await "that it stores a file" put_file "$address/kv/cat.jpg" "$scratch/cat.jpg" 2>/dev/null
+  has_file "$address/kv/cat.jpg" "$scratch/cat.jpg"
+  contains "$(curl -fsS "$address/ui/manual")" "Is it for me?"
+  contains "$(curl -fsS -d link "$address/ui/qr")" path
+}
+
+start_machine() { # NAME IMAGE FILE
+  docker run --detach --name "$1" --publish 127.0.0.1::3000 --env KITTEN_HOST=0.0.0.0 --env KITTEN_INSECURE=true \
+    --entrypoint sleep "${KITTEN_RUNTIME_IMAGE:-$2}" 3600 >/dev/null
+  docker cp "$3" "$1:/tmp"
+}
+
+package_works() {
+  start_machine "$debian" debian:bookworm-slim "$release"/*.deb
   docker exec "$debian" sh -c 'rm -rf /usr/lib/jvm && ! command -v java'
-  docker cp "$scratch/packages/." "$debian:/tmp"
   quietly docker exec "$debian" sh -c 'dpkg -i /tmp/*.deb && test -s /usr/lib/kittenfs/kittenfs.[aj][os][ta]'
-  docker exec --detach "$debian" env KITTEN_HOST=0.0.0.0 KITTEN_INSECURE=true kittenfs serve /var/lib/kittenfs
-  await "that it stores a value" put "http://$(address_of "$debian" 3000)/kv/mood" happy
-  contains "$(docker exec "$debian" kittenfs ls kv:)" mood
+  docker exec --detach "$debian" kittenfs serve /var/lib/kittenfs
+  keeps_a_file "$debian"
+  contains "$(docker exec "$debian" kittenfs ls kv:)" cat.jpg
   quietly docker exec "$debian" dpkg -r kittenfs
 }
-check "it installs on a Debian without Java, and kittenfs serve stores a value" installs
+check "the package stores and returns a file, on a Debian without Java" package_works
 
-starts_without_installation() {
-  mkdir "$scratch/unpacked"
-  tar -C "$scratch/unpacked" --strip-components 1 -xzf "$scratch/packages"/*.tar.gz
-  contains "$("$scratch/unpacked/bin/kittenfs" --version)" kittenfs
+archive_works() {
+  start_machine "$cluster-archive" eclipse-temurin:25-jre "$release/kittenfs-$version.tar.gz"
+  docker exec "$cluster-archive" sh -c 'tar -C /opt --strip-components 1 -xzf /tmp/*.tar.gz && test -s /opt/bin/kittenfs.cmd'
+  docker exec --detach "$cluster-archive" /opt/bin/kittenfs serve /data
+  keeps_a_file "$cluster-archive"
 }
-check "the archive runs where it is unpacked, with the Java of the machine" starts_without_installation
+check "the archive does, with the Java of the machine" archive_works
+
+image_works() {
+  quietly docker rmi --no-prune "kittenfs:$version"
+  quietly docker load -i "$release"/*-image-*.tar.gz
+  quietly docker run --detach --name "$cluster-image" --publish 127.0.0.1::3000 "kittenfs:$version"
+  keeps_a_file "$cluster-image"
+}
+check "the image does" image_works
+
+compose_file_works() {
+  compose_file=$(realpath --relative-to="$ROOT/docker" "$scratch/compose.yml")
+  # shellcheck disable=SC2016
+  sed -n '/^```yaml compose.yml/,/^```$/p' "$ROOT/docs/docker.md" |
+    sed -e '/^```/d' -e "s/image: kittenfs/&:$version/" -e "s/:3000:/:$base:/" >"$scratch/compose.yml"
+  trap 'quietly compose down --volumes' EXIT
+  quietly compose up -d
+  await "that it stores a value" put "http://admin:choose-a-password@127.0.0.1:$base/kv/mood" happy 2>/dev/null
+  refuses 401 put "http://127.0.0.1:$base/kv/mood" sad
+}
+check "the compose file of the manual starts a store with a password" compose_file_works
+
+example_builds() {
+  mkdir "$scratch/repository" "$scratch/example"
+  tar -C "$scratch/repository" -xzf "$release"/*-maven.tar.gz
+  ls "$scratch"/repository/io/kittenfs/kittenfs-{api,client,junit}/*/*-{sources,javadoc}.jar >/dev/null
+  cp -r "$ROOT"/examples/maven/{pom.xml,src} "$scratch/example"
+  AWS_EC2_METADATA_DISABLED=true quietly mvn -B -f "$scratch/example" -Dmaven.repo.local="$scratch/repository" test
+}
+check "the example project builds with the Maven artifacts" example_builds
 
 finish

@@ -12,7 +12,7 @@
   <version>1</version>
 
   <properties>
-    <kittenfs.version>0.1.0-SNAPSHOT</kittenfs.version>
+    <kittenfs.version>1.0.0</kittenfs.version>
   </properties>
 
   <dependencies>
