@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Runs the selection of ceph/s3-tests that docs/s3.md describes against kittenfs serve or MinIO, or compares two runs.
+# Runs the selection of ceph/s3-tests that docs/s3-operations.md describes against kittenfs serve or MinIO, or compares two runs.
 # usage: scripts/s3-tests.sh run CHECKOUT [JAR] >RESULTS     (CHECKOUT is a clone of s3-tests outside this project)
 #        scripts/s3-tests.sh minio CHECKOUT >RESULTS         (needs minio and mc)
 #        scripts/s3-tests.sh compare BEFORE AFTER            (fails if a test that passed before does not pass now)
+# The figures in the manual are those of s3-tests at 8f0ae7b.
 # PYTHON (python3) needs the packages of the checkout's requirements.txt, and pytest-timeout. The tests run in a network
 # of their own, which has only loopback; that needs Linux with unshare and ip. KITTEN_STRICT_BUCKETS is true by default.
 set -euo pipefail

@@ -28,7 +28,8 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: bash .ci/run
+      # The guides and the faults of torture need root.
+      - run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" bash .ci/run
 
   # The build with its tests. Tests that a system cannot run are skipped with a reason.
   elsewhere:

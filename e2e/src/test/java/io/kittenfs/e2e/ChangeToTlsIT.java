@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster changes to TLS node by node, in the steps of docs/tls.md, and answers throughout. */
+/** A cluster changes to TLS node by node, in the steps of docs/nodes.md, and answers throughout. */
 @Tag("nightly")
 class ChangeToTlsIT {
   private static final int KEYS = 8;

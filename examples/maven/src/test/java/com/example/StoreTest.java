@@ -8,6 +8,7 @@ import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.WriteOptions;
 import io.kittenfs.junit.KittenFs;
 import io.kittenfs.junit.TestStore;
+import java.net.URI;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.regions.Region;
@@ -16,26 +17,34 @@ import software.amazon.awssdk.services.s3.S3Client;
 @KittenFs
 class StoreTest {
   @Test
-  void theFirstFolderOfAKeyIsItsBucket(TestStore store) {
+  void storesANote(TestStore store) {
     store.client().put("notes/cat.txt", Body.of("meow"));
+    assertEquals(
+        "meow", readWithS3(store.endpoint().toString(), store.accessKey(), store.secretKey()));
+  }
 
-    try (S3Client s3 =
+  private static String readWithS3(String url, String accessKey, String secretKey) {
+    S3Client s3 =
         S3Client.builder()
-            .endpointOverride(store.endpoint())
+            .endpointOverride(URI.create(url))
             .region(Region.US_EAST_1)
-            .credentialsProvider(
-                () -> AwsBasicCredentials.create(store.accessKey(), store.secretKey()))
-            .build()) {
-      assertEquals(
-          "meow", s3.getObjectAsBytes(get -> get.bucket("notes").key("cat.txt")).asUtf8String());
-    }
+            .forcePathStyle(true)
+            .credentialsProvider(() -> AwsBasicCredentials.create(accessKey, secretKey))
+            .build();
+    String text = s3.getObjectAsBytes(get -> get.bucket("notes").key("cat.txt")).asUtf8String();
+    s3.close();
+    return text;
   }
 
   @Test
-  void eachTestBeginsWithAnEmptyStore(KittenClient client) {
-    PutResult first = client.put("notes/cat.txt", Body.of("meow"), WriteOptions.DEFAULT.ifAbsent());
-    client.put("notes/cat.txt", Body.of("purr"), WriteOptions.DEFAULT.ifMatch(first.etag()));
-
-    assertEquals("purr", client.get("notes/cat.txt").orElseThrow().text());
+  void eachTestBeginsWithAnEmptyStore(TestStore store) {
+    String url = store.endpoint().toString();
+    String token = store.token();
+    try (KittenClient client = KittenClient.at(url).token(token).build()) {
+      PutResult first =
+          client.put("notes/cat.txt", Body.of("meow"), WriteOptions.DEFAULT.ifAbsent());
+      client.put("notes/cat.txt", Body.of("purr"), WriteOptions.DEFAULT.ifMatch(first.etag()));
+      assertEquals("purr", client.get("notes/cat.txt").orElseThrow().text());
+    }
   }
 }

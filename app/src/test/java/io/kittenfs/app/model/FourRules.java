@@ -7,7 +7,7 @@ import com.google.common.collect.Sets;
 import java.util.Map;
 import java.util.Set;
 
-/** The rules of docs/configuration.md for every command, as checks of what a run has changed. */
+/** The rules of docs/commands.md for every command, as checks of what a run has changed. */
 final class FourRules {
   /** Where a node keeps its data. */
   static final String NODE = "kittenfs-data/";

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores the directory of a worker, as docs/operations.md describes it for one copy. */
+/** Restores the directory of a worker, as docs/nodes.md describes it for one copy. */
 class RestoredWorkerTest {
   private static final int KEYS = 40;
 

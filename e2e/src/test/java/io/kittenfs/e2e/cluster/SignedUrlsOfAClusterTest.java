@@ -2,7 +2,6 @@ package io.kittenfs.e2e.cluster;
 
 import static io.kittenfs.http.access.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,22 +11,12 @@ import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.http.Reply;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Any node can sign a URL for one key, and every node accepts it, wherever the key is stored. */
 class SignedUrlsOfAClusterTest {
-  private static final Pattern WITH_OPENSSL =
-      Pattern.compile("(?ms)^```sh needs openssl\n(.*?)^```");
 
   @RegisterExtension static final SharedCluster GUARDED = SharedCluster.guarded();
   @RegisterExtension static final SharedCluster OPEN = SharedCluster.withOneCopy();
@@ -119,26 +108,6 @@ class SignedUrlsOfAClusterTest {
     String dots = url(cluster.master(), "PUT", "photos/../a\0b", token);
     assertThat(dots).startsWith("/kv?key=photos%2F..%2Fa%00b&");
     assertThat(cluster.worker(0).client().sendText("PUT", dots, "cat").status()).isEqualTo(201);
-  }
-
-  /** Signs with the commands in docs/security.md. */
-  @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the lines are for a POSIX shell")
-  void areMadeWithOpenSslToo() throws IOException, InterruptedException {
-    Path page = Path.of(System.getProperty("kittenfs.root", ".."), "docs", "security.md");
-    MatchResult block = WITH_OPENSSL.matcher(Files.readString(page)).results().findFirst().get();
-    DevCluster cluster = GUARDED.get();
-    String token = token(cluster).path("token").asText();
-    cluster.master().send("PUT", "/kv/photos/cat.jpg", "cat");
-
-    ProcessBuilder shell =
-        new ProcessBuilder("sh", "-ec", "command -v openssl >&2\n" + block.group(1));
-    shell.environment().put("TOKEN", token);
-    Process process = shell.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    String url = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-    assumeThat(process.waitFor()).as("OpenSSL is installed").isZero();
-    assertThat(cluster.worker(0).client().send("GET", url.strip()).text()).isEqualTo("cat");
   }
 
   @Test

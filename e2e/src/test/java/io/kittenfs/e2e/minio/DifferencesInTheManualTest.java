@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DifferencesInTheManualTest {
   @Test
   void wordForWord() throws IOException {
-    assertThat(Files.readAllLines(Path.of("..", "docs", "s3.md")))
+    assertThat(Files.readAllLines(Path.of("..", "docs", "minio.md")))
         .containsSequence(AllowedDifferences.read().reasons());
   }
 }

@@ -1,0 +1,166 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2034  # the pages and test-guides.sh use the variables
+# What a reader has or does between the code blocks of a guide, and the checks of the result. test-guides.sh calls
+# before_PAGE, before_PAGE_HEADING and before_PAGE_end.
+
+sudo() { "$@"; }
+python3() { /usr/bin/python3 "$@"; }
+terraform() { tofu "$@"; }
+pg_dump() { seq 200000; }
+
+make_photos() { mkdir photos && head -c 300000 /dev/urandom | tee cat.jpg >photos/cat.jpg; }
+
+serve_photos() { # FLAG...
+  make_photos
+  serve "kittenfs serve $*"
+  kittenfs cp photos kv:photos
+}
+
+before_README() { ln -s "$ROOT/kittenfs" .; }
+before_recipes() { serve "kittenfs serve"; }
+before_s3() { make_photos && export RESTIC_PASSWORD=a-password; }
+before_s3_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
+before_python() { serve "kittenfs serve --plain-http"; }
+before_javascript() { ln -s "$ROOT/node_modules" . && serve "kittenfs serve --plain-http"; }
+before_monitoring() { cp "$ROOT/docs/monitoring/alerts.yaml" . && serve "kittenfs serve"; }
+before_monitoring_end() { promtool check config prometheus.yml; }
+
+before_api() {
+  serve_photos
+  echo a | tee job | curl -T - localhost:3000/kv/mood
+  curl -T job localhost:3000/kv/photos/cat.jpg
+}
+
+before_backup() { serve_photos --plain-http; }
+before_backup_restore() { kittenfs rm kv:photos/cat.jpg; }
+before_backup_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
+
+before_recovery() {
+  serve_photos --plain-http
+  kittenfs backup monday.tar
+  kittenfs backup --since monday.tar tuesday.tar
+  stop_servers
+  cp kittenfs-data/cluster-secret .
+  rm -r kittenfs-data
+}
+# With the token of the lost server.
+before_recovery_end() { env -u KITTEN_TOKEN kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
+
+before_security_a_token_that_cannot_destroy() {
+  local thief
+  echo good | tee good | curl -u ":$KITTEN_TOKEN" -T - localhost:3000/kv/backups/old
+  curl -u ":$KITTEN_TOKEN" -T good localhost:3000/kv/photos/cat.jpg
+  thief=$(curl -u ":$KITTEN_TOKEN" -d '{"name": "job", "rights": ["safe_write"]}' localhost:3000/tokens | grep -o 'kfs_[^"]*')
+  theft=$(date -u +%FT%T.%3NZ)
+  curl -u ":$thief" -X PUT -d bad 'localhost:3000/kv/backups/{old,new,hidden}'
+  curl -u ":$thief" -X DELETE localhost:3000/kv/backups/hidden
+}
+before_security_end() { kittenfs cat kv:backups/old | cmp - good; }
+
+before_changes() {
+  machines=(10.0.0.2)
+  serve "kittenfs serve"
+  token=$(sed -n 's/^KITTEN_TOKEN=//p' ~/.config/kittenfs/config)
+  rm ~/.config/kittenfs/config
+  cp 10.0.0.2/kittenfs-data/tls/ca.pem offsite.pem
+  machines=(.)
+  serve_photos
+  mkdir -p /mnt/usb
+  node -e 'http.createServer((request, response) => request.on("end", () => response.end()).pipe(process.stdout)).listen(8080)' >posted &
+}
+before_changes_end() {
+  cmp cat.jpg /mnt/usb/photos/cat.jpg
+  curl --cacert offsite.pem -u ":$token" https://10.0.0.2:3000/kv/photos/cat.jpg | cmp - cat.jpg
+  await test -s inbox.cursor
+  curl -T cat.jpg localhost:3000/kv/inbox/new
+  await grep -q inbox/new posted
+}
+
+before_minio() {
+  make_photos
+  MINIO_ROOT_USER=admin MINIO_ROOT_PASSWORD=a-password MINIO_BROWSER=off minio server --address 10.0.0.1:80 old-data &
+  await curl minio.example.org/minio/health/cluster
+  export MC_HOST_source=http://admin:a-password@minio.example.org
+  mc mb source/photos
+  mc cp cat.jpg source/photos
+}
+before_minio_end() { mc cat new/photos/cat.jpg | cmp - cat.jpg; }
+
+before_cluster() { machines=(10.0.0.{1,2,3}); }
+before_cluster_grow_and_shrink() {
+  make_photos
+  kittenfs cp photos kv:photos
+  machines=(10.0.0.4)
+  serve "kittenfs serve --join 10.0.0.1,10.0.0.2,10.0.0.3"
+}
+before_cluster_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
+
+# ---------------------------------------------------------------- a domain, with Pebble in place of Let's Encrypt
+
+ACME=https://localhost:14000/dir
+
+before_domain() {
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=localhost \
+    -addext subjectAltName=DNS:localhost -keyout pebble.key -out pebble.pem
+  echo '{"pebble": {"listenAddress": "127.0.0.1:14000", "managementListenAddress": "127.0.0.1:15000",
+    "certificate": "pebble.pem", "privateKey": "pebble.key", "httpPort": 80, "tlsPort": 443}}' >pebble.json
+  PEBBLE_VA_NOSLEEP=1 PEBBLE_WFE_NONCEREJECT=0 pebble -config pebble.json >pebble.log &
+  await curl --cacert pebble.pem -o root.pem https://localhost:15000/roots/0
+  export CURL_CA_BUNDLE=~/root.pem AWS_CA_BUNDLE=~/root.pem REQUESTS_CA_BUNDLE=~/pebble.pem
+  keytool -importcert -noprompt -file root.pem -keystore trusted -storepass trusted
+  JAVA_OPTS+=" -Djavax.net.ssl.trustStore=$HOME/trusted -Djavax.net.ssl.trustStorePassword=trusted"
+  rm -rf /etc/letsencrypt/*
+  printf '%s\n' "server = $ACME" {agree-tos,register-unsafely-without-email,non-interactive}' = true' >/etc/letsencrypt/cli.ini
+  head -c 20M /dev/urandom >large
+}
+
+systemctl() {
+  [ "$*" = "restart caddy" ]
+  printf '{\nacme_ca %s\nacme_ca_root pebble.pem\n}\nimport /etc/caddy/Caddyfile\n' $ACME >Caddyfile
+  caddy run &
+  caddy=$!
+}
+
+# A multipart upload with a key that proxies like to change, and a write as the console sends it.
+check_address() ( # URL
+  await curl "$1/health"
+  # shellcheck source=/dev/null
+  . ~/.config/kittenfs/config
+  eval "$(kittenfs token create check --for aws)"
+  aws --endpoint-url "$1" s3 cp --quiet large 's3://notes/a b+%2F//c'
+  curl -u ":$KITTEN_TOKEN" "$1/kv/notes/a%20b+%252F//c" | cmp - large
+  curl -u ":$KITTEN_TOKEN" -H "Origin: $1" -X DELETE "$1/kv/notes/a%20b+%252F//c"
+)
+
+has_latest_certificate() { # PORT
+  openssl s_client -connect "files.example.org:$1" | openssl x509 | cmp - /etc/letsencrypt/live/files.example.org/cert.pem
+}
+
+check_renewal() { # PORT
+  certbot renew --force-renewal --no-random-sleep-on-renew
+  await has_latest_certificate "$1"
+}
+
+before_domain_nginx() {
+  check_address https://files.example.org
+  kill "$caddy"
+  wait "$caddy"
+  nginx
+}
+
+before_domain_check() {
+  check_renewal 443
+  check_address https://files.example.org
+}
+
+before_domain_without_a_proxy() {
+  nginx -s stop
+  stop_servers
+  rm -r kittenfs-data ~/.config/kittenfs/config /etc/letsencrypt/{live,archive,renewal}
+}
+
+before_domain_end() {
+  check_renewal 3000
+  check_address https://files.example.org:3000
+  kittenfs status --check
+}
