@@ -25,6 +25,8 @@ fi
 ip link set lo up
 mount -t tmpfs none /dev/shm
 unset "${!KITTEN_@}" JAVA_OPTS
+# That of lib.sh sends the secret of the user.
+unset -f curl
 export HOME=/dev/shm WINEPREFIX=/dev/shm/wine WINEDLLOVERRIDES='mscoree=;mshtml=' WINEDEBUG=-all LC_ALL=C.UTF-8 no_proxy='*'
 export JAVA_HOME=Z:${jdk//\//\\} JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1
 wine winecfg -v win10 >/dev/null 2>&1
@@ -66,7 +68,8 @@ for method in "PUT -d other" DELETE; do
     # shellcheck disable=SC2086
     curl -fsS -o /dev/null -X $method $url/kv/open
     curl -sS -o /dev/null -X DELETE "$url/kv/open?forever=true"
-    cat
+    # Slowly, so that the socket fills.
+    dd bs=64 status=none
   } | cmp - files/large
 done
 until [ "$(find data -path '*/blobs/*' -size +30M | wc -l)" -eq 1 ]; do sleep 0.5; done

@@ -22,7 +22,13 @@ final class ValueStreams {
   /** For all further ones, since there may be thousands of slow clients. */
   private static final int SMALL_BYTES = 32 << 10;
 
-  private final Semaphore largeLeft = new Semaphore(LARGE_BUFFERS);
+  /**
+   * On Windows, Java sends a buffer in pieces of less than 128 KiB, and goes on with the next piece
+   * after a short write. Where sockets write short, as under Wine, that would send wrong bytes.
+   */
+  private final Semaphore largeLeft =
+      new Semaphore(System.getProperty("os.name").startsWith("Windows") ? 0 : LARGE_BUFFERS);
+
   private final ByteBufferPool large =
       new ArrayByteBufferPool(0, LARGE_BYTES, LARGE_BYTES, LARGE_BUFFERS, -1, -1);
 
