@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Applications with their usual settings for MinIO store data, and get it back. conda-forge has all
- * three.
+ * Applications with their usual settings for MinIO store data, and get it back. Debian has the
+ * registry, and conda-forge the others.
  */
 @Tag("nightly")
 class ApplicationsIT {
@@ -28,21 +28,32 @@ class ApplicationsIT {
   }
 
   @Test
-  void dvc() throws Exception {
+  void dockerRegistry() throws Exception {
     server.run(
         directory,
-        "dvc",
-        """
-        export DVC_NO_ANALYTICS=1 CI=true DVC_SITE_CACHE_DIR=$PWD/site
-        mkdir -p project/data && cd project
-        head -c 20M /dev/urandom >data/model && echo 1,2 >'data/a b.csv' && cp -r data ../expected
-        dvc init -q --no-scm
-        printf '[core]\\nno_scm=true\\ncheck_update=false\\nremote=s3\\n' >.dvc/config
-        printf '[remote "s3"]\\nurl=s3://shared/dvc\\nendpointurl=%s\\n' $URL >>.dvc/config
-        dvc add -q data && dvc push
-        rm -rf data .dvc/cache
-        dvc pull
-        diff -r data ../expected
+        "docker-registry curl",
+        "web=127.0.0.1:"
+            + LeasedPorts.next()
+            + """
+
+        cat >config.yml <<END
+        version: 0.1
+        http: {addr: "$web"}
+        storage:
+          s3: {regionendpoint: "$URL", region: us-east-1, bucket: shared,
+            accesskey: "$AWS_ACCESS_KEY_ID", secretkey: "$AWS_SECRET_ACCESS_KEY"}
+        END
+        docker-registry serve config.yml >log 2>&1 &
+        trap "kill $!; wait; tail -n 5 log" EXIT
+        curl -fs --retry 40 --retry-delay 1 --retry-connrefused $web/v2/
+        head -c 40M /dev/urandom >layer
+        digest=sha256:$(sha256sum <layer | cut -c -64)
+        upload=$(curl -fsS -X POST -w '%header{location}' $web/v2/image/blobs/uploads/)
+        upload=$(curl -fsS -X PATCH -w '%header{location}' -T layer "$upload")
+        curl -fsS -X PUT "$upload&digest=$digest"
+        signed=$(curl -fsS -o /dev/null -w '%{redirect_url}' $web/v2/image/blobs/$digest)
+        [[ $signed = $URL/shared/* ]]
+        curl -fsS "$signed" | cmp - layer
         """);
   }
 
