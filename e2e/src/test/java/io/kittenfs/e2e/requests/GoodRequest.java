@@ -98,6 +98,8 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker POST /local/groups/{number}/quarantine?checkpoint={number}
       worker POST /local/groups/{number}/scrub?verify=true
       master GET /problems
+      master GET /kv:zip?prefix=
+      worker GET /kv:zip?prefix=a/&name=b
       master GET /kv:changes?prefix=a
       worker GET /kv:changes?since=start
       worker GET /local/hints?group={number}
