@@ -1,9 +1,11 @@
 package io.kittenfs.raft.ratis;
 
+import com.google.common.primitives.Ints;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 
@@ -67,9 +69,7 @@ final class SegmentScan {
       // Protobuf omits the index 0.
       long index = in.readTag() == INDEX_TAG ? in.readUInt64() : 0;
       int end = begin + length;
-      checksum.reset();
-      checksum.update(bytes, at, end - at);
-      boolean whole = (int) checksum.getValue() == ByteBuffer.wrap(bytes).getInt(end);
+      boolean whole = checksum(at, end) == ByteBuffer.wrap(bytes).getInt(end);
       return whole ? new Entry(end + CHECKSUM_BYTES, index) : null;
     } catch (IOException e) {
       return null;
@@ -101,10 +101,29 @@ final class SegmentScan {
 
   /**
    * Whether the first damaged entry was not written completely: after its existing part there are
-   * only zeros, or nothing, up to the end of the file.
+   * only zeros, or nothing, up to the end of the file. Neither a damaged length nor a checksum that
+   * ends with a zero may pass for that.
    */
   boolean endsInAnEntry() {
-    return endOfData() < endOfDamagedEntry();
+    return endOfData() < endOfDamagedEntry() && !hasEntryAfterDamage() && matchesWrittenChecksum();
+  }
+
+  /** Compares the bytes of the damaged entry's checksum that were written, if any. */
+  private boolean matchesWrittenChecksum() {
+    int end = endOfData();
+    long written = end - (endOfDamagedEntry() - CHECKSUM_BYTES);
+    if (validEnd == 0 || written <= 0 || written >= end - validEnd) {
+      return true;
+    }
+    int begin = end - (int) written;
+    byte[] expected = Ints.toByteArray(checksum(validEnd, begin));
+    return Arrays.equals(bytes, begin, end, expected, 0, end - begin);
+  }
+
+  private int checksum(int from, int to) {
+    checksum.reset();
+    checksum.update(bytes, from, to - from);
+    return (int) checksum.getValue();
   }
 
   /** Where the first damaged entry would end, according to the length at its beginning. */
@@ -125,7 +144,7 @@ final class SegmentScan {
 
   /** Whether a complete entry with a plausible index follows the damage. */
   boolean hasEntryAfterDamage() {
-    for (int at = validEnd + 1; at < bytes.length; at++) {
+    for (int at = validEnd + 1, end = endOfData(); at < end; at++) {
       Entry entry = entryAt(at);
       if (entry != null && entry.index() > next && entry.index() - next < bytes.length) {
         return true;

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,6 +182,41 @@ class TornTailTest {
     assertThatThrownBy(() -> repair(content, false)).isInstanceOf(IOException.class);
     repair(content, true);
     assertThat(segment).hasSize(end(1));
+  }
+
+  @Test
+  void aChecksumThatEndsWithZeroHidesNoDamage() throws IOException {
+    byte[] content = withZeroAtTheEnd();
+    repair(content, false);
+    assertThat(segment).hasBinaryContent(content);
+
+    for (int at = end(1) + 2; at < end(0) - 4; at += 97) {
+      byte[] flipped = content.clone();
+      flipped[at] ^= 4;
+      assertThatThrownBy(() -> repair(flipped, false)).isInstanceOf(IOException.class);
+    }
+  }
+
+  /** The log with another text in its last entry, whose checksum then ends with one zero. */
+  private static byte[] withZeroAtTheEnd() {
+    ByteBuffer content = ByteBuffer.wrap(whole.clone());
+    int attempt = 0;
+    do {
+      content.putInt(end(0) - PAGE, attempt++);
+      CRC32C checksum = new CRC32C();
+      checksum.update(content.array(), end(1), end(0) - end(1) - 4);
+      content.putInt(end(0) - 4, (int) checksum.getValue());
+    } while (content.get(end(0) - 1) != 0 || content.get(end(0) - 2) == 0);
+    return content.array();
+  }
+
+  @Test
+  void aDamagedLengthDoesNotCutTheEntriesAfterIt() {
+    for (int bit = 0; bit < 16; bit++) {
+      byte[] content = whole.clone();
+      content[end(2) + bit / 8] ^= (byte) (1 << (bit % 8));
+      assertThatThrownBy(() -> repair(content, false)).isInstanceOf(IOException.class);
+    }
   }
 
   @Test
