@@ -1,10 +1,15 @@
 package io.kittenfs.raft.ratis;
 
+import com.google.common.util.concurrent.Futures;
 import io.kittenfs.model.PeerId;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -85,8 +90,51 @@ final class GroupElection {
    * Whether this member should stand instead of the other one, or the other one does not respond.
    */
   private boolean goesFirst(TermIndex last, long term, RaftPeerId other) {
+    return preVote(last, term, other)
+        .map(reply -> last.compareTo(TermIndex.valueOf(reply.getLastEntry())))
+        .map(byLog -> byLog > 0 || (byLog == 0 && NAMES.compare(server.getId(), other) < 0))
+        .orElse(true);
+  }
+
+  /** Whether a request for votes would reach another member. Waits a few seconds at most. */
+  boolean reachesAMember(Executor threads) {
+    return division.get().filter(present -> reachesAMember(present, threads)).isPresent();
+  }
+
+  private boolean reachesAMember(RaftServer.Division present, Executor threads) {
+    long term = present.getInfo().getCurrentTerm();
+    List<RaftPeerId> others =
+        present.getRaftConf().getCurrentPeers().stream()
+            .map(RaftPeer::getId)
+            .filter(peer -> !peer.equals(server.getId()))
+            .toList();
+    CompletionService<Boolean> answers = new ExecutorCompletionService<>(threads);
+    for (RaftPeerId other : others) {
+      Future<Boolean> unused =
+          answers.submit(() -> preVote(TermIndex.valueOf(0, 0), term, other).isPresent());
+    }
     try {
-      RequestVoteReplyProto reply =
+      for (int i = 0; i < others.size(); i++) {
+        if (Futures.getUnchecked(answers.take())) {
+          return true;
+        }
+      }
+      LOG.warn("This worker declines to lead, because it cannot call the Raft ports of {}", others);
+      // gRPC would not try again for up to two minutes.
+      others.forEach(other -> server.getServerRpc().handleException(other, null, true));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return false;
+  }
+
+  /**
+   * Only a question: members that have not heard from a leader restart their wait. Empty without a
+   * response.
+   */
+  private Optional<RequestVoteReplyProto> preVote(TermIndex last, long term, RaftPeerId other) {
+    try {
+      return Optional.of(
           server
               .getServerRpc()
               .requestVote(
@@ -94,15 +142,11 @@ final class GroupElection {
                       .setServerRequest(request(server.getId(), other))
                       .setCandidateTerm(term)
                       .setCandidateLastEntry(last.toProto())
-                      // Only a question: members that have not heard from a leader restart their
-                      // wait.
                       .setPreVote(true)
-                      .build());
-      int byLog = last.compareTo(TermIndex.valueOf(reply.getLastEntry()));
-      return byLog > 0 || (byLog == 0 && NAMES.compare(server.getId(), other) < 0);
+                      .build()));
     } catch (IOException | StatusRuntimeException e) {
       LOG.debug("{} did not report its log: {}", other, e.toString());
-      return true;
+      return Optional.empty();
     }
   }
 

@@ -85,6 +85,7 @@ public final class RatisNode implements ConsensusNode {
                     new GuardedAppends(
                         group -> division(group).map(RaftServer.Division::getRaftLog)))
                 .intercept(new LateConfigurations(this::division))
+                .intercept(new GuardedTransfers(this::reachesAMember))
                 .intercept(starting)
                 .intercept(new MembersOnly())
                 .addTransportFilter(endedLeaders));
@@ -140,6 +141,11 @@ public final class RatisNode implements ConsensusNode {
       // This node is not in the group.
       return Optional.empty();
     }
+  }
+
+  private boolean reachesAMember(RaftGroupId group) {
+    RatisGroup part = open.get(group.getUuid());
+    return part != null && part.election().reachesAMember(scheduler.threads("pre-vote"));
   }
 
   private void startServer() throws IOException {

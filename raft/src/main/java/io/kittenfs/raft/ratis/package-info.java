@@ -32,6 +32,8 @@
  *       group closes. The copy stops and is closed; the group goes on.
  *   <li><b>No priorities.</b> Ratis elects nobody while a member of higher priority votes against,
  *       even if that member cannot reach any other. The master asks a leader to hand over instead.
+ *   <li><b>A member that cannot call the others declines a hand-over</b> ({@code
+ *       GuardedTransfers}).
  *   <li><b>Repeated entries are taken once</b> ({@code GuardedAppends}). Ratis would otherwise
  *       forget later changes of members, and could answer before an entry is on disk.
  *   <li><b>A request without a previous entry commits only its own entries</b> ({@code

@@ -169,6 +169,10 @@ final class Members implements Closeable {
     cut.add(List.of(from, to));
   }
 
+  void heal() {
+    cut.clear();
+  }
+
   void stopNode(int index) throws IOException {
     nodes[index].close();
     for (Part[] members : parts.values()) {
