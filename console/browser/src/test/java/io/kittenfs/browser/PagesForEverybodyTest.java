@@ -134,7 +134,11 @@ class PagesForEverybodyTest {
       browser.switchTo().activeElement().sendKeys(Keys.TAB);
       reached.add(browser.switchTo().activeElement().getText());
     }
-    assertThat(reached).isEqualTo(links).contains("All keys", "cat.jpg");
+    assertThat(reached)
+        .isEqualTo(links)
+        .contains("All keys", "cat.jpg")
+        .endsWith("Download as ZIP");
+    browser.switchTo().activeElement().sendKeys(Keys.chord(Keys.SHIFT, Keys.TAB));
     browser.switchTo().activeElement().sendKeys(Keys.ENTER);
     assertThat(browser.findElement(By.tagName("h1")).getText()).endsWith("kittens/");
   }
