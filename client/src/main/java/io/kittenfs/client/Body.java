@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * The bytes of a value to store. If they cannot be read, the write fails with an {@link
- * UncheckedIOException}.
+ * java.io.UncheckedIOException}.
  */
 public interface Body {
   /** The number of bytes, or -1 if it is unknown. */
