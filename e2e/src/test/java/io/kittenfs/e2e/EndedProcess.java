@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
  * @param output everything that it wrote
  */
 public record EndedProcess(int exitCode, String output) {
-  private static final int TIMEOUT_SECONDS = 120;
+  /** The nightly tier turns JUnit's limit off, and has commands that move gigabytes. */
+  private static final int TIMEOUT_SECONDS =
+      "disabled".equals(System.getProperty("junit.jupiter.execution.timeout.mode")) ? 1_200 : 120;
 
   /** Runs a command until it ends, and fails if that takes too long. */
   public static EndedProcess of(List<String> command) throws IOException, InterruptedException {
@@ -35,7 +37,12 @@ public record EndedProcess(int exitCode, String output) {
             },
             "process-guard");
     guard.start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output;
+    try {
+      output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new IOException("No end within " + TIMEOUT_SECONDS + " s: " + builder.command(), e);
+    }
     int exitCode = process.waitFor();
     guard.join();
     return new EndedProcess(exitCode, output);
