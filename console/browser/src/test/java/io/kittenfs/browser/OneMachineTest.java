@@ -15,6 +15,9 @@ class OneMachineTest extends WithAndWithoutSecret {
     assertThat(page.find("main").getText()).contains("Version").doesNotContain("slot", "Worker");
     page.press("Workers");
     page.awaitText("For three copies");
-    assertThat(page.texts("main button")).containsExactly("Add a machine");
+    // Other tests leave node-local keys in this cluster.
+    assertThat(page.texts("main button"))
+        .filteredOn(label -> !label.startsWith("Adopt"))
+        .containsExactly("Add a machine");
   }
 }
