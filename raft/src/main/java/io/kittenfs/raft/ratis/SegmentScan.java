@@ -12,7 +12,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 /**
  * Reads a file of a log in the format of Ratis: {@code RaftLog1}, then for each entry its length as
  * a varint, its bytes, and the CRC32C of both (4); then zeros, because space is allocated ahead. An
- * entry is a protobuf message whose first fields are its term and index.
+ * entry is a protobuf message of its term, its index, and one field with a length of its own.
  */
 final class SegmentScan {
   private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
@@ -105,7 +105,27 @@ final class SegmentScan {
    * ends with a zero may pass for that.
    */
   boolean endsInAnEntry() {
-    return endOfData() < endOfDamagedEntry() && !hasEntryAfterDamage() && matchesWrittenChecksum();
+    return endOfData() < endOfDamagedEntry() && lengthsAgree() && matchesWrittenChecksum();
+  }
+
+  /** Whether the damaged entry ends with its last field, if the length of that was written. */
+  private boolean lengthsAgree() {
+    if (validEnd == 0) {
+      return true;
+    }
+    int written = endOfData() - validEnd;
+    CodedInputStream in = CodedInputStream.newInstance(bytes, validEnd, written);
+    try {
+      long end = in.readRawVarint64() + in.getTotalBytesRead();
+      int tag = in.readRawVarint32();
+      while (tag == TERM_TAG || tag == INDEX_TAG) {
+        in.readUInt64();
+        tag = in.readRawVarint32();
+      }
+      return in.readRawVarint64() + in.getTotalBytesRead() == end;
+    } catch (IOException e) {
+      return in.getTotalBytesRead() == written;
+    }
   }
 
   /** Compares the bytes of the damaged entry's checksum that were written, if any. */

@@ -211,12 +211,43 @@ class TornTailTest {
   }
 
   @Test
-  void aDamagedLengthDoesNotCutTheEntriesAfterIt() {
-    for (int bit = 0; bit < 16; bit++) {
-      byte[] content = whole.clone();
-      content[end(2) + bit / 8] ^= (byte) (1 << (bit % 8));
-      assertThatThrownBy(() -> repair(content, false)).isInstanceOf(IOException.class);
+  void aFlippedBitAtTheStartOfAnyEntryIsRefusedAlsoIfThatIsTheLast() {
+    for (int entry = 1; entry < ends.size(); entry++) {
+      for (byte[] log : List.of(whole, Arrays.copyOf(whole, ends.get(entry)))) {
+        for (int bit = 0; bit < 8 * 10; bit++) {
+          byte[] content = Arrays.copyOf(log, end(0) + PAGE);
+          content[ends.get(entry - 1) + bit / 8] ^= (byte) (1 << (bit % 8));
+          assertThatThrownBy(() -> repair(content, false), "bit %d of entry %d", bit, entry)
+              .isInstanceOf(IOException.class);
+        }
+      }
     }
+  }
+
+  @Test
+  void eachKindOfEntryIsCutIfOnlyItsStartWasWritten() throws IOException {
+    // The first entry has the members of the group.
+    for (int start : new int[] {8, end(1)}) {
+      for (int written = 1; written < 20; written++) {
+        repair(zeroed(start + written, whole.length), false);
+        assertThat(segment).hasSize(start);
+      }
+    }
+  }
+
+  @Test
+  void aTornEntryIsCutAlsoIfItsValueIsARaftLog() throws IOException {
+    // Entry 99 of term 1.
+    ByteBuffer stored = ByteBuffer.allocate(9).put(new byte[] {4, 8, 1, 16, 99});
+    CRC32C checksum = new CRC32C();
+    checksum.update(stored.array(), 0, stored.position());
+    stored.putInt((int) checksum.getValue());
+    byte[] content = zeroed(end(0) - PAGE, whole.length);
+    stored.get(0, content, end(1) + PAGE, stored.capacity());
+
+    repair(content, false);
+
+    assertThat(segment).hasSize(end(1));
   }
 
   @Test
