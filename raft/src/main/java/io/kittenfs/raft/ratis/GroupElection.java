@@ -77,13 +77,17 @@ final class GroupElection {
     if (!info.isFollower() || last == null || last.getTerm() != term) {
       return;
     }
-    List<RaftPeer> others =
-        present.getRaftConf().getCurrentPeers().stream()
-            .filter(peer -> !peer.getId().equals(ended) && !peer.getId().equals(server.getId()))
-            .toList();
-    if (others.stream().allMatch(other -> goesFirst(last, term, other.getId()))) {
+    if (others(present).stream()
+        .allMatch(other -> other.equals(ended) || goesFirst(last, term, other))) {
       stand(last, ended);
     }
+  }
+
+  private List<RaftPeerId> others(RaftServer.Division present) {
+    return present.getRaftConf().getCurrentPeers().stream()
+        .map(RaftPeer::getId)
+        .filter(peer -> !peer.equals(server.getId()))
+        .toList();
   }
 
   /**
@@ -103,11 +107,7 @@ final class GroupElection {
 
   private boolean reachesAMember(RaftServer.Division present, Executor threads) {
     long term = present.getInfo().getCurrentTerm();
-    List<RaftPeerId> others =
-        present.getRaftConf().getCurrentPeers().stream()
-            .map(RaftPeer::getId)
-            .filter(peer -> !peer.equals(server.getId()))
-            .toList();
+    List<RaftPeerId> others = others(present);
     CompletionService<Boolean> answers = new ExecutorCompletionService<>(threads);
     for (RaftPeerId other : others) {
       Future<Boolean> unused =
@@ -120,7 +120,7 @@ final class GroupElection {
         }
       }
       LOG.warn("This worker declines to lead, because it cannot call the Raft ports of {}", others);
-      // gRPC would not try again for up to two minutes.
+      // None of these connections works, and gRPC would not try again for up to two minutes.
       others.forEach(other -> server.getServerRpc().handleException(other, null, true));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
