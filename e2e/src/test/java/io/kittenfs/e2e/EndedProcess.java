@@ -1,9 +1,14 @@
 package io.kittenfs.e2e;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The result of a process that has ended.
@@ -12,9 +17,8 @@ import java.util.concurrent.TimeUnit;
  * @param output everything that it wrote
  */
 public record EndedProcess(int exitCode, String output) {
-  /** The nightly tier turns JUnit's limit off, and has commands that move gigabytes. */
-  private static final int TIMEOUT_SECONDS =
-      "disabled".equals(System.getProperty("junit.jupiter.execution.timeout.mode")) ? 1_200 : 120;
+  /** How long a process may run, unless its test says otherwise. */
+  public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Runs a command until it ends, and fails if that takes too long. */
   public static EndedProcess of(List<String> command) throws IOException, InterruptedException {
@@ -23,28 +27,34 @@ public record EndedProcess(int exitCode, String output) {
 
   /** Runs a process until it ends, and fails if that takes too long. */
   public static EndedProcess of(ProcessBuilder builder) throws IOException, InterruptedException {
+    return of(builder, TIMEOUT);
+  }
+
+  /** The same with another limit. */
+  public static EndedProcess of(ProcessBuilder builder, Duration timeout)
+      throws IOException, InterruptedException {
     Process process = builder.redirectErrorStream(true).start();
-    Thread guard =
-        new Thread(
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    FutureTask<Integer> exit =
+        new FutureTask<>(
             () -> {
-              try {
-                if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                  process.destroyForcibly();
-                }
-              } catch (InterruptedException e) {
-                process.destroyForcibly();
-              }
-            },
-            "process-guard");
-    guard.start();
-    String output;
+              process.getInputStream().transferTo(output);
+              return process.waitFor();
+            });
+    new Thread(exit, "process-output").start();
     try {
-      output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new IOException("No end within " + TIMEOUT_SECONDS + " s: " + builder.command(), e);
+      return new EndedProcess(
+          exit.get(timeout.toSeconds(), TimeUnit.SECONDS), output.toString(StandardCharsets.UTF_8));
+    } catch (TimeoutException e) {
+      throw new IOException(
+          "No end within %d s: %s%n%s"
+              .formatted(
+                  timeout.toSeconds(), builder.command(), output.toString(StandardCharsets.UTF_8)),
+          e);
+    } catch (ExecutionException e) {
+      throw new IOException("Cannot read the output of " + builder.command(), e);
+    } finally {
+      process.destroyForcibly();
     }
-    int exitCode = process.waitFor();
-    guard.join();
-    return new EndedProcess(exitCode, output);
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.common.base.Splitter;
 import io.kittenfs.e2e.EndedProcess;
 import java.io.IOException;
-import java.util.List;
+import java.time.Duration;
 
 /** Runs installed programs. */
 public final class Programs {
@@ -23,14 +23,22 @@ public final class Programs {
    */
   public static void run(String programs, String commands)
       throws IOException, InterruptedException {
+    run(programs, commands, EndedProcess.TIMEOUT);
+  }
+
+  /** The same with another limit of time. */
+  public static void run(String programs, String commands, Duration timeout)
+      throws IOException, InterruptedException {
     for (String program : Splitter.on(' ').split(programs)) {
-      assumeTrue(bash("command -v " + program).exitCode() == 0, program + " is not installed");
+      assumeTrue(
+          bash("command -v " + program, timeout).exitCode() == 0, program + " is not installed");
     }
-    EndedProcess ended = bash(FAILS + commands);
+    EndedProcess ended = bash(FAILS + commands, timeout);
     assertThat(ended.exitCode()).as(ended.output()).isZero();
   }
 
-  private static EndedProcess bash(String commands) throws IOException, InterruptedException {
-    return EndedProcess.of(List.of("bash", "-euo", "pipefail", "-c", commands));
+  private static EndedProcess bash(String commands, Duration timeout)
+      throws IOException, InterruptedException {
+    return EndedProcess.of(new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands), timeout);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.AppJar;
+import io.kittenfs.e2e.EndedProcess;
 import io.kittenfs.e2e.doors.Programs;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
@@ -110,6 +111,12 @@ final class ServerProcess implements AutoCloseable {
    */
   void run(Path directory, String programs, String commands)
       throws IOException, InterruptedException {
+    run(directory, programs, commands, EndedProcess.TIMEOUT);
+  }
+
+  /** The same with another limit of time. */
+  void run(Path directory, String programs, String commands, Duration timeout)
+      throws IOException, InterruptedException {
     Programs.run(
         programs,
         """
@@ -127,7 +134,8 @@ final class ServerProcess implements AutoCloseable {
                     USER,
                     PASSWORD,
                     String.join("' '", AppJar.command(Map.of()).command()))
-            + commands);
+            + commands,
+        timeout);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -35,7 +36,7 @@ class ZipDownloadIT {
   }
 
   private void run(String commands) throws Exception {
-    server.run(directory, "curl unzip python3", FUNCTIONS + commands);
+    server.run(directory, "curl unzip python3", FUNCTIONS + commands, Duration.ofMinutes(20));
   }
 
   @Test
