@@ -167,10 +167,6 @@ cut_power() { # MACHINE that stays off at first
 
 firewall() { ip netns exec "host$1" iptables "${@:2}"; } # MACHINE OPTION...
 
-leads() { # MACHINE
-  [[ $(ask 1 /groups) == *"\"leader\":$(send -u "me:$token" "https://10.99.0.$1:3001/getindex"),"* ]]
-}
-
 # A request that was sent before the hand-over may hang, so each gets little time.
 serves_keys() { # MACHINE
   ask "$1" /kv/probe/cut -m 1.5 -X PUT -d x && ask "$1" /kv/probe/cut -m 1.5 && ask "$1" /ready/here -m 1.5
@@ -219,10 +215,7 @@ cuts() {
   for n in 1 2 3; do close_ports "$n" 3001 "10.99.0.$n:3001"; done
   for n in 1 2 3; do cut_link "$n" $((n % 3 + 1)); done
   for n in 1 2 3; do close_ports "$n" 3000:3002 "10.99.0.$n:3001"; done
-  for n in 1 2 3; do
-    # Nobody calls the Raft port of a leader, so there is no problem to name.
-    if leads "$n"; then close_ports "$n" 3002 ""; else close_ports "$n" 3002 "Raft port, 3002"; fi
-  done
+  for n in 1 2 3; do close_ports "$n" 3002 "port 3002 of 10.99.0.$n"; done
 }
 
 trust() { await "a certificate" test -f "$scratch/1/tls/ca.pem" && cp "$scratch/1/tls/ca.pem" "$scratch"; }

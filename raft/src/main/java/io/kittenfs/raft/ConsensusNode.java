@@ -48,6 +48,13 @@ public interface ConsensusNode extends Closeable {
   /** Adds peers that logs are about to name. */
   void introduce(Collection<PeerId> peers);
 
+  /**
+   * Tries a new connection to the port of a peer. Returns at once.
+   *
+   * @param connected called by any thread if that succeeds; returns soon
+   */
+  void probe(PeerId peer, Runnable connected);
+
   /** Closes all groups and the port. Idempotent. */
   @Override
   void close() throws IOException;

@@ -106,10 +106,13 @@ public final class FakeLibrary {
 
     /** Sends a message to another member of a group. */
     void send(UUID group, PeerId to, Consumer<TimedConsensus> message) {
-      Optional.ofNullable(
-              ports.computeIfAbsent(
-                  to, peer -> addresses.find(peer).map(InetSocketAddress::getPort).orElse(null)))
-          .ifPresent(port -> wire.send(port, () -> find(port, to, group).ifPresent(message)));
+      portOf(to).ifPresent(port -> wire.send(port, () -> find(port, to, group).ifPresent(message)));
+    }
+
+    private Optional<Integer> portOf(PeerId to) {
+      return Optional.ofNullable(
+          ports.computeIfAbsent(
+              to, peer -> addresses.find(peer).map(InetSocketAddress::getPort).orElse(null)));
     }
 
     private Optional<TimedConsensus> find(int port, PeerId peer, UUID group) {
@@ -148,6 +151,11 @@ public final class FakeLibrary {
 
     @Override
     public void introduce(Collection<PeerId> others) {}
+
+    @Override
+    public void probe(PeerId peer, Runnable connected) {
+      portOf(peer).ifPresent(port -> wire.send(port, connected));
+    }
 
     @Override
     public void close() {

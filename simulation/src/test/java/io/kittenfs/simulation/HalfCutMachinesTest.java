@@ -131,6 +131,29 @@ class HalfCutMachinesTest {
   }
 
   @Test
+  void statusNamesEachClosedRaftPortAlsoThatOfTheLeader() throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        3,
+        test -> {
+          for (Host server : test.cluster().workers()) {
+            Host caller = others(test, server).get(0);
+            test.cluster().network().closePort(caller, server.raftPort(), Duration.ofHours(1));
+            test.pause(Duration.ofSeconds(10));
+
+            assertThat(test.ask("GET", "/problems").text())
+                .containsOnlyOnce("link-down")
+                .contains(
+                    "on %s cannot connect to its Raft port, %d"
+                        .formatted(caller.url().host(), server.raftPort()));
+
+            test.cluster().network().heal();
+            test.await("the end of all problems", () -> test.problems().isEmpty());
+          }
+        });
+  }
+
+  @Test
   void aMemberThatDiesAndReturnsChangesNoLeader() throws IOException {
     Scenario.playOnMachines(
         directory,

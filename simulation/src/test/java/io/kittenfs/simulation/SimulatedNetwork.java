@@ -77,7 +77,7 @@ final class SimulatedNetwork {
     cut(other, one, length);
   }
 
-  /** Drops the HTTP requests of a host to a port for this long. Calls the other way still work. */
+  /** Drops the messages of a host to a port for this long. Calls the other way still work. */
   void closePort(Host caller, int port, Duration length) {
     closed.merge(new Door(caller, port), simulator.now() + length.toNanos(), Math::max);
   }
@@ -103,10 +103,10 @@ final class SimulatedNetwork {
         Math.max(0, cuts.getOrDefault(new Link(from, to), 0L) - simulator.now()));
   }
 
-  /** Sends a message of the consensus, which is lost on a cut link. */
+  /** Sends a message of the consensus, which is lost on a cut link or at a closed port. */
   void sendOnce(Host from, int port, Runnable arrival) {
     Host to = hostAt(port);
-    if (outage(from, to).isZero()) {
+    if (outage(from, to).isZero() && !isClosed(from, port)) {
       simulator.after(latency(0), to.process(), arrival);
     }
   }

@@ -187,7 +187,8 @@ final class ClusterParts implements Closeable {
     this.scrubs = new Scrubs(replicas, manager, identity, nodes.http(), scheduler);
     this.latency = new DiskLatency(replicas::pendingWrites);
     this.peers =
-        new PeerWatch(identity, nodes.http(), latency, group -> mayLead(group, stores.clock()));
+        new PeerWatch(
+            identity, nodes.http(), manager, latency, group -> mayLead(group, stores.clock()));
     this.cutOff = new CutOffLeader(peers, latency, this::leads, manager::handOver, scheduler);
 
     this.client =

@@ -37,7 +37,21 @@ record BrokenLinks(ClusterFacts facts) {
 
   /** The problem that other workers cannot call this one; empty if all can. */
   Optional<ClusterProblem> to(MemberFacts worker) {
-    List<MemberFacts> callers = failingCallers(worker);
+    return problem(worker, failingCallers(worker), "it", worker.member().address().url().port());
+  }
+
+  /** The same for its Raft port. */
+  Optional<ClusterProblem> toRaftPort(MemberFacts worker) {
+    List<MemberFacts> callers =
+        facts.members().values().stream().filter(it -> it.findsRaftClosed(worker.index())).toList();
+    return worker
+        .member()
+        .voting()
+        .flatMap(vote -> problem(worker, callers, "its Raft port, " + vote.port(), vote.port()));
+  }
+
+  private static Optional<ClusterProblem> problem(
+      MemberFacts worker, List<MemberFacts> callers, String target, int port) {
     if (callers.isEmpty()) {
       return Optional.empty();
     }
@@ -45,10 +59,10 @@ record BrokenLinks(ClusterFacts facts) {
     return Optional.of(
         new ClusterProblem(
             "link-down",
-            "Worker %d runs at %s, but %s cannot connect to it."
-                .formatted(worker.index(), url, names(callers)),
+            "Worker %d runs at %s, but %s cannot connect to %s."
+                .formatted(worker.index(), url, names(callers), target),
             "Check the network between these machines, and that their firewalls let them reach port"
-                + " %d of %s.".formatted(url.port(), url.host())));
+                + " %d of %s.".formatted(port, url.host())));
   }
 
   private List<MemberFacts> withoutLeader(Group group) {

@@ -233,6 +233,7 @@ public final class ClusterProblems {
     if (connections.of(index).isEmpty() || links.isAnswering(index)) {
       links.to(known).ifPresent(found::add);
     }
+    links.toRaftPort(known).ifPresent(found::add);
     if (!known.isPending() && !known.takesSlots()) {
       add(
           "store-closed",

@@ -206,6 +206,12 @@ public record MemberFacts(
             .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(RETURN_NOTICED)));
   }
 
+  /** Whether it is up, and cannot connect to the Raft port of a worker that answers otherwise. */
+  public boolean findsRaftClosed(int worker) {
+    return state == MemberState.UP
+        && reported(Heartbeat::reach).filter(it -> it.raftClosed().contains(worker)).isPresent();
+  }
+
   /** The newest format that it reads; 0 before its first heartbeat to this master. */
   public int format() {
     return last == null ? 0 : reported(Heartbeat::format).orElse(1);

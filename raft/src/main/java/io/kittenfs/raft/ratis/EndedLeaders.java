@@ -5,10 +5,6 @@ import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import java.io.Closeable;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -34,10 +30,10 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   private static final int MAX_POLLS = 20;
 
   private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int CONNECT_MILLIS = 200;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(200);
 
   private final Supplier<Collection<GroupElection>> groups;
-  private final PeerAddresses addresses;
+  private final PeerPorts ports;
   private final TaskQueue queue;
   private final Job polls;
   private final AtomicInteger looksLeft = new AtomicInteger();
@@ -45,19 +41,18 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   /**
    * @param groups the groups in which this node currently takes part
    */
-  EndedLeaders(
-      Supplier<Collection<GroupElection>> groups, PeerAddresses addresses, Scheduler scheduler) {
+  EndedLeaders(Supplier<Collection<GroupElection>> groups, PeerPorts ports, Scheduler scheduler) {
     this.groups = groups;
-    this.addresses = addresses;
+    this.ports = ports;
     this.queue = new TaskQueue(scheduler, "ended-leaders");
     this.polls = queue.job(PAUSE, this::poll);
     polls.start(Job.UNTIL_WOKEN);
   }
 
-  /** A connection from another member has ended. */
+  /** A connection from another member has ended. That of a probe has no attributes. */
   @Override
   public void transportTerminated(Attributes attributes) {
-    if (looksLeft.getAndSet(MAX_POLLS) == 0) {
+    if (attributes != null && looksLeft.getAndSet(MAX_POLLS) == 0) {
       polls.wake();
     }
   }
@@ -76,7 +71,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
         .map(GroupElection::leader)
         .flatMap(Optional::stream)
         .distinct()
-        .filter(this::hasEnded)
+        .filter(leader -> ports.probe(leader, CONNECT_TIMEOUT) == PeerPorts.Result.REFUSED)
         .forEach(leader -> replace(leader, present));
   }
 
@@ -90,21 +85,6 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
         // The election will begin after the usual time.
         LOG.warn("The election to replace {} could not be started.", leader, e);
       }
-    }
-  }
-
-  private boolean hasEnded(PeerId leader) {
-    Optional<InetSocketAddress> address = addresses.find(leader);
-    if (address.isEmpty()) {
-      return false;
-    }
-    try (Socket socket = new Socket()) {
-      socket.connect(address.get(), CONNECT_MILLIS);
-      return false;
-    } catch (ConnectException e) {
-      return true;
-    } catch (IOException e) {
-      return false;
     }
   }
 

@@ -41,6 +41,8 @@ public final class RatisNode implements ConsensusNode {
   /** The scheme of the names in the logs. */
   private static final String SCHEME = "kitten";
 
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
   /** Kept in a field, because a logger without references loses its level. */
   private final Logger grpcLog = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
@@ -51,6 +53,7 @@ public final class RatisNode implements ConsensusNode {
   private final Map<UUID, RatisGroup> open = new ConcurrentHashMap<>();
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
+  private final PeerPorts ports;
   private final EndedLeaders endedLeaders;
   private final StartingGroups starting = new StartingGroups();
   private final RaftServer server;
@@ -73,9 +76,10 @@ public final class RatisNode implements ConsensusNode {
     grpcLog.setLevel(Level.SEVERE);
     Directories.create(settings.directory());
     requireFree(settings.host(), settings.port());
+    ports = new PeerPorts(addresses);
     endedLeaders =
         new EndedLeaders(
-            () -> open.values().stream().map(RatisGroup::election).toList(), addresses, scheduler);
+            () -> open.values().stream().map(RatisGroup::election).toList(), ports, scheduler);
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
@@ -264,6 +268,18 @@ public final class RatisNode implements ConsensusNode {
                 .filter(peer -> !peer.equals(settings.self()))
                 .map(peer -> GroupServer.peer(peer, ownNames.nameOf(peer)))
                 .toList());
+  }
+
+  @Override
+  public void probe(PeerId peer, Runnable connected) {
+    scheduler
+        .threads("raft-port-probe")
+        .execute(
+            () -> {
+              if (ports.probe(peer, PROBE_TIMEOUT) == PeerPorts.Result.CONNECTED) {
+                connected.run();
+              }
+            });
   }
 
   @Override

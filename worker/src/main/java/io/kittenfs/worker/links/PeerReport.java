@@ -13,12 +13,14 @@ import java.util.Objects;
  * @param worker the index of the sender
  * @param mayLead the ids of the groups that it is fit to lead
  * @param slowDisk whether its writes wait for seconds
+ * @param vote how it takes part in Raft; null while it does not listen on its Raft port
  */
 record PeerReport(
     int worker,
     Reach reach,
     List<Integer> mayLead,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean slowDisk) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean slowDisk,
+    Member.Vote vote) {
   PeerReport {
     Member.requireIndex(worker);
     Objects.requireNonNull(reach, "reach");

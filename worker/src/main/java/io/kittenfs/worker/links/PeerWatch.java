@@ -13,6 +13,7 @@ import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Reach;
+import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,8 +42,12 @@ public final class PeerWatch {
 
   private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
 
+  /** More rounds than a member that has just stopped still counts as answering. */
+  private static final int PROBES_UNTIL_CLOSED = 5;
+
   private final WorkerIdentity identity;
   private final NodeHttp http;
+  private final ReplicaManager raft;
   private final DiskLatency disk;
   private final Predicate<Group> mayLead;
   private final Map<Integer, Peer> peers = new ConcurrentSkipListMap<>();
@@ -51,9 +56,14 @@ public final class PeerWatch {
    * @param mayLead whether this worker is fit to lead one of its groups; must not wait
    */
   public PeerWatch(
-      WorkerIdentity identity, NodeHttp http, DiskLatency disk, Predicate<Group> mayLead) {
+      WorkerIdentity identity,
+      NodeHttp http,
+      ReplicaManager raft,
+      DiskLatency disk,
+      Predicate<Group> mayLead) {
     this.identity = identity;
     this.http = http;
+    this.raft = raft;
     this.disk = disk;
     this.mayLead = mayLead;
   }
@@ -67,6 +77,9 @@ public final class PeerWatch {
 
     private PeerReport report;
     private Long reportedAt;
+
+    /** How many probes of its Raft port have begun since one succeeded. */
+    private int probes;
 
     /** A refusal is an answer, too: earlier releases do not have the route. */
     synchronized void called(long began, Throwable failure) {
@@ -89,6 +102,18 @@ public final class PeerWatch {
 
     synchronized boolean isSilent() {
       return failingSince != null && !isWithin(failingSince, TIMEOUT);
+    }
+
+    synchronized void countProbe() {
+      probes++;
+    }
+
+    synchronized void resetProbes() {
+      probes = 0;
+    }
+
+    synchronized boolean isRaftClosed() {
+      return probes >= PROBES_UNTIL_CLOSED;
     }
 
     synchronized Optional<PeerReport> report() {
@@ -162,6 +187,18 @@ public final class PeerWatch {
                 PeerReport.class)
             .whenComplete((report, failure) -> peer.called(began, failure))
             .thenAccept(this::note);
+    probeRaftPort(peer);
+  }
+
+  /** Raft itself calls the port of a leader only in the next election, when it is too late. */
+  private void probeRaftPort(Peer peer) {
+    Optional<Member.Vote> vote = peer.report().map(PeerReport::vote);
+    if (vote.isPresent() && peer.isAnswering() && raft.vote().isPresent()) {
+      peer.countProbe();
+      raft.probe(vote.get().peer(), peer::resetProbes);
+    } else {
+      peer.resetProbes();
+    }
   }
 
   /** The replicated groups of which this worker is a member. */
@@ -182,7 +219,11 @@ public final class PeerWatch {
 
   private Optional<PeerReport> report() {
     List<Integer> fit = groups().stream().filter(mayLead).map(Group::id).toList();
-    return identity.index().map(index -> new PeerReport(index, reachNow(), fit, disk.isSlow()));
+    return identity
+        .index()
+        .map(
+            index ->
+                new PeerReport(index, reachNow(), fit, disk.isSlow(), raft.vote().orElse(null)));
   }
 
   /** Which members this worker can call; empty while it calls none. */
@@ -191,7 +232,7 @@ public final class PeerWatch {
   }
 
   private Reach reachNow() {
-    return new Reach(those(Peer::isAnswering), those(Peer::isSilent));
+    return new Reach(those(Peer::isAnswering), those(Peer::isSilent), those(Peer::isRaftClosed));
   }
 
   private List<Integer> those(Predicate<Peer> condition) {

@@ -22,14 +22,16 @@
  *       uses the usual transfer, so a wrong decision costs only a pause.
  *   <li>Heartbeats carry the same lists, for {@code link-down} and {@code not-ready}. With one
  *       copy, workers call each other only for these reports.
+ *   <li>Each round also tries the Raft ports. A closed one is reported as {@code link-down}, but
+ *       moves no leader: Raft's elections do that.
  * </ul>
  *
- * <p><b>The price:</b> with three workers, two small requests a second from each.
+ * <p><b>The price:</b> with three workers, two small requests and two empty connections a second
+ * from each.
  *
  * <p><b>Known gaps.</b> A leader of an earlier release does not hand over. A worker calls the
  * leaders of only ten groups besides its own. With more than three machines, a cut link may keep
- * one end from a group that the other end leads; {@code /ready/here} fails there. A closed Raft
- * port shows only as {@code copies-stalled}, once a follower is behind; that of a leader has no
- * effect until another member leads. A slow disk shows only while a log writes to it.
+ * one end from a group that the other end leads; {@code /ready/here} fails there. A slow disk shows
+ * only while a log writes to it.
  */
 package io.kittenfs.worker.links;

@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.store.keys.BodyRules;
@@ -106,6 +107,11 @@ public final class ReplicaManager implements Closeable {
   /** How this worker takes part in replicated groups; empty while it does not. */
   public Optional<Member.Vote> vote() {
     return Optional.ofNullable(vote);
+  }
+
+  /** As {@link ConsensusNode#probe}; call only while this worker has a {@link #vote}. */
+  public void probe(PeerId peer, Runnable connected) {
+    node.probe(peer, connected);
   }
 
   /**
