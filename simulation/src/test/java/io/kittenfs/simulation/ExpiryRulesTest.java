@@ -74,6 +74,10 @@ class ExpiryRulesTest {
         test -> {
           IntStream.range(0, 600).forEach(key -> put(test, "box/tmp/" + key, 8));
           set(test, RULE);
+          test.await(
+              "the first deletion",
+              Duration.ofMillis(10),
+              () -> test.ask(2, "GET", "/kv/box/tmp/0").status() == 404);
           set(test, "{\"scope\": \"box/\", \"expiries\": []}");
           test.pause(Duration.ofSeconds(70));
           assertThat(keys(test)).hasSizeBetween(1, 599);
