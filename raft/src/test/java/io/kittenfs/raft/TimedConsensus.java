@@ -143,9 +143,10 @@ final class TimedConsensus implements Consensus {
 
   private void tick() {
     if (!raft.isLeader()) {
-      if (now() - electionDue >= 0) {
-        postponeElection();
-        askBeforeElection();
+      // Not at a tick: members whose ticks coincide would split the votes in every second election.
+      long left = electionDue - now();
+      if (left < TICK.toNanos()) {
+        later(Duration.ofNanos(Math.max(0, left)), this::standIfDue);
       }
     } else if (disk.voters().isMajority(member -> isHeard(member, timeout()))) {
       raft.replicate();
@@ -154,6 +155,13 @@ final class TimedConsensus implements Consensus {
     }
     stepSoon();
     later(TICK.plusNanos(library.random().nextInt(1_000_000)), this::tick);
+  }
+
+  private void standIfDue() {
+    if (!raft.isLeader() && now() - electionDue >= 0) {
+      postponeElection();
+      askBeforeElection();
+    }
   }
 
   /** Longer than an election takes, so that two members may believe that they lead. */
