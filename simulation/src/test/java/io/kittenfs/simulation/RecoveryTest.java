@@ -72,6 +72,9 @@ class RecoveryTest {
           test.kill(2);
           test.awaitDown(2);
 
+          assertThat(test.ask("POST", recover(Scenario.FIRST_GROUP, 0)).toString())
+              .startsWith("409")
+              .contains("unknown what worker 0 has");
           test.start(0);
           recoverAll(test, 0);
 
@@ -118,7 +121,7 @@ class RecoveryTest {
           assertThat(test.ask("POST", recover(group, 1)).text()).contains("recovers by itself");
           test.kill(1);
           test.awaitDown(1);
-          assertThat(test.ask("POST", recover(group, 1)).text()).contains("does not report a copy");
+          assertThat(test.ask("POST", recover(group, 1)).text()).contains("The worker is down");
         });
   }
 }

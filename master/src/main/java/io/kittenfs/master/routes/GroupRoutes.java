@@ -11,13 +11,13 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.GroupSummary;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.rebalance.GroupRecovery;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
-import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.NodeRefusedException;
@@ -111,18 +111,35 @@ public final class GroupRoutes {
     }
   }
 
-  /** The contents of a worker's copy of a group; empty when it does not report a copy. */
+  /**
+   * The contents of a worker's copy of a group; empty only if it is certain that there is none.
+   *
+   * @throws KittenException CONFLICT when the worker cannot say
+   */
   private Optional<ReplicaContents> contents(int group, int worker) {
-    Optional<NodeAddress> address =
-        node.use(MasterStore::facts)
-            .member(worker)
-            .filter(known -> known.state() != MemberState.DOWN)
-            .map(known -> known.member().address());
-    try {
-      return address.map(where -> client.contents(where, group, DEADLINE));
-    } catch (NodeRefusedException | NodeUnreachableException e) {
+    ClusterFacts now = node.use(MasterStore::facts);
+    Optional<MemberFacts> known = now.member(worker);
+    if (known.isEmpty()
+        || now.snapshot().view().group(group).filter(Group::isReplicated).isEmpty()) {
       return Optional.empty();
     }
+    if (now.isDown(worker)) {
+      throw unknownCopy(group, worker, "The worker is down. Start it, or name another one.");
+    }
+    try {
+      return Optional.of(client.contents(known.get().member().address(), group, DEADLINE));
+    } catch (NodeRefusedException | NodeUnreachableException e) {
+      if (e instanceof NodeRefusedException refusal && refusal.status() == 404) {
+        return Optional.empty();
+      }
+      throw unknownCopy(group, worker, e.getMessage());
+    }
+  }
+
+  private static KittenException unknownCopy(int group, int worker, String cause) {
+    return new KittenException(
+        ErrorCode.CONFLICT,
+        "It is unknown what worker %d has of group %d. %s".formatted(worker, group, cause));
   }
 
   private void lead(Exchange exchange) throws IOException {

@@ -126,9 +126,20 @@ public final class ReplicaManager implements Closeable {
     return replicas.find(group).filter(Replica::isOpen).flatMap(replica -> files.log(group));
   }
 
-  /** As {@link ReplicaStorage#retired}; empty while this worker takes no part. */
+  /**
+   * As {@link ReplicaStorage#retired}; empty if this worker has never taken part.
+   *
+   * @throws KittenException UNAVAILABLE until it has found its copies after a start
+   */
   public Optional<Group> retired(int group) throws IOException {
-    return vote == null ? Optional.empty() : files.retired(group);
+    if (vote != null) {
+      return files.retired(group);
+    }
+    if (identity.vote().isPresent()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "This worker has not opened its copies yet.");
+    }
+    return Optional.empty();
   }
 
   /** The committed members of a group whose copy here is open; empty while they are unknown. */
