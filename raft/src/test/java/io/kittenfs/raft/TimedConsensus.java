@@ -160,6 +160,8 @@ final class TimedConsensus implements Consensus {
   private void standIfDue() {
     if (!raft.isLeader() && now() - electionDue >= 0) {
       postponeElection();
+      // Like Ratis, it knows no leader from now on.
+      raft.stepDown();
       askBeforeElection();
     }
   }
