@@ -79,8 +79,10 @@ class NoActingMasterTest {
                           "POST",
                           "/groups/" + group + "/recover?worker=2&accept_loss=true")
                       .status();
-          assertThat(IntStream.of(65_537, 65_536, 65_537, 65_538).map(recover))
-              .containsExactly(409, 200, 200, 200);
+          assertThat(IntStream.of(65_537, 65_536).map(recover)).containsExactly(409, 200);
+          // A request that is forwarded while the masters change roles may be broken off.
+          test.pause(Duration.ofSeconds(2));
+          assertThat(IntStream.of(65_537, 65_538).map(recover)).containsExactly(200, 200);
           test.awaitMembers(2, 3, 4);
           test.awaitRest();
           test.assertStoredOn(0);

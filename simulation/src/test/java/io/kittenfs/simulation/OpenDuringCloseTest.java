@@ -31,7 +31,8 @@ class OpenDuringCloseTest {
         CompletableFuture.supplyAsync(
             () -> cluster.client().ask(worker, "POST", "/close"),
             cluster.test().threads("operator"));
-    test.pause(Duration.ofMillis(100));
+    // Longer than the network delays a request.
+    test.pause(Duration.ofMillis(500));
     assertThat(closing).isNotDone();
 
     assertThat(cluster.client().ask(worker, "POST", "/worker/" + leader).status()).isEqualTo(200);
