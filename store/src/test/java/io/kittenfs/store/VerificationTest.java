@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,8 +130,16 @@ class VerificationTest {
     assertThat(copies.store(FOLLOWER).damage()).isEmpty();
   }
 
+  /** The reader and a background task fetch the file at the same time; either may be first. */
+  @RepeatedTest(10)
+  void aReadContinuesWithTheFileOfAnotherCopy() throws IOException {
+    flipOneBit(copies.files(StoreCopies.LEADER).get(0));
+    assertThat(TestStores.get(copies.leader(), "large")).contains(large);
+  }
+
   @Test
-  void aLargeValueIsNotReadToItsEnd() throws IOException {
+  void withoutAnotherCopyALargeValueIsNotReadToItsEnd() throws IOException {
+    copies.cutOff.add(StoreCopies.LEADER);
     flipOneBit(copies.files(StoreCopies.LEADER).get(0));
     ByteArrayOutputStream read = new ByteArrayOutputStream();
     try (OpenValue value = copies.leader().get(Key.of("large")).orElseThrow()) {
@@ -138,6 +147,7 @@ class VerificationTest {
           .isInstanceOf(IOException.class);
     }
     assertThat(read.size()).isLessThan(large.length);
+    copies.cutOff.clear();
     // The next reader waits for the file of another copy, or is refused.
     await()
         .ignoreExceptionsInstanceOf(KittenException.class)

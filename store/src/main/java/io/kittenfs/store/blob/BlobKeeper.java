@@ -237,9 +237,13 @@ public final class BlobKeeper implements AutoCloseable {
     awaiting.add(reader);
     try {
       readersTask.wake();
+      // The fetch also fails if the file is on its way already, for the other task or from a
+      // leader.
+      CompletableFuture<Void> ended =
+          reader.fetched().thenCompose(here -> receiver.endOfTransfer(blob.id()));
       return !readersTask.isClosed()
-          && scheduler.awaitUninterruptibly(reader.fetched(), WAIT)
-          && reader.fetched().getNow(false);
+          && scheduler.awaitUninterruptibly(ended, WAIT)
+          && (reader.fetched().getNow(false) || files.has(blob.id(), blob.size()));
     } finally {
       // Otherwise other readers would wait for the fetch of a file that this one has given up on.
       awaiting.remove(reader);

@@ -13,8 +13,10 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -42,8 +44,8 @@ public final class StagedValues {
   /** The blobs that were sent to other copies, and that no record names yet. */
   private final Set<BlobId> replicated = ConcurrentHashMap.newKeySet();
 
-  /** The blobs that other copies are sending. */
-  private final Set<BlobId> receiving = ConcurrentHashMap.newKeySet();
+  /** The blobs that other copies are sending, each with the end of its transfer. */
+  private final Map<BlobId, CompletableFuture<Void>> receiving = new ConcurrentHashMap<>();
 
   /**
    * @param inlineMax as {@link StoreOptions#inlineMax}
@@ -96,6 +98,11 @@ public final class StagedValues {
         });
   }
 
+  /** Completes when the current transfer of this file succeeds or fails; at once without one. */
+  CompletableFuture<Void> endOfTransfer(BlobId id) {
+    return receiving.getOrDefault(id, CompletableFuture.completedFuture(null));
+  }
+
   /**
    * Joins blobs of this copy, as another copy has, unless the result is already here.
    *
@@ -136,7 +143,7 @@ public final class StagedValues {
   }
 
   private void create(BlobContent blob, IoAction creation) throws IOException {
-    if (!receiving.add(blob.id())) {
+    if (receiving.putIfAbsent(blob.id(), new CompletableFuture<>()) != null) {
       throw new KittenException(
           ErrorCode.CONFLICT, "The file " + blob.id().hex() + " is already being received.");
     }
@@ -145,7 +152,7 @@ public final class StagedValues {
         creation.run();
       }
     } finally {
-      receiving.remove(blob.id());
+      receiving.remove(blob.id()).complete(null);
     }
   }
 
