@@ -36,4 +36,11 @@ class RandomRunsTest {
   void aSeedRepeatsEveryAnswerAtTheSameNanosecond() throws IOException {
     assertThat(run(Effort.seed()).operations()).isEqualTo(run(Effort.seed()).operations());
   }
+
+  /** With this seed, a master stops acting for a moment while it applies a lifecycle rule. */
+  @Test
+  @Tag("full")
+  void anInterruptedSweepIsRepeated() throws IOException {
+    assertThat(ManyRuns.run(directory, 149, 1).failures()).isEmpty();
+  }
 }

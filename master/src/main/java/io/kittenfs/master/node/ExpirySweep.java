@@ -83,8 +83,9 @@ public final class ExpirySweep implements Closeable {
             return awaitClock();
           }
           waits = 0;
-          sweep(rule, Instant.ofEpochMilli(now.getAsLong()));
-          sweptAt.put(rule, scheduler.nanoTime());
+          if (sweep(rule, Instant.ofEpochMilli(now.getAsLong()))) {
+            sweptAt.put(rule, scheduler.nanoTime());
+          }
         } catch (KittenException e) {
           LOGGER.warn(
               "The lifecycle rule for {} is applied later: {}",
@@ -107,21 +108,23 @@ public final class ExpirySweep implements Closeable {
     return CLOCK_INTERVAL;
   }
 
-  private void sweep(PrefixRules.Expiry rule, Instant now) throws IOException {
-
+  /** Returns false if it stopped early, because the rule is gone or this master does not act. */
+  private boolean sweep(PrefixRules.Expiry rule, Instant now) throws IOException {
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
     long deleted = 0;
     try {
-      for (Optional<ListedKey> key = listing.next();
-          key.isPresent() && rules().contains(rule);
-          key = listing.next()) {
+      for (Optional<ListedKey> key = listing.next(); key.isPresent(); key = listing.next()) {
+        if (!rules().contains(rule)) {
+          return false;
+        }
         ListingEntry value = key.get().entry();
         if (!now.isBefore(rule.dueFor(value.modifiedAt()))
             && delete(key.get().key(), value.etag())) {
           deleted++;
         }
       }
+      return true;
     } finally {
       if (deleted > 0) {
         report(rule, deleted);
