@@ -339,8 +339,12 @@ public final class BlobKeeper implements AutoCloseable {
         return false;
       }
     } catch (KittenException e) {
-      LOGGER.warn(
-          "Blob {} is missing and cannot be fetched yet: {}", blob.id().hex(), e.toString());
+      // A conflict means that another transfer brings the file.
+      if (e.code() != ErrorCode.CONFLICT) {
+        LOGGER.warn(
+            "Blob {} is missing and cannot be fetched yet: {}", blob.id().hex(), e.toString());
+      }
+
       return false;
     }
     missing.remove(blob.id());
