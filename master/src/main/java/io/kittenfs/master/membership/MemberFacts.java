@@ -10,6 +10,7 @@ import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.wire.Reach;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -193,23 +194,25 @@ public record MemberFacts(
 
   /** Whether it is up, and has just had an answer from this worker. */
   public boolean reaches(int worker) {
-    return state == MemberState.UP
-        && reported(Heartbeat::reach).filter(it -> it.answering().contains(worker)).isPresent();
+    return isUpAndLists(Reach::answering, worker);
   }
 
   /** Whether it cannot call another worker, although both have been up for some seconds. */
   public boolean cannotCall(MemberFacts other) {
-    return state == MemberState.UP
+    return isUpAndLists(Reach::silent, other.index())
         && other.state == MemberState.UP
-        && reported(Heartbeat::reach).filter(it -> it.silent().contains(other.index())).isPresent()
         && Stream.of(since(), other.since())
             .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(RETURN_NOTICED)));
   }
 
   /** Whether it is up, and cannot connect to the Raft port of a worker that answers otherwise. */
   public boolean findsRaftClosed(int worker) {
+    return isUpAndLists(Reach::raftClosed, worker);
+  }
+
+  private boolean isUpAndLists(Function<Reach, List<Integer>> list, int worker) {
     return state == MemberState.UP
-        && reported(Heartbeat::reach).filter(it -> it.raftClosed().contains(worker)).isPresent();
+        && reported(Heartbeat::reach).map(list).filter(it -> it.contains(worker)).isPresent();
   }
 
   /** The newest format that it reads; 0 before its first heartbeat to this master. */
