@@ -58,6 +58,13 @@ public record GroupRecovery(
       long missingBlobs,
       DoubtfulSlots doubtful) {}
 
+  /** The group that a recovery would apply to; empty unless it is replicated and not dissolved. */
+  public static Optional<Group> groupWithId(ClusterFacts facts, int id) {
+    return facts.snapshot().view().groups().stream()
+        .filter(known -> known.id() == id && !known.isDissolved())
+        .findAny();
+  }
+
   /**
    * Examines what would be lost and what would stay.
    *
@@ -70,9 +77,7 @@ public record GroupRecovery(
   static GroupRecovery of(
       ClusterFacts facts, int id, int worker, Optional<ReplicaContents> contents) {
     Group group =
-        facts.snapshot().view().groups().stream()
-            .filter(known -> known.id() == id && !known.isDissolved())
-            .findAny()
+        groupWithId(facts, id)
             .orElseThrow(
                 () ->
                     new KittenException(

@@ -119,8 +119,7 @@ public final class GroupRoutes {
   private Optional<ReplicaContents> contents(int group, int worker) {
     ClusterFacts now = node.use(MasterStore::facts);
     Optional<MemberFacts> known = now.member(worker);
-    if (known.isEmpty()
-        || now.snapshot().view().group(group).filter(Group::isReplicated).isEmpty()) {
+    if (known.isEmpty() || GroupRecovery.groupWithId(now, group).isEmpty()) {
       return Optional.empty();
     }
     if (now.isDown(worker)) {
