@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -29,14 +31,20 @@ class ZipDownloadIT {
   @TempDir private static Path parent;
   @AutoClose private static ServerProcess server;
   @TempDir private Path directory;
+  private Duration timeout;
 
   @BeforeAll
   static void start() throws IOException {
     server = ServerProcess.kittenfs(parent.resolve("volume"), Map.of("_JAVA_OPTIONS", "-Xmx128m"));
   }
 
+  @BeforeEach
+  void chooseTimeout(TestInfo test) {
+    timeout = Duration.ofMinutes(test.getTags().contains("nightly") ? 20 : 2);
+  }
+
   private void run(String commands) throws Exception {
-    server.run(directory, "curl unzip python3", FUNCTIONS + commands, Duration.ofMinutes(20));
+    server.run(directory, "curl unzip python3", FUNCTIONS + commands, timeout);
   }
 
   @Test
