@@ -90,7 +90,7 @@ jobs:
           cache: maven
       - run: |
           git worktree add ../earlier 3694abe5
-          mvn -q -B -f ../earlier/pom.xml -Dmaven.test.skip=true -pl worker,master -am package
+          mvn -q -B -f ../earlier/pom.xml -DskipTests -pl worker,master -am package
           mvn -B verify -pl e2e -am -DskipTests=false -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false \
             -Dit.test=UpgradeUnderLoadIT -Dgroups= -DexcludedGroups= -Dkittenfs.earlier="$PWD/../earlier"
 
