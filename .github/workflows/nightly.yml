@@ -91,8 +91,7 @@ jobs:
       - run: |
           git worktree add ../earlier 3694abe5
           mvn -q -B -f ../earlier/pom.xml -DskipTests -pl worker,master -am package
-          mvn -B verify -pl e2e -am -DskipTests=false -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false \
-            -Dit.test=UpgradeUnderLoadIT -Dgroups= -DexcludedGroups= -Dkittenfs.earlier="$PWD/../earlier"
+          mvn -B verify -pl e2e -am -Dtest=NONE -Dit.test=UpgradeUnderLoadIT -Dkittenfs.earlier="$PWD/../earlier"
 
   # kittenfs serve on three hosts, new and upgraded.
   machines:
