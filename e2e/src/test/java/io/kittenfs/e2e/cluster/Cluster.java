@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * A master and workers as separate processes. Workers that are added later have indices in the
@@ -48,14 +47,12 @@ public final class Cluster implements RunningCluster {
     this.workerFlags = workerFlags;
     this.place = place;
     // Several groups make more of a test than the one that three workers get by default.
-    List<String> flags =
-        masterFlags.contains("--max-groups")
-            ? masterFlags
-            : Stream.concat(masterFlags.stream(), Stream.of("--max-groups", "1024")).toList();
+    // A variable, because a flag overrides it and releases without this setting ignore it.
     this.master =
         place
             .apply(NodeSetup.master(directory, "master"))
-            .flags(flags.toArray(String[]::new))
+            .environment("KITTEN_MAX_GROUPS", "1024")
+            .flags(masterFlags.toArray(String[]::new))
             .launch();
   }
 
