@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +43,7 @@ class ReclaimedSpaceTest {
   private final AtomicLong now = new AtomicLong(1_700_000_000_000L);
   private final AtomicLong diskSize = new AtomicLong(Long.MAX_VALUE);
   private final SpaceGuard space = new SpaceGuard(() -> diskSize.get() - used(), MIN_FREE);
-  private Store store;
+  @AutoClose private Store store;
 
   @BeforeEach
   void open() {
@@ -54,11 +54,6 @@ class ReclaimedSpaceTest {
             StoreOptions.ownStore().keepingDeleted(() -> Optional.of(Duration.ofHours(1))),
             () -> Instant.ofEpochMilli(now.get()),
             space);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    store.close();
   }
 
   private long used() {
@@ -143,7 +138,7 @@ class ReclaimedSpaceTest {
     // Without a free byte, nothing is compacted.
     diskSize.set(0);
     delete("key", true);
-    close();
+    store.close();
     assertThat(used()).isGreaterThan(COUNT * SIZE);
     diskSize.set(Long.MAX_VALUE);
     open();

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,16 +26,11 @@ class CompactionPassTest {
 
   @Parameter private EngineChoice engine;
   @TempDir private Path directory;
-  private Database database;
+  @AutoClose private Database database;
 
   @BeforeEach
   void open() throws IOException {
     database = TestDatabases.open(directory.resolve("db"), engine);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    database.close();
   }
 
   private void fill(int rows) throws IOException {
@@ -76,7 +71,7 @@ class CompactionPassTest {
     assertThat(ranges).isGreaterThan(database.diskBytes() / Compactor.MAX_STEP_BYTES);
 
     assertThat(database.diskBytes()).isLessThan(rows * 30_000L);
-    close();
+    database.close();
     open();
     assertThat(TestDatabases.get(database, "r")).isEqualTo("at the beginning of the range");
     assertThat(TestDatabases.get(database, "s")).isEqualTo("at its end");
@@ -91,7 +86,7 @@ class CompactionPassTest {
     for (int i = 0; i < 3000; i++) {
       TestDatabases.put(database, "r" + "/".repeat(sharedKeyBytes) + i, "value");
     }
-    close();
+    database.close();
     open();
     List<Path> before = FilesBelow.list(directory);
     database.deadBytes().add(FAMILY, 1 << 30);
