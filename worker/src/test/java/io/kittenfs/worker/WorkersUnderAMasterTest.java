@@ -21,9 +21,9 @@ class WorkersUnderAMasterTest {
   void start() {
     master = new SmallMaster();
     first = TestWorker.under(master, directory.resolve("first"));
-    awaitIndex(first, "0");
+    awaitRegistration(first, "0");
     second = TestWorker.under(master, directory.resolve("second"));
-    awaitIndex(second, "1");
+    awaitRegistration(second, "1");
   }
 
   @AfterEach
@@ -33,8 +33,12 @@ class WorkersUnderAMasterTest {
     master.close();
   }
 
-  private static void awaitIndex(TestWorker worker, String index) {
-    Awaitility.await().until(() -> worker.get("/getindex").text().equals(index + "\n"));
+  private static void awaitRegistration(TestWorker worker, String index) {
+    // The index is known a moment before the registration is complete.
+    Awaitility.await()
+        .until(
+            () -> worker.get("/stats").json().path("registration").asText(), "registered"::equals);
+    assertThat(worker.get("/getindex").text()).isEqualTo(index + "\n");
   }
 
   @Test
