@@ -10,10 +10,12 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.log.LocalLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.maintenance.CountersCheck;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,6 +55,9 @@ class PowerCutTest {
   private static final MemoryEngine.Sizes SMALL = new MemoryEngine.Sizes(2048, 512, 64);
 
   @TempDir Path directory;
+
+  /** Shared by all runs, because the threads of a scheduler outlive its store by a minute. */
+  private final SystemScheduler scheduler = new SystemScheduler();
 
   @Test
   void aBeginningOfTheWritesIsLeftWhenThePowerGoes() throws IOException {
@@ -178,15 +184,15 @@ class PowerCutTest {
     }
 
     private Store open() throws IOException {
-      return TestStores.open(
+      return Store.open(
           directory.resolve("store"),
           engine,
           StoreOptions.ownStore(),
-          (database, machine) ->
-              new LocalLog(database, machine, fsync, "test-log", new SystemScheduler()),
+          (database, machine) -> new LocalLog(database, machine, fsync, "test-log", scheduler),
           new SpaceGuard(() -> Long.MAX_VALUE, 0),
-          InstantSource.system(),
-          random);
+          new StoreClock(InstantSource.system(), System::nanoTime, Optional::empty, scheduler),
+          random,
+          BlobPeers.NONE);
     }
   }
 }
