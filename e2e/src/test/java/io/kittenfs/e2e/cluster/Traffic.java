@@ -183,7 +183,8 @@ public final class Traffic implements AutoCloseable {
   /** Fails unless that consumer ends up with the list of keys. */
   public void checkFeed(String node) {
     await()
-        .atMost(RECOVERY)
+        // Keys that expired by a wrong clock are removed, and so reported, once a minute.
+        .atMost(RECOVERY.plusMinutes(1))
         .untilAsserted(
             () -> assertThat(mirror.differences(node)).as("the feed and the list").isEmpty());
   }

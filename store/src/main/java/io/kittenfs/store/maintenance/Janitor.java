@@ -248,6 +248,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       forgotten += sweep.forget(Layer.HELD, now - keep.toMillis());
       sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
       sweep.forgetMarks(now);
+      expired += sweep.expireByVersion(now);
       forgotAt = now;
     }
   }

@@ -10,23 +10,27 @@ import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.database.StoreTotals;
+import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -68,9 +72,36 @@ final class SlotSweep {
         RowKeys.expiries(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
-        batch ->
-            submit(
-                batch, some -> new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now)));
+        batch -> expire(batch, now));
+  }
+
+  private void expire(List<byte[]> batch, long now) {
+    submit(batch, some -> new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now));
+  }
+
+  /**
+   * Removes the keys that have expired only by the version of a clock that was ahead, and returns
+   * their number. Later keys with the same times stay, so this reads the record of each.
+   */
+  long expireByVersion(long now) {
+    ExpiryTime time = view.time(now);
+    long reached = time.reached() / Metadata.PER_MILLI;
+    AtomicLong removed = new AtomicLong();
+    if (reached > time.millis()) {
+      sweep(
+          RowKeys.expiries(),
+          SlotSweep::generation,
+          key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
+          batch -> {
+            List<byte[]> over =
+                batch.stream().filter(key -> record(key).filter(time::isOver).isPresent()).toList();
+            if (!over.isEmpty()) {
+              expire(over, now);
+              removed.addAndGet(over.size());
+            }
+          });
+    }
+    return removed.get();
   }
 
   /** Removes the logged changes of moves that have ended. */
@@ -165,14 +196,16 @@ final class SlotSweep {
   }
 
   private long valueBytes(byte[] timeKey) {
+    return record(timeKey).map(record -> record.metadata().size()).orElse(0L);
+  }
+
+  private Optional<StoredRecord> record(byte[] timeKey) {
     try {
       return view.record(
-              RowKeys.slotOf(timeKey), RowKeys.generationOf(timeKey), RowKeys.hashOf(timeKey))
-          .map(record -> record.metadata().size())
-          .orElse(0L);
+          RowKeys.slotOf(timeKey), RowKeys.generationOf(timeKey), RowKeys.hashOf(timeKey));
     } catch (KittenException e) {
       // A record that cannot be read cannot be removed either.
-      return 0;
+      return Optional.empty();
     }
   }
 
