@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  */
 final class WrongClocks {
   private static final int KEYS = 6;
+  private static final int EARLY_REQUESTS = 40;
   private static final int MAX_ATTEMPTS = 90;
   private static final Duration SWEEPS = Duration.ofSeconds(12);
 
@@ -45,9 +46,12 @@ final class WrongClocks {
     if (startsWithIt) {
       machine.forEach(host -> cluster.crash(host, true));
       machine.forEach(Host::start);
+      useWhileItStarts(machine);
       cluster.awaitRest();
     }
     store("meanwhile");
+    // The first request for the feed takes a version in each store.
+    repeat("the feed", () -> ask("GET", "/kv:changes"), 200);
     applyRule("meanwhile");
     client.pause(SWEEPS);
 
@@ -59,6 +63,18 @@ final class WrongClocks {
     repeat("the rule's deletion", () -> ask("GET", "/kv/clocks/old"), 404);
     deleted.forEach(key -> repeat("undo of " + key, () -> undo(key), 200));
     young.forEach(key -> repeat(key, () -> ask("GET", "/kv/" + key), 200));
+  }
+
+  /** Requests arrive before a master has compared the clock. They may fail. */
+  private void useWhileItStarts(List<Host> machine) {
+    for (int i = 0; i < EARLY_REQUESTS; i++) {
+      Host node = machine.get(i % machine.size());
+      Reply unused =
+          cluster.simulator().random().nextBoolean()
+              ? client.put(node, "clocks/early" + i, "x")
+              : client.ask(node, "GET", "/kv/" + young.get(i % young.size()));
+      client.pause(Duration.ofMillis(20));
+    }
   }
 
   /** The acting master and one worker. */

@@ -101,17 +101,16 @@ public final class Store implements Closeable {
   }
 
   /**
-   * As {@link #put}, without blocking, for a value of at most {@link #inlineMax} bytes, and a
-   * request that does not hold. What follows the result runs on the thread of the log, and must not
-   * block.
+   * As {@link #put}, without blocking, if {@link #canTryPut}, and for a request that does not hold.
+   * What follows the result runs on the thread of the log, and must not block.
    */
   public CompletableFuture<Stored> tryPut(Key key, PutRequest request) {
     return parts.writer.begin(key, request);
   }
 
-  /** As {@link StoreOptions#inlineMax}. */
-  public int inlineMax() {
-    return parts.values.inlineMax();
+  /** Whether a value of this many bytes can be stored now without blocking. */
+  public boolean canTryPut(int bytes) {
+    return bytes <= parts.values.inlineMax() && parts.submitter.isClockReady();
   }
 
   /** The files of large values, which other copies of this store fetch and send. */

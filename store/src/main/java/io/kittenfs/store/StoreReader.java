@@ -14,7 +14,6 @@ import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.database.Damage;
-import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
@@ -113,7 +112,7 @@ final class StoreReader {
 
   /** As {@link Store#tryGet}. */
   Optional<OpenValue> tryGet(KeyHash hash) {
-    return quick.read(() -> inMemory(hash));
+    return clock.isReady() ? quick.read(() -> inMemory(hash)) : Optional.empty();
   }
 
   private Optional<OpenValue> inMemory(KeyHash hash) {
@@ -145,10 +144,10 @@ final class StoreReader {
   private Optional<StoredRecord> present(KeyHash hash) {
     while (true) {
       Optional<StoredRecord> record = stored(hash);
-      long now = clock.millisForExpiry();
-      if (record.isEmpty() || !isExpired(record.get(), now)) {
+      if (record.isEmpty() || !isExpired(record.get())) {
         return record;
       }
+      long now = clock.millisForExpiry();
       if (log.submitAndWait(new ExpireCommand(hash.slot(slots), List.of(hash), now))) {
         return Optional.empty();
       }
@@ -181,9 +180,8 @@ final class StoreReader {
   /** As {@link Store#copyOf}. */
   Optional<StoredRecord> copyOf(KeyHash hash) {
     int slot = hash.slot(slots);
-    ExpiryTime time = view.time(clock.millisForExpiry());
     return view.record(slot, view.slot(slot).generation(), hash)
-        .filter(record -> !time.isOver(record));
+        .filter(record -> !isExpired(record));
   }
 
   /** As {@link Store#openFile}. */
@@ -211,9 +209,9 @@ final class StoreReader {
   Listing list(ListScope scope, Optional<Key> after, int limit, long bytes) {
     return log.read(
         () -> {
+          long now = clock.millisForExpiry();
           try (Cursor cursor = database.cursor()) {
-            return new Lister(cursor, slots, clock.millisForExpiry(), bytes)
-                .list(scope, after, limit);
+            return new Lister(cursor, slots, now, bytes).list(scope, after, limit);
           }
         });
   }

@@ -1,23 +1,28 @@
 package io.kittenfs.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
+import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,12 +44,28 @@ class ClockThatWasWrongTest {
         Store.open(
             directory.resolve("store"),
             TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
-            StoreOptions.ownStore(),
+            StoreOptions.ownStore()
+                .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+                .withPause(TestStores.PAUSE),
             TestStores.log(log -> log),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
-            TestStores.trusted(now::get),
+            new StoreClock(
+                now::get,
+                this::checkedTime,
+                CompletableFuture.completedFuture(null),
+                System::nanoTime,
+                Optional::empty,
+                new SystemScheduler()),
             new Random(1),
             BlobPeers.NONE);
+  }
+
+  /** Sweeps wait while the clock is ahead, as they do in a cluster. */
+  private CheckedTime checkedTime() {
+    Instant time = now.get();
+    return time.isBefore(START.plus(Duration.ofHours(1)))
+        ? CheckedTime.trusted(time.toEpochMilli())
+        : CheckedTime.unchecked(time.toEpochMilli());
   }
 
   @AfterEach
@@ -102,5 +123,19 @@ class ClockThatWasWrongTest {
     assertThat(store.metadata(Key.of("short"))).isEmpty();
     now.set(START);
     assertThat(store.metadata(Key.of("short"))).isEmpty();
+  }
+
+  /** The feed reports a key as expired only when it is removed. */
+  @Test
+  void aKeyThatListsOmitIsRemovedWithoutARead() {
+    put("earlier", Duration.ofMinutes(30));
+    putWhileAnHourAhead();
+    put("later", Duration.ofMinutes(20));
+    now.set(START.plus(Duration.ofMinutes(1)));
+
+    await().until(() -> store.stats().keys() == 2);
+    assertThat(store.list("", Optional.empty(), 10).entries())
+        .extracting(entry -> entry.key().text())
+        .containsExactly("ahead", "later");
   }
 }

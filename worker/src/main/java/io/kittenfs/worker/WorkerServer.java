@@ -10,6 +10,7 @@ import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
+import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
@@ -112,6 +113,10 @@ public final class WorkerServer implements Closeable {
     WorkerClock clock = new WorkerClock(wall, scheduler::nanoTime);
     WorkerIdentity identity =
         WorkerIdentity.start(data, engine.name(), clock, machine.base()::newUuid);
+    if (settings.masters().isEmpty() || identity.index().isEmpty()) {
+      // Nobody compares its clock, or it gets its first slots only from a master that does.
+      clock.stopWaiting();
+    }
     NodeClient client =
         parts.register(
             new NodeClient(
@@ -187,6 +192,7 @@ public final class WorkerServer implements Closeable {
             engine.name(),
             WireName.of(settings.fsync()));
     registration.get().map(parts::register).ifPresent(Registration::start);
+    parts.register(scheduler.after(StoreClock.MAX_WAIT, clock::stopWaiting)::cancel);
     cluster.start();
     return new WorkerServer(parts, url, cluster, http, registration.get(), port.url().port());
   }

@@ -35,6 +35,6 @@ public record Horizons(CommandLog log, StoreView view, StoreOptions options, Sto
   private void submit(boolean isAfterLoss, long recoveries) {
     log.submitAndWait(
         new HorizonCommand(
-            0, options.slots() - 1, isAfterLoss, recoveries, clock.source().millis()));
+            0, options.slots() - 1, isAfterLoss, recoveries, clock.millisForDating()));
   }
 }

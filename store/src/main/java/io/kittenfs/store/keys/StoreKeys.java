@@ -197,7 +197,7 @@ public final class StoreKeys implements KeyOperations {
       Key key, PutOptions options, byte[] value) {
     return call(
         store -> {
-          if (value.length > store.inlineMax() || options.isForm() || options.change().holds()) {
+          if (!store.canTryPut(value.length) || options.isForm() || options.change().holds()) {
             return CompletableFuture.completedFuture(Optional.empty());
           }
           try (ValueWriter writer = store.newValue()) {

@@ -4,9 +4,11 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.CheckedTime;
 import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -16,6 +18,7 @@ import java.util.function.Supplier;
  *
  * @param source the wall clock, which also dates files
  * @param checked its time for commands and sweeps
+ * @param firstComparison completes when commands and reads need not wait for that check any longer
  * @param steady as {@link System#nanoTime}, a clock that is never set
  * @param objection why commands must not use this time, and what to do about it, as a message;
  *     empty while they may
@@ -24,16 +27,40 @@ import java.util.function.Supplier;
 public record StoreClock(
     InstantSource source,
     Supplier<CheckedTime> checked,
+    CompletableFuture<?> firstComparison,
     LongSupplier steady,
     Supplier<Optional<String>> objection,
     Scheduler scheduler) {
+  /** Enough for three heartbeats, and less than a request waits for a worker. */
+  public static final Duration MAX_WAIT = Duration.ofSeconds(4);
+
   /** A clock that is compared with no other. */
   public StoreClock(
       InstantSource source,
       LongSupplier steady,
       Supplier<Optional<String>> objection,
       Scheduler scheduler) {
-    this(source, () -> CheckedTime.trusted(source.millis()), steady, objection, scheduler);
+    this(
+        source,
+        () -> CheckedTime.trusted(source.millis()),
+        CompletableFuture.completedFuture(null),
+        steady,
+        objection,
+        scheduler);
+  }
+
+  /** Whether the times for commands and expiry are known without waiting. */
+  public boolean isReady() {
+    return firstComparison.isDone();
+  }
+
+  /** The time for versions and dates, in milliseconds since 1970. Waits until {@link #isReady}. */
+  public long millisForDating() {
+    if (!isReady()) {
+      // One version from a clock that is days ahead would expire all keys with a time to live.
+      boolean unused = scheduler.awaitUninterruptibly(firstComparison, MAX_WAIT);
+    }
+    return checked.get().forDating();
   }
 
   /**
@@ -42,11 +69,12 @@ public record StoreClock(
    * @throws KittenException UNAVAILABLE while commands must not use this clock
    */
   long millisForCommand() {
+    long now = millisForDating();
     Optional<String> why = objection.get();
     if (why.isPresent()) {
       throw new KittenException(ErrorCode.UNAVAILABLE, why.get());
     }
-    return checked.get().forDating();
+    return now;
   }
 
   /**
@@ -54,7 +82,8 @@ public record StoreClock(
    * expires only by the versions in the store.
    */
   public long millisForExpiry() {
-    return objection.get().isPresent() ? 0 : checked.get().forDating();
+    long now = millisForDating();
+    return objection.get().isPresent() ? 0 : now;
   }
 
   /** The time by which sweeps delete; empty while they must wait. */

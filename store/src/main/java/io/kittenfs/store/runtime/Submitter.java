@@ -74,14 +74,19 @@ public final class Submitter {
   }
 
   /**
-   * Throws, without waiting, if a command would be refused because another node leads, or because
-   * it must not use this node's clock.
+   * Throws, without waiting for the log, if a command would be refused because another node leads,
+   * or because it must not use this node's clock.
    *
    * @throws io.kittenfs.error.NotLeaderException when another node leads
    * @throws KittenException UNAVAILABLE when no command may use this node's clock
    */
   public void requireWritable() {
     long unused = nowMillis();
+  }
+
+  /** As {@link StoreClock#isReady}. */
+  public boolean isClockReady() {
+    return clock.isReady();
   }
 
   /** As {@link CommandLog#makeDurable}. */

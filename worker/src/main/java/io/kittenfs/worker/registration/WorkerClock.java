@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ public final class WorkerClock implements InstantSource {
   private final InstantSource wall;
   private final long startedAt;
   private final LongSupplier nanoTime;
+  private final CompletableFuture<Void> firstComparison = new CompletableFuture<>();
 
   /** From this steady clock to the master's, in milliseconds; null before the first reply. */
   private volatile Long toMaster;
@@ -74,7 +76,12 @@ public final class WorkerClock implements InstantSource {
    */
   void learn(HeartbeatReply.Clock told, long sent) {
     long roundTrip = steadyMillis() - sent;
-    if (told == null || roundTrip > MAX_ROUND_TRIP) {
+    if (told == null) {
+      // An old master, which compares no clocks.
+      stopWaiting();
+      return;
+    }
+    if (roundTrip > MAX_ROUND_TRIP) {
       return;
     }
     long master = told.steadyMs() - (sent + roundTrip / 2);
@@ -84,8 +91,23 @@ public final class WorkerClock implements InstantSource {
         toAgreed = master + told.medianOffsetMs();
       }
       toMedian = master + told.medianOffsetMs();
-      skew().ifPresent(this::report);
+      ClockSkew skew = skew().orElseThrow();
+      report(skew);
+      // Of two clocks that differ, only a third shows which one is right.
+      if (toAgreed != null || !skew.isFar()) {
+        stopWaiting();
+      }
     }
+  }
+
+  /** Completes when the right time is known for the first time, or by {@link #stopWaiting}. */
+  public CompletableFuture<?> firstComparison() {
+    return firstComparison;
+  }
+
+  /** Lets the stores use this clock, whether or not it was compared. */
+  public void stopWaiting() {
+    firstComparison.complete(null);
   }
 
   /** Forgets the steady clock of the master, because the next heartbeat may reach another one. */

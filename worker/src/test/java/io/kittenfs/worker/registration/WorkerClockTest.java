@@ -109,4 +109,21 @@ class WorkerClockTest {
       assertThat(log.count("INFO WorkerClock - " + AGREES)).isEqualTo(1);
     }
   }
+
+  @Test
+  void aClockNearTheMedianEndsTheWait() {
+    heartbeat(0, 0, null);
+    assertThat(clock.firstComparison()).isNotDone();
+    heartbeat(0, 0, wall);
+    assertThat(clock.firstComparison()).isDone();
+  }
+
+  @Test
+  void aClockFarFromTheMedianWaitsUntilOthersAgree() {
+    heartbeat(0, 0, wall / 2);
+    assertThat(clock.firstComparison()).isNotDone();
+    clock.learn(new HeartbeatReply.Clock(0, 7L, true), clock.steadyMillis());
+    assertThat(clock.firstComparison()).isDone();
+    assertThat(clock.checked(true).forDating()).isEqualTo(7);
+  }
 }

@@ -104,7 +104,9 @@ public record StoreOpener(
       Supplier<Optional<String>> objection,
       BlobPeers peers)
       throws IOException {
-    StoreClock time = new StoreClock(clock, this::time, scheduler::nanoTime, objection, scheduler);
+    StoreClock time =
+        new StoreClock(
+            clock, this::time, clock.firstComparison(), scheduler::nanoTime, objection, scheduler);
     return Store.open(
         directory, engine, options.verifying(verifyRate), logs, space, time, random, peers);
   }
