@@ -10,7 +10,6 @@ import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
-import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
@@ -192,7 +191,7 @@ public final class WorkerServer implements Closeable {
             engine.name(),
             WireName.of(settings.fsync()));
     registration.get().map(parts::register).ifPresent(Registration::start);
-    parts.register(scheduler.after(StoreClock.MAX_WAIT, clock::stopWaiting)::cancel);
+    parts.register(stores.limitWaitForClock()::cancel);
     cluster.start();
     return new WorkerServer(parts, url, cluster, http, registration.get(), port.url().port());
   }

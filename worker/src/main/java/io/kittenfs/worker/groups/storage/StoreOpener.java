@@ -80,6 +80,11 @@ public record StoreOpener(
     return clock.checked(keepDeleted.get().isPresent());
   }
 
+  /** Starts the timer after which the stores use the clock although no master has compared it. */
+  public Scheduler.Timer limitWaitForClock() {
+    return scheduler.after(StoreClock.MAX_WAIT, clock::stopWaiting);
+  }
+
   private StoreOptions ofCluster() {
     return StoreOptions.clusterStore().keepingDeleted(keepDeleted);
   }
