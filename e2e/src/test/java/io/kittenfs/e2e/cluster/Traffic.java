@@ -184,7 +184,7 @@ public final class Traffic implements AutoCloseable {
   public void checkFeed(String node) {
     await()
         // Keys that expired by a wrong clock are removed, and so reported, once a minute.
-        .atMost(RECOVERY.plusMinutes(1))
+        .atMost(sameClocks ? RECOVERY : RECOVERY.plusMinutes(1))
         .untilAsserted(
             () -> assertThat(mirror.differences(node)).as("the feed and the list").isEmpty());
   }
