@@ -74,7 +74,8 @@ public final class TokenRoutes {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "This cluster has no secret, so tokens are not checked. Restart it with"
-              + " `kittenfs serve --host ADDRESS`, or all nodes with --cluster-secret-file.");
+              + " `kittenfs serve --plain-http`, or with `--host ADDRESS` if other machines need"
+              + " to reach it. Separate nodes need --cluster-secret-file.");
     }
     NewTokens.Made made = newTokens.read(exchange, node.now());
     requireUsable(made.known(), settings, node);
