@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code kittenfs mirror} harms nothing that is not its own, and calls only a whole copy complete.
@@ -365,11 +367,7 @@ class MirrorSafetyTest {
       command.environment.put("KITTEN_URL", CommandRun.url(source));
       succeeds("--delete");
     }
-    try (Stream<Path> all = Files.walk(now)) {
-      for (Path path : all.toList()) {
-        Files.copy(path, old.resolve(now.relativize(path)));
-      }
-    }
+    copyDirectory(now, old);
     try (OneMachine source = new OneMachine(now)) {
       source.put("m/a", "newer");
       source.put("m/lost", "lost");
@@ -384,6 +382,48 @@ class MirrorSafetyTest {
       assertThat(copy.resolve("a")).hasContent("newer");
       succeeds("--delete", "--reset");
       assertThat(files()).containsExactly("a", "since");
+    }
+  }
+
+  /** The first run gets no deletions, so only a later one leaves a sign in the copy. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resetCopiesAKeyThatHasReturned(boolean getsTheDeletion, @TempDir Path data)
+      throws IOException {
+    Path now = Files.createDirectory(data.resolve("now"));
+    Path old = data.resolve("old");
+    try (OneMachine source = new OneMachine(now)) {
+      source.put("m/a", "stays");
+      source.put("m/y", "returns");
+      command.environment.put("KITTEN_URL", CommandRun.url(source));
+      if (getsTheDeletion) {
+        succeeds("--delete");
+      }
+    }
+    copyDirectory(now, old);
+    try (OneMachine source = new OneMachine(now)) {
+      assertThat(source.send("DELETE", "/kv/m/y", "").status()).isEqualTo(204);
+      command.environment.put("KITTEN_URL", CommandRun.url(source));
+      succeeds("--delete");
+    }
+    try (OneMachine source = new OneMachine(old)) {
+      // Otherwise the feed itself refuses the cursor, which is above its last version.
+      source.put("m/since", "since");
+      command.environment.put("KITTEN_URL", CommandRun.url(source));
+      if (getsTheDeletion) {
+        assertThat(mirror("--delete")).isOne();
+        assertThat(command.messages).contains("set back");
+      }
+      succeeds("--delete", "--reset");
+      assertThat(files()).containsExactly("a", "since", "y");
+    }
+  }
+
+  private static void copyDirectory(Path from, Path to) throws IOException {
+    try (Stream<Path> all = Files.walk(from)) {
+      for (Path path : all.toList()) {
+        Files.copy(path, to.resolve(from.relativize(path)));
+      }
     }
   }
 

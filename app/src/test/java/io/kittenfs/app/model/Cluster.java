@@ -51,6 +51,11 @@ final class Cluster implements Closeable {
     machine.put(key, value);
   }
 
+  /** The value of a key; empty if there is none. */
+  String text(String key) {
+    return present().containsKey(key) ? machine.get(key) : "";
+  }
+
   void delete(String key) {
     changed();
     assertThat(machine.client().send("DELETE", "/kv?key=" + OneMachine.encoded(key)).status())

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.kittenfs.app.model.FaultyNetwork.Fault;
 import io.kittenfs.fixture.Choices;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.regex.Pattern;
 final class History {
   private static final int JOBS = 6;
   private static final String REMOTE_COPY = "to:m/";
+  private static final String STATE = ".kittenfs-mirror";
   private static final String EXCLUDED = ".tmp";
   private static final Pattern COMPLETE_AT = Pattern.compile("\"complete_at\": ?\"([^\"]+)\"");
 
@@ -77,6 +79,9 @@ final class History {
   /** Keys whose value may be older than the kept one. The undo of a folder leaves them alone. */
   private final Set<String> datedBack = new HashSet<>();
 
+  /** Keys that were deleted until the source was set back, and have not changed since. */
+  private final Set<String> returned = new HashSet<>();
+
   private boolean wasSetBack;
   private int counter;
 
@@ -100,9 +105,7 @@ final class History {
       if (setsBack && step == 0) {
         world.first().takeSnapshot();
       } else if (setsBack && step == JOBS / 2) {
-        world.log().add("the source is set back");
-        world.first().setBack();
-        wasSetBack = true;
+        setBack();
       }
       changeKeys(choices.between(0, 4));
       changeDisk();
@@ -114,6 +117,30 @@ final class History {
         check(mirrorsMostly && step != 1 ? mirror(now) : anyJob(now), now);
       }
     }
+  }
+
+  private void setBack() throws IOException {
+    world.log().add("the source is set back");
+    Set<String> before = world.snapshot().below(SOURCE).keySet();
+    world.first().setBack();
+    returned.addAll(Sets.difference(world.snapshot().below(SOURCE).keySet(), before));
+    wasSetBack = true;
+  }
+
+  /**
+   * The places of keys that have returned without a sign for the mirror: the feed does not report
+   * them, and the mirror never got their deletion. docs/changes.md states this limit.
+   */
+  private List<String> hiddenFromMirror() throws IOException {
+    if (returned.isEmpty()) {
+      return List.of();
+    }
+    String state =
+        copy.equals(COPY) ? world.files().text(COPY + STATE) : world.second().text("m/" + STATE);
+    return returned.stream()
+        .filter(name -> !state.isEmpty() && !state.contains("\"s/" + name + "\""))
+        .map(name -> SOURCE + name)
+        .toList();
   }
 
   private <T> T oneOf(List<T> all) {
@@ -149,6 +176,7 @@ final class History {
         world.first().put("s/" + name, name.endsWith("/") ? "" : newValue());
       }
       datedBack.remove(name);
+      returned.remove(name);
     }
   }
 
@@ -202,6 +230,9 @@ final class History {
       FourRules.nothingHasChanged(before, world.snapshot());
     }
     Attempts attempts = new Attempts(job, before);
+    if (job.command().equals("mirror")) {
+      attempts.others.addAll(hiddenFromMirror());
+    }
     Fault fault = faultFor(job);
     int request = choices.between(1, job.target().equals(REMOTE_COPY) ? 20 : choices.of(4, 4, 12));
     // Before its first download, cp creates a target that is missing.
@@ -252,7 +283,7 @@ final class History {
     private final Job job;
     private final Snapshot before;
 
-    /** The places that a fault has changed. */
+    /** The places that a fault has changed, unseen by the job. */
     private final Set<String> others = new HashSet<>();
 
     private Map<String, byte[]> filesAtKill = Map.of();
@@ -338,7 +369,7 @@ final class History {
     private String completeAt() throws IOException {
       return job.target().equals(COPY)
           ? COMPLETE_AT
-              .matcher(world.files().text(COPY + ".kittenfs-mirror"))
+              .matcher(world.files().text(COPY + STATE))
               .results()
               .map(found -> found.group(1))
               .findAny()
