@@ -115,6 +115,8 @@ final class Cluster implements Closeable {
 
   /** Copies the directory of the stopped cluster. */
   void takeSnapshot() throws IOException {
+    // Begins the feed, which earlier seeds may have done. A copy without it refuses every cursor.
+    assertThat(machine.client().send("GET", "/kv:changes").status()).isEqualTo(200);
     restartAfterCopying(data, snapshot);
   }
 
