@@ -35,11 +35,23 @@ before_backup() { serve_photos --plain-http; }
 before_backup_restore() { kittenfs rm kv:photos/cat.jpg; }
 before_backup_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
 
-before_recovery() {
-  serve_photos --plain-http
+back_up_and_stop() { # FLAG...
+  serve_photos "$@"
   kittenfs backup monday.tar
   kittenfs backup --since monday.tar tuesday.tar
   stop_servers
+}
+
+before_recovery_a_store_without_tokens() {
+  back_up_and_stop
+  rm -r kittenfs-data
+}
+
+before_recovery_a_store_with_tokens() {
+  kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg
+  stop_servers
+  rm -r kittenfs-data photos ./*.tar
+  back_up_and_stop --plain-http
   cp kittenfs-data/cluster-secret .
   rm -r kittenfs-data
 }
