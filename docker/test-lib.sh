@@ -69,6 +69,14 @@ quietly() {
   }
 }
 
+# Prints the first block of commands below a heading of the manual.
+block_of() { # PAGE HEADING
+  awk -v heading="## $2" '$0 == heading { below = 1 }
+    inside && $0 == "```" { exit }
+    inside { print }
+    below && $0 == "```sh" { inside = 1 }' "$ROOT/docs/$1.md" | grep . || fail "$1.md has no commands below \"$2\""
+}
+
 # ---------------------------------------------------------------- values
 
 put() { curl -fsS -m 30 -o /dev/null -X PUT -d value="$2" "$1"; } # URL VALUE

@@ -1,0 +1,91 @@
+#!/usr/bin/env bash
+# The services of the manual, installed by its commands from a clone, on a Debian that runs systemd.
+set -euo pipefail
+self=$(readlink -f "${BASH_SOURCE[0]}")
+# shellcheck source=docker/test-lib.sh
+. "${self%/*}/../test-lib.sh"
+# shellcheck source=docker/debian-machine.sh
+. "$ROOT/docker/debian-machine.sh"
+
+remove_cluster() { remove_machine; }
+
+# Runs a command that a page names in its text.
+as_written() { # PAGE COMMAND
+  grep -qF "\`$2\`" "$ROOT/docs/$1.md" || fail "$1.md lacks the command $2"
+  quietly on_machine "$2"
+}
+
+has_photo() { on_machine "$1 | cmp - cat.jpg" >/dev/null 2>&1; } # COMMAND that prints it
+
+has_logged() { [[ $(on_machine "journalctl -u $1") == *"$2"* ]]; } # UNIT TEXT
+
+has_property() { [ "$(on_machine "systemctl show --value --property $2 $1")" = "$3" ]; } # UNIT NAME VALUE
+
+boots() {
+  git clone -q "$ROOT" "$machine_files"
+  cp "$scratch/cat.jpg" "$machine_files"
+  boot_machine "sudo default-jdk-headless maven"
+}
+set_up "the machine starts" boots
+
+installs() {
+  as_written install scripts/package.sh
+  as_written install 'sudo apt-get install ./target/packages/kittenfs_*.deb'
+  on_machine 'echo KITTEN_PLAIN_HTTP=true >/etc/default/kittenfs'
+  as_written install 'sudo systemctl enable --now kittenfs'
+  await "the first token" has_logged kittenfs KITTEN_TOKEN=
+  as_written install 'sudo journalctl -u kittenfs'
+  on_machine 'mkdir -p ~/.config/kittenfs
+    journalctl -u kittenfs | grep -oE "KITTEN_(URL|TOKEN)=.*" >~/.config/kittenfs/config'
+  quietly on_machine 'kittenfs cp cat.jpg kv:cat.jpg'
+  refuses 401 on_machine 'curl -fsS localhost:3000/kv/cat.jpg'
+}
+set_up "the package runs as a service, with its settings" installs
+
+returns() {
+  on_machine 'systemctl kill --signal KILL kittenfs'
+  await "a restart" has_property kittenfs NRestarts 1
+  await "the file after a kill" has_photo 'kittenfs cat kv:cat.jpg'
+  quietly docker restart --time 0 "$machine"
+  await "the file after a reboot" has_photo 'kittenfs cat kv:cat.jpg'
+}
+check "the service returns after a kill and after a reboot" returns
+
+mirrors() {
+  on_machine 'install -m 600 ~/.config/kittenfs/config /etc/default/kittenfs-mirror
+    cp /usr/share/doc/kittenfs/kittenfs-mirror.service /etc/systemd/system'
+  as_written changes 'sudo systemctl enable --now kittenfs-mirror'
+  await "the first copy" has_photo 'cat /var/lib/kittenfs-mirror/cat.jpg'
+  quietly on_machine 'kittenfs cp cat.jpg kv:later.jpg'
+  await "the copy of a later file" has_photo 'cat /var/lib/kittenfs-mirror/later.jpg'
+}
+check "the mirror runs as a service" mirrors
+
+stays_down() {
+  on_machine 'echo KITTEN_MIN_FREE=plenty >>/etc/default/kittenfs && systemctl restart kittenfs'
+  await "the end of the service" has_property kittenfs ActiveState failed
+  has_property kittenfs ExecMainStatus 2
+  has_logged kittenfs plenty
+}
+check "wrong settings stop the service, and its log names them" stays_down
+
+spares_the_data() {
+  local commands
+  commands=$(block_of nodes 'With systemd')
+  quietly on_machine 'dpkg -r kittenfs'
+  has_property kittenfs-mirror ActiveState inactive
+  refuses "Assertion failed" on_machine "$commands"
+  [ -z "$(on_machine 'find /var/lib/private/kittenfs -user kittenfs')" ] || fail "the data has another owner"
+}
+set_up "separate nodes do not start on the data that the package has left" spares_the_data
+
+runs_separate_nodes() {
+  on_machine 'rm -r /var/lib/kittenfs /var/lib/private/kittenfs'
+  quietly on_machine "$(block_of nodes 'With systemd' | tail -n 1)"
+  await "that it stores a file" on_machine 'curl -fs -o /dev/null -T cat.jpg localhost:3001/kv/cat.jpg'
+  await "the file at the other worker" has_photo 'curl -fs localhost:3002/kv/cat.jpg'
+  has_photo 'curl -fs localhost:3000/kv/cat.jpg'
+}
+check "without that data, a master and two workers run as services" runs_separate_nodes
+
+finish
