@@ -116,11 +116,11 @@ jobs:
           sudo --preserve-env=JAVA_HOME env "PATH=$PATH" scripts/test-machines.sh --cuts
           sudo --preserve-env=JAVA_HOME env "PATH=$PATH" scripts/test-machines.sh ../earlier/app/target/kittenfs.jar
 
-  # All files in docker/tests; .ci/run leaves out machines, scale and package.
+  # All files in docker/tests; .ci/run runs only the quick ones.
   containers:
     name: Containers
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
@@ -130,6 +130,10 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - name: Install micromamba, which installs Kubernetes
+        run: |
+          "$CONDA/bin/conda" create -y -q -p ~/micromamba --override-channels -c conda-forge micromamba
+          echo ~/micromamba/bin >>"$GITHUB_PATH"
       - run: docker/test.sh
 
   # The real nodes in virtual time, with other seeds each night.

@@ -12,7 +12,7 @@ jobs:
   linux:
     name: Linux x86-64, Java ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
