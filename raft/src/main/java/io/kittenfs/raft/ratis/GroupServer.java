@@ -2,7 +2,9 @@ package io.kittenfs.raft.ratis;
 
 import com.google.common.base.Throwables;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,12 +41,16 @@ final class GroupServer {
   /** How long a leader accepts no entries while its successor catches up and is elected. */
   private static final long TRANSFER_MILLIS = 1000;
 
+  /** When a transfer is ended by an election. Longer than a successful one takes. */
+  private static final Duration MAX_TRANSFER = Duration.ofSeconds(3);
+
   private static final Logger LOG = LoggerFactory.getLogger(GroupServer.class);
 
   private final RaftServer server;
   private final ClientId client;
   private final LongSupplier callIds;
   private final RaftGroupId group;
+  private final Scheduler scheduler;
 
   /**
    * The members after the first change that this member requested and that is in progress; or null.
@@ -55,11 +61,17 @@ final class GroupServer {
    * @param client the id for this node's requests to itself; different after each start, because
    *     Ratis treats a second call with the same id as a repetition of the first
    */
-  GroupServer(RaftServer server, ClientId client, LongSupplier callIds, RaftGroupId group) {
+  GroupServer(
+      RaftServer server,
+      ClientId client,
+      LongSupplier callIds,
+      RaftGroupId group,
+      Scheduler scheduler) {
     this.server = server;
     this.client = client;
     this.callIds = callIds;
     this.group = group;
+    this.scheduler = scheduler;
   }
 
   /**
@@ -160,13 +172,30 @@ final class GroupServer {
   private void transferLeadership(RaftPeerId peer) {
     try {
       // Fails when that member is behind or away; the caller will ask again.
-      CompletableFuture<RaftClientReply> unused =
+      CompletableFuture<RaftClientReply> reply =
           server.transferLeadershipAsync(
               new TransferLeadershipRequest(
                   client, server.getId(), group, callIds.getAsLong(), peer, TRANSFER_MILLIS));
+      scheduler.after(
+          MAX_TRANSFER, () -> scheduler.threads("hand-over").execute(() -> endTransfer(reply)));
     } catch (IOException e) {
       LOG.debug("Leadership was not handed over: {}", e.toString());
     }
+  }
+
+  /**
+   * A leader accepts no entries until its transfer times out, or a leader is elected. The timers of
+   * Ratis follow the wall clock, and stand still for as long as it was set back.
+   */
+  private void endTransfer(CompletableFuture<RaftClientReply> reply) {
+    if (!reply.isDone() && ledDivision().isPresent()) {
+      LOG.warn("Group {} holds an election, because a hand-over did not time out", group);
+      stepDown();
+    }
+  }
+
+  private void stepDown() {
+    division().ifPresent(division -> raiseTerm(division.getInfo().getCurrentTerm() + 1));
   }
 
   /**
@@ -225,7 +254,7 @@ final class GroupServer {
   /** Steps down, after which Ratis adds or removes nobody. */
   private void cancelChange(Set<RaftPeer> to) {
     LOG.info("Group {} holds an election, to cancel the change of its members to {}", group, to);
-    division().ifPresent(division -> raiseTerm(division.getInfo().getCurrentTerm() + 1));
+    stepDown();
   }
 
   private CompletableFuture<RaftClientReply> setConfiguration(

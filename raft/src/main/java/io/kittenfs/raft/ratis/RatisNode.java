@@ -171,7 +171,8 @@ public final class RatisNode implements ConsensusNode {
   @Override
   public Consensus group(Group group, boolean create, Runnable led) {
     GroupServer part =
-        new GroupServer(server, client, calls::incrementAndGet, RaftGroupId.valueOf(group.uuid()));
+        new GroupServer(
+            server, client, calls::incrementAndGet, RaftGroupId.valueOf(group.uuid()), scheduler);
     return new RatisGroup(this, group, create, part, led);
   }
 

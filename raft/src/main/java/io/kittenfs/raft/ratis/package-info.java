@@ -34,6 +34,8 @@
  *       even if that member cannot reach any other. The master asks a leader to hand over instead.
  *   <li><b>A member that cannot call the others declines a hand-over</b> ({@code
  *       GuardedTransfers}).
+ *   <li><b>An election ends a hand-over that does not time out</b> ({@code GroupServer}). The
+ *       timers of Ratis are {@code java.util.Timer}, which a wall clock can stop for days.
  *   <li><b>Repeated entries are taken once</b> ({@code GuardedAppends}). Ratis would otherwise
  *       forget later changes of members, and could answer before an entry is on disk.
  *   <li><b>A request without a previous entry commits only its own entries</b> ({@code
