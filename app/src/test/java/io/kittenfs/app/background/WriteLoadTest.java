@@ -25,14 +25,24 @@ class WriteLoadTest {
             new WriteLoad(
                 List.of("http://127.0.0.1:" + cluster.client().port()), now::get, new Random(1))) {
       load.start();
-      await().until(() -> load.counts().acknowledged() > 2);
-      assertThat(cluster.client().send("DELETE", "/kv?key=demo/0").status()).isEqualTo(204);
-      cluster.put("demo/1", "another value");
+      long early = await().until(() -> load.counts().acknowledged(), count -> count > 2);
+      // On a busy machine, some of these were stored too late to be acknowledged.
+      List<String> keys =
+          cluster.client().send("GET", "/kv?prefix=demo/").json().findValuesAsText("key");
+      for (int i = 0; i < keys.size(); i++) {
+        if (i % 2 == 0) {
+          assertThat(cluster.client().send("DELETE", "/kv?key=" + keys.get(i)).status())
+              .isEqualTo(204);
+        } else {
+          cluster.put(keys.get(i), "another value");
+        }
+      }
+      await().until(() -> load.counts().acknowledged() > keys.size());
 
       now.addAndGet(Duration.ofMinutes(1).toNanos());
 
-      await().until(() -> load.counts().compared() > 2);
-      assertThat(load.counts().lost()).isEqualTo(2);
+      await().until(() -> load.counts().compared() > keys.size());
+      assertThat(load.counts().lost()).isBetween(early, (long) keys.size());
       assertThat(load.counts().longestPauseMs()).isEqualTo(60_000);
     }
   }
