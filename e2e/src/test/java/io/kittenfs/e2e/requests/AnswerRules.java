@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 
 /** The rules of docs/api.md for responses of a healthy cluster. */
 final class AnswerRules {
-  /** The server errors that a request alone can cause, with a pattern for their detail. */
+  /** The server errors that requests alone can cause, with a pattern for their detail. */
   private static final Map<Integer, Pattern> SERVER_ERRORS =
       Map.of(
           501, Pattern.compile("transfer coding"),
-          503, Pattern.compile("live feeds|has no copy of|has been down since"),
+          503, Pattern.compile("live feeds|has no copy of|has been down since|Too many ZIP"),
           505, Pattern.compile("Use HTTP/1.1"));
 
   private static final Set<Integer> CLIENT_ERRORS =

@@ -85,6 +85,8 @@ class MalformedRequestsTest {
     }
     for (DevNode node : cluster.nodes()) {
       assertThat(node.send("GET", "/ready").status()).isEqualTo(200);
+      // The senders can reach the limit of ZIP downloads, but must not have used it up.
+      assertThat(node.send("GET", "/kv:zip?prefix=").status()).isEqualTo(200);
     }
   }
 
