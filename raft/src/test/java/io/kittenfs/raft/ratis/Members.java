@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -279,6 +280,18 @@ final class Members implements Closeable {
    * have them. Followers learn only with the next heartbeat that an entry is committed.
    */
   void commit(Group group, String... entries) {
+    List<String> left = new ArrayList<>(List.of(entries));
+    await()
+        .until(
+            () -> {
+              propose(group, left);
+              left.removeIf(entry -> allHave(group, entry));
+              return left.isEmpty();
+            });
+  }
+
+  /** Proposes these entries once, and waits until each is rejected, lost or with all members. */
+  private void propose(Group group, List<String> entries) {
     Part leader = part(group, awaitLeader(group));
     long term = leader.copy.ledTerm();
     Set<String> rejected = ConcurrentHashMap.newKeySet();
@@ -290,11 +303,6 @@ final class Members implements Closeable {
           .until(
               () ->
                   rejected.contains(entry) || isLost(group, entry, term) || allHave(group, entry));
-    }
-    String[] left =
-        Stream.of(entries).filter(entry -> !allHave(group, entry)).toArray(String[]::new);
-    if (left.length > 0) {
-      commit(group, left);
     }
   }
 
