@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -56,6 +57,9 @@ final class GroupServer {
    * The members after the first change that this member requested and that is in progress; or null.
    */
   private final AtomicReference<Set<RaftPeer>> coming = new AtomicReference<>();
+
+  /** One transfer at a time, so that the next one is not taken for one that does not end. */
+  private final AtomicBoolean transferring = new AtomicBoolean();
 
   /**
    * @param client the id for this node's requests to itself; different after each start, because
@@ -169,29 +173,52 @@ final class GroupServer {
         .forEach(this::transferLeadership);
   }
 
+  /** Fails when that member is behind or away; the caller will ask again. */
   private void transferLeadership(RaftPeerId peer) {
+    if (transferring.compareAndSet(false, true)) {
+      CompletableFuture<RaftClientReply> reply = requestTransfer(peer);
+      scheduler.threads("hand-over").execute(() -> endTransfer(reply));
+    }
+  }
+
+  private CompletableFuture<RaftClientReply> requestTransfer(RaftPeerId peer) {
     try {
-      // Fails when that member is behind or away; the caller will ask again.
-      CompletableFuture<RaftClientReply> reply =
-          server.transferLeadershipAsync(
-              new TransferLeadershipRequest(
-                  client, server.getId(), group, callIds.getAsLong(), peer, TRANSFER_MILLIS));
-      scheduler.after(
-          MAX_TRANSFER, () -> scheduler.threads("hand-over").execute(() -> endTransfer(reply)));
-    } catch (IOException e) {
+      return server.transferLeadershipAsync(
+          new TransferLeadershipRequest(
+              client, server.getId(), group, callIds.getAsLong(), peer, TRANSFER_MILLIS));
+    } catch (IOException | RuntimeException e) {
       LOG.debug("Leadership was not handed over: {}", e.toString());
+      return CompletableFuture.failedFuture(e);
     }
   }
 
   /**
-   * A leader accepts no entries until its transfer times out, or a leader is elected. The timers of
-   * Ratis follow the wall clock, and stand still for as long as it was set back.
+   * Makes sure that the group accepts entries after a transfer. Ratis refuses them until the
+   * transfer times out, or a leader is elected. But it sets no timer if its call to the successor
+   * fails at once, and its timers stand still for as long as the wall clock was set back.
    */
   private void endTransfer(CompletableFuture<RaftClientReply> reply) {
-    if (!reply.isDone() && ledDivision().isPresent()) {
-      LOG.warn("Group {} holds an election, because a hand-over did not time out", group);
-      stepDown();
+    try {
+      boolean unused = scheduler.awaitUninterruptibly(reply, MAX_TRANSFER);
+      if (isTransferPending()) {
+        LOG.warn("Group {} holds an election, to end a hand-over that failed", group);
+        stepDown();
+      }
+    } finally {
+      transferring.set(false);
     }
+  }
+
+  /**
+   * Ratis tells this only as its reason to refuse a request. This request changes nothing, because
+   * it applies only to a group without members.
+   */
+  private boolean isTransferPending() {
+    return scheduler.join(
+        setConfiguration(List.of(), List.of())
+            .handle(
+                (reply, failure) ->
+                    failure == null && reply.getLeaderSteppingDownException() != null));
   }
 
   private void stepDown() {
@@ -222,16 +249,10 @@ final class GroupServer {
       }
       return;
     }
-    SetConfigurationRequest.Arguments members =
-        SetConfigurationRequest.Arguments.newBuilder()
-            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-            .setServersInCurrentConf(present)
-            .setServersInNewConf(peers)
-            .build();
     Set<RaftPeer> wanted = Set.copyOf(peers);
     boolean isFirst = coming.compareAndSet(null, wanted);
     CompletableFuture<?> unused =
-        setConfiguration(members)
+        setConfiguration(present, peers)
             .whenComplete(
                 (reply, failure) -> {
                   if (isFirst) {
@@ -258,7 +279,13 @@ final class GroupServer {
   }
 
   private CompletableFuture<RaftClientReply> setConfiguration(
-      SetConfigurationRequest.Arguments members) {
+      List<RaftPeer> present, List<RaftPeer> peers) {
+    SetConfigurationRequest.Arguments members =
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+            .setServersInCurrentConf(present)
+            .setServersInNewConf(peers)
+            .build();
     try {
       return server.setConfigurationAsync(
           new SetConfigurationRequest(client, server.getId(), group, callIds.getAsLong(), members));

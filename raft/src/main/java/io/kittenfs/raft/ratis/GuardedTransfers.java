@@ -8,12 +8,14 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
  * Refuses the leadership of a group if this node cannot call any other member. Ratis skips the
  * pre-vote in a transfer, so the new term would depose the leader, and the group would have none
  * for seconds.
+ *
+ * <p>Ratis declines a request that lacks the last entry of the leader. A failed call instead could
+ * cost an election, too; see {@link GroupServer}.
  */
 final class GuardedTransfers implements ServerInterceptor {
   private final Predicate<RaftGroupId> reachesAMember;
@@ -26,27 +28,19 @@ final class GuardedTransfers implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      private boolean refused;
-
       @Override
+      @SuppressWarnings("unchecked")
       public void onMessage(Q message) {
-        refused =
-            message instanceof StartLeaderElectionRequestProto request
-                && !reachesAMember.test(
-                    RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
-        super.onMessage(message);
-      }
-
-      @Override
-      public void onHalfClose() {
-        if (refused) {
-          call.close(
-              Status.FAILED_PRECONDITION.withDescription("cannot call the other members"),
-              new Metadata());
-        } else {
-          super.onHalfClose();
-        }
+        super.onMessage(
+            message instanceof StartLeaderElectionRequestProto request && !canLead(request)
+                ? (Q) request.toBuilder().clearLeaderLastEntry().build()
+                : message);
       }
     };
+  }
+
+  private boolean canLead(StartLeaderElectionRequestProto request) {
+    return reachesAMember.test(
+        RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
   }
 }

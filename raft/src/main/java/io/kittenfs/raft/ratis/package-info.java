@@ -35,7 +35,7 @@
  *   <li><b>A member that cannot call the others declines a hand-over</b> ({@code
  *       GuardedTransfers}).
  *   <li><b>An election ends a hand-over that does not time out</b> ({@code GroupServer}). The
- *       timers of Ratis are {@code java.util.Timer}, which a wall clock can stop for days.
+ *       leader would otherwise refuse all entries.
  *   <li><b>Repeated entries are taken once</b> ({@code GuardedAppends}). Ratis would otherwise
  *       forget later changes of members, and could answer before an entry is on disk.
  *   <li><b>A request without a previous entry commits only its own entries</b> ({@code
