@@ -9,6 +9,7 @@ import io.kittenfs.leveldb.Compactor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.DeadBytes;
 import io.kittenfs.leveldb.KeyRange;
+import io.kittenfs.leveldb.ReplacedTables;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.database.StoreTotals;
 import io.kittenfs.store.record.RowKeys;
@@ -29,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when the dead rows of a store's database are removed, and how fast. LevelDB by itself
- * removes them only in the course of later writes. Each copy does this for itself. Thread-safe.
+ * Decides when the dead rows and replaced tables of a store's database are removed, and how fast.
+ * LevelDB by itself removes them only in the course of later writes. Each copy does this for
+ * itself. Thread-safe.
  */
 public final class Reclaimer implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Reclaimer.class);
@@ -61,9 +63,13 @@ public final class Reclaimer implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final int MAX_CURSOR_POLLS = 100;
 
+  /** Checking for replaced tables lists the files, so it happens once in this many intervals. */
+  private static final int INTERVALS_PER_TABLE_CHECK = 10;
+
   private final Database database;
   private final DeadBytes dead;
   private final Compactor compactor;
+  private final ReplacedTables replaced;
   private final SpaceGuard space;
   private final Damage damage;
   private final Scheduler scheduler;
@@ -88,6 +94,7 @@ public final class Reclaimer implements AutoCloseable {
   private long waitingSince;
   private long pauseEndsAt;
   private long measuredAt;
+  private long tablesCheckedAt;
   private long readsThen;
   private int cursorPolls;
   private boolean wasBusy;
@@ -97,6 +104,7 @@ public final class Reclaimer implements AutoCloseable {
     this.database = database;
     this.dead = database.deadBytes();
     this.compactor = new Compactor(database);
+    this.replaced = new ReplacedTables(database, compactor);
     this.space = space;
     this.damage = damage;
     this.scheduler = upkeep.scheduler();
@@ -105,6 +113,7 @@ public final class Reclaimer implements AutoCloseable {
     this.waitingSince = scheduler.nanoTime();
     this.pauseEndsAt = waitingSince;
     this.measuredAt = waitingSince;
+    this.tablesCheckedAt = waitingSince;
   }
 
   /** Of the rows from before the opening, all may be dead that the counters do not explain. */
@@ -220,7 +229,8 @@ public final class Reclaimer implements AutoCloseable {
     }
     boolean advances = !passes.isEmpty() && !(yields && began - pauseEndsAt < 0);
     boolean flushes = space.isShort() && compactor.unmergedBytes() > MAX_UNMERGED_BYTES;
-    if (!advances && !flushes) {
+    boolean removes = passes.isEmpty() && (!wasBusy || space.isShort()) && hasReplacedTables(began);
+    if (!advances && !flushes && !removes) {
       return interval;
     }
     if (compactor.isBlocked()) {
@@ -240,11 +250,23 @@ public final class Reclaimer implements AutoCloseable {
         advance(began);
         return Duration.ZERO;
       }
-      compactor.flush();
+      if (removes) {
+        replaced.remove();
+      } else {
+        compactor.flush();
+      }
       return interval;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private boolean hasReplacedTables(long now) {
+    if (now - tablesCheckedAt < INTERVALS_PER_TABLE_CHECK * interval.toNanos()) {
+      return false;
+    }
+    tablesCheckedAt = now;
+    return replaced.check();
   }
 
   private void advance(long began) throws IOException {

@@ -21,6 +21,9 @@
  *       While space is short, they are merged from 16 MiB on. Sustained writes pile up as many as
  *       twelve, and the room for those is held back on top of {@code --min-free}. An open cursor
  *       keeps the tables that a step replaced, so the next step waits for it.
+ *   <li><b>Replaced tables</b> ({@code ReplacedTables}). A compaction that LevelDB starts itself
+ *       leaves the tables that readers were using. They are removed 10 to 20 seconds later, once
+ *       their cursors are closed; under load only if space is short, because that merges new rows.
  *   <li><b>Crashes.</b> A compaction changes no row, and LevelDB switches to its result in one
  *       step. {@code Database.compact} has the two precautions that a manual one needs.
  * </ul>
