@@ -1,6 +1,7 @@
 package io.kittenfs.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
@@ -114,7 +115,16 @@ class UpgradeUnderLoadIT {
         upgrade(cluster, cluster.worker(1), clients);
         clients.stop();
       }
+      awaitAllKeysAtEveryNode(cluster);
       load.checkAll();
+    }
+  }
+
+  /** A worker learns later than the master that another one is no longer down. */
+  private static void awaitAllKeysAtEveryNode(Cluster cluster) {
+    for (Node node : cluster.nodes()) {
+      await(node.name() + " reaches all groups")
+          .until(() -> node.send("GET", "/kv?limit=1").statusCode() == 200);
     }
   }
 }
