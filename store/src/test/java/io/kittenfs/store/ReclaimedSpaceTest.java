@@ -11,14 +11,12 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.runtime.StoreOptions;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,9 +55,7 @@ class ReclaimedSpaceTest {
   }
 
   private long used() {
-    return Stream.of(directory.resolve("store/db").toFile().listFiles())
-        .mapToLong(File::length)
-        .sum();
+    return TestStores.databaseSize(directory.resolve("store"));
   }
 
   private void fill(String prefix, Optional<Duration> ttl) {

@@ -10,7 +10,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreExport;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +144,7 @@ class SpaceAtRestTest {
     }
 
     long used() {
-      return Stream.of(place.resolve("db").toFile().listFiles()).mapToLong(File::length).sum();
+      return TestStores.databaseSize(place);
     }
 
     void awaitRest() {

@@ -21,6 +21,7 @@ import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Opens real stores for tests. */
 public final class TestStores {
@@ -106,6 +108,12 @@ public final class TestStores {
     return (database, machine) ->
         changed.apply(
             new LocalLog(database, machine, Fsync.OFF, "test-log", new SystemScheduler()));
+  }
+
+  /** The bytes in the database files of the store in this directory, which may be compacting. */
+  static long databaseSize(Path directory) {
+    // Unlike Files.size, File.length is 0 for a table that has just been removed.
+    return Stream.of(directory.resolve("db").toFile().listFiles()).mapToLong(File::length).sum();
   }
 
   /** Puts text, whatever the key has. */
