@@ -72,7 +72,7 @@ class HealthSentenceIT {
   void aWorkerIsDown() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 2)) {
       cluster.worker(1).stop();
-      cluster.awaitDown(1);
+      // In real time: with awaitDown, worker 0 would still report its last answer as recent.
       assertThat(sentence(cluster, "worker-down"))
           .startsWith("Worker 1 at " + cluster.worker(1).url() + " is down since ")
           .contains("Start it again.");

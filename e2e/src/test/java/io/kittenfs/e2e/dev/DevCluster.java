@@ -432,7 +432,9 @@ public final class DevCluster implements AutoCloseable {
   /**
    * Waits until the master treats these workers, which do not run, as down. Its clock advances by a
    * second whenever it has heartbeats from all others, so that those stay up. Not for clusters that
-   * replace members soon, because a copy that is being opened would seem to be away for long.
+   * replace members soon, because a copy that is being opened would seem to be away for long. Nor
+   * for tests of {@code /problems}: the clocks of the others do not advance, so for some seconds
+   * they report that these workers answer.
    */
   public void awaitDown(int... indices) {
     await("workers " + Arrays.toString(indices) + " are down")
