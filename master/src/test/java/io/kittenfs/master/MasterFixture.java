@@ -38,7 +38,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
 
   private final Supplier<Path> data;
   private final InstantSource clock;
-  private final MasterTimes times;
+  private MasterTimes times;
   private final boolean autoRebalance;
   private boolean newCluster;
   private Optional<ClusterSecret> secret = Optional.empty();
@@ -80,6 +80,12 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
   /** Sets {@code --new-cluster} for the next start. */
   MasterFixture ofNewCluster() {
     newCluster = true;
+    return this;
+  }
+
+  /** The same, for a new cluster that starts with this many workers. */
+  MasterFixture foundedBy(int workers) {
+    times = times.withFounders(workers);
     return this;
   }
 

@@ -149,12 +149,18 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
       throws IOException {
     MasterSettings master =
         list.map(urls -> master(place, "--join=" + urls))
+            .map(joining -> founds ? awaitingOnlyItsList(joining) : joining)
             .orElseGet(
                 () -> master(place, "--new-cluster=" + isNew).withTimes(MasterTimes.ONE_MACHINE));
     return new ServerSettings(
         founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
         Optional.of(master),
         workers(flags.isOpen() ? place.port() + 1 : 0, list.orElse("")));
+  }
+
+  /** Each new machine in the list of {@code --join} brings one worker. */
+  private static MasterSettings awaitingOnlyItsList(MasterSettings master) {
+    return master.withTimes(master.times().withFounders(master.join().seeds().size()));
   }
 
   /** A server that joins the master of another machine. */

@@ -45,15 +45,17 @@ public record ServerSettings(
    */
   public static ServerSettings of(Path directory, int port, Map<String, String> variables) {
     Path worker = directory.resolve("worker");
+    MasterSettings master =
+        io.kittenfs.master.Main.settings(
+            variables,
+            "--port=" + port,
+            "--data=" + directory.resolve("master"),
+            "--new-cluster=" + !worker.toFile().exists());
     return new ServerSettings(
         Order.MASTER_FIRST,
+        // Its clients are in the process that stops it, so no further request is on its way.
         Optional.of(
-            io.kittenfs.master.Main.settings(
-                    variables,
-                    "--port=" + port,
-                    "--data=" + directory.resolve("master"),
-                    "--new-cluster=" + !worker.toFile().exists())
-                .withTimes(MasterTimes.ONE_MACHINE)),
+            master.withTimes(MasterTimes.ONE_MACHINE).withHttp(master.http().withoutStopSilence())),
         List.of(io.kittenfs.worker.Main.settings(variables, "--port=0", "--data=" + worker)));
   }
 }

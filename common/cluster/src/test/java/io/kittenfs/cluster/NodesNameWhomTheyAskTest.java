@@ -45,6 +45,9 @@ class NodesNameWhomTheyAskTest {
   private Map<String, NamedRecipients.Call> calls() {
     Map<String, NamedRecipients.Call> calls = new TreeMap<>();
     calls.put("heartbeat", node -> client.heartbeat(node, null, DEADLINE, new CancellableCalls()));
+    calls.put(
+        "lastHeartbeat",
+        node -> client.lastHeartbeat(node, null, DEADLINE, new CancellableCalls()));
     calls.put("map", node -> client.map(node, DEADLINE));
     calls.put(
         "list",

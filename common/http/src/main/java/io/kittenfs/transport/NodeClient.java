@@ -64,10 +64,25 @@ public final class NodeClient implements Closeable {
    */
   public HeartbeatReply heartbeat(
       NodeAddress master, Heartbeat heartbeat, Duration deadline, CancellableCalls running) {
-    Request request =
-        request(master, "POST", RequestTarget.of("/heartbeat")).body(http.body(heartbeat));
+    Request request = heartbeatRequest(master, heartbeat);
     return http.read(
         request, http.call(request, Timeouts.within(deadline), running), HeartbeatReply.class);
+  }
+
+  /**
+   * Sends the heartbeat of a worker that stops, and closes the idle connections to that master. A
+   * master that stops next would otherwise wait for further requests on them.
+   */
+  public void lastHeartbeat(
+      NodeAddress master, Heartbeat heartbeat, Duration deadline, CancellableCalls running) {
+    Request request =
+        heartbeatRequest(master, heartbeat)
+            .headers(fields -> fields.put(HttpHeader.CONNECTION, "close"));
+    byte[] unused = http.call(request, Timeouts.within(deadline), running);
+  }
+
+  private Request heartbeatRequest(NodeAddress master, Heartbeat heartbeat) {
+    return request(master, "POST", RequestTarget.of("/heartbeat")).body(http.body(heartbeat));
   }
 
   /** The statistics of a worker, {@code GET /stats}, as unparsed JSON. */

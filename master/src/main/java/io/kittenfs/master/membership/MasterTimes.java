@@ -1,6 +1,7 @@
 package io.kittenfs.master.membership;
 
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /**
  * How long a master waits for workers to report or join. All times but the pause are measured with
@@ -11,28 +12,50 @@ import java.time.Duration;
  * @param noNewWorker how long no new worker must have joined before slots get their first groups
  * @param noNewMember the same for replicated groups, which a later worker cannot join at once
  * @param pause the time between two steps of the master while something is in progress
+ * @param founders how many workers start a new cluster together, if that is known. Once they are
+ *     all there, the master waits for no others.
  */
 public record MasterTimes(
-    Duration grace, Duration noNewWorker, Duration noNewMember, Duration pause) {
+    Duration grace,
+    Duration noNewWorker,
+    Duration noNewMember,
+    Duration pause,
+    OptionalInt founders) {
   /** The times of every master that is started from the command line. */
   public static final MasterTimes DEFAULT =
       new MasterTimes(
           Duration.ofSeconds(3),
           Duration.ofSeconds(1),
           Duration.ofSeconds(3),
-          Duration.ofMillis(200));
+          Duration.ofMillis(200),
+          OptionalInt.empty());
 
   /** The times of a master whose workers start together with it, so that it waits for no others. */
   public static final MasterTimes ONE_MACHINE =
-      new MasterTimes(DEFAULT.grace, Duration.ZERO, DEFAULT.noNewMember, Duration.ofMillis(50));
+      new MasterTimes(
+          DEFAULT.grace,
+          Duration.ZERO,
+          DEFAULT.noNewMember,
+          Duration.ofMillis(50),
+          OptionalInt.empty());
 
   /** The same with another {@link #grace}. */
   public MasterTimes withGrace(Duration other) {
-    return new MasterTimes(other, noNewWorker, noNewMember, pause);
+    return new MasterTimes(other, noNewWorker, noNewMember, pause, founders);
   }
 
   /** The same with another {@link #pause}. */
   public MasterTimes withPause(Duration other) {
-    return new MasterTimes(grace, noNewWorker, noNewMember, other);
+    return new MasterTimes(grace, noNewWorker, noNewMember, other, founders);
+  }
+
+  /** The same for a new cluster that starts with this many workers. */
+  public MasterTimes withFounders(int workers) {
+    return new MasterTimes(grace, noNewWorker, noNewMember, pause, OptionalInt.of(workers));
+  }
+
+  /** Whether this many new workers are all that the cluster starts with. */
+  public boolean areAllFounders(int workers) {
+    return founders.isPresent() && workers >= founders.getAsInt();
   }
 }

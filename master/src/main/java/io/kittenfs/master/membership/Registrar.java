@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +29,7 @@ public final class Registrar {
   private final Registry registry;
   private final MemberDirectory directory;
   private final StatsPersister persister;
-  private final Duration graceTime;
+  private final MasterTimes times;
   private final InstantSource clock;
   private final Supplier<UUID> newUuid;
   private volatile Instant lastJoin;
@@ -37,12 +39,15 @@ public final class Registrar {
    */
   private volatile Instant graceEnd = Instant.MIN;
 
+  /** The workers that wait for their first index during the grace period. */
+  private final Set<UUID> waiting = ConcurrentHashMap.newKeySet();
+
   /**
    * Creates the registrar of a registry that was just opened.
    *
    * @param directory records the heartbeats
    * @param persister is notified when the registry is cleared
-   * @param graceTime how long no new index is assigned while the registry is empty
+   * @param times how long no new index is assigned while the registry is empty
    * @param newCluster whether an empty registry means that the cluster never had a worker, so that
    *     indices are assigned at once
    * @param newUuid creates the ids of clusters
@@ -52,7 +57,7 @@ public final class Registrar {
       MemberDirectory directory,
       StatsPersister persister,
       InstantSource clock,
-      Duration graceTime,
+      MasterTimes times,
       boolean newCluster,
       Supplier<UUID> newUuid) {
     this.registry = registry;
@@ -61,9 +66,9 @@ public final class Registrar {
     this.clock = clock;
     this.newUuid = newUuid;
     this.lastJoin = clock.instant();
-    this.graceTime = graceTime;
+    this.times = times;
     if (registry.snapshot().isEmpty() && !newCluster) {
-      graceEnd = clock.instant().plus(graceTime);
+      graceEnd = clock.instant().plus(times.grace());
     }
   }
 
@@ -83,10 +88,21 @@ public final class Registrar {
       // The other process may be too busy to answer. Its heartbeats, or their absence, will decide.
       return new RegisterOutcome.Wait();
     }
+    endGraceIfFoundersAreComplete(heartbeat);
     String silent = probed.map(ProbeResult::process).orElse(null);
     Optional<RegisterOutcome> known = registry.knows(registration(heartbeat, silent));
     known.ifPresent(outcome -> hear(outcome, heartbeat));
     return known.orElseGet(() -> directory.atOnce(() -> submit(heartbeat, silent)));
+  }
+
+  /** If all workers that the cluster starts with are new, none has an index to report. */
+  private void endGraceIfFoundersAreComplete(Heartbeat heartbeat) {
+    if (heartbeat.index() == null && !isGraceOver() && registry.snapshot().isEmpty()) {
+      waiting.add(heartbeat.uuid());
+      if (times.areAllFounders(waiting.size())) {
+        graceEnd = Instant.MIN;
+      }
+    }
   }
 
   private RegisterOutcome submit(Heartbeat heartbeat, String silent) {
@@ -169,7 +185,8 @@ public final class Registrar {
 
   /** Assigns no new index until existing workers have had time to report. */
   public void beginGrace() {
-    graceEnd = clock.instant().plus(graceTime);
+    waiting.clear();
+    graceEnd = clock.instant().plus(times.grace());
   }
 
   /** How long ago the last new worker joined; empty during the grace period. */
@@ -180,7 +197,7 @@ public final class Registrar {
   }
 
   private boolean isGraceOver() {
-    if (graceEnd.isAfter(clock.instant().plus(graceTime))) {
+    if (graceEnd.isAfter(clock.instant().plus(times.grace()))) {
       // The clock was set back.
       beginGrace();
     }

@@ -50,13 +50,22 @@ public record MasterSettings(
 
   /** The same with other times. */
   public MasterSettings withTimes(MasterTimes other) {
+    return with(http, other);
+  }
+
+  /** The same with other settings of its HTTP service. */
+  public MasterSettings withHttp(HttpSettings other) {
+    return with(other, times);
+  }
+
+  private MasterSettings with(HttpSettings otherHttp, MasterTimes otherTimes) {
     return new MasterSettings(
-        http,
+        otherHttp,
         data,
         engine,
         fsync,
         minFree,
-        other,
+        otherTimes,
         newCluster,
         autoRebalance,
         replaceAfter,

@@ -131,7 +131,7 @@ public final class MasterStore implements Closeable {
             directory,
             persister,
             parts.clock(),
-            times.grace(),
+            times,
             settings.newCluster(),
             parts.newUuid());
     Orders orders = new Orders(registry, liveness, parts.scheduler());

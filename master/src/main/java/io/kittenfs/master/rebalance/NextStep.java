@@ -112,9 +112,8 @@ sealed interface NextStep {
     boolean all = workers.size() == facts.members().size();
     if (workers.size() >= facts.snapshot().view().copies()) {
       boolean announced = !facts.snapshot().reservations().isEmpty();
-      return isSettled(
-              settledFor,
-              announced ? NO_MORE_COPIES : all ? times.noNewMember() : EVERY_STORE_OPENS)
+      Duration quiet = times.areAllFounders(workers.size()) ? Duration.ZERO : times.noNewMember();
+      return isSettled(settledFor, announced ? NO_MORE_COPIES : all ? quiet : EVERY_STORE_OPENS)
           ? new Found(firstLeaders(workers, rules), workers)
           : new Wait();
     }
@@ -231,7 +230,8 @@ sealed interface NextStep {
       ClusterFacts facts, Optional<Duration> settledFor, MasterTimes times) {
     SortedSet<Integer> groups = facts.available();
     boolean all = groups.size() == facts.members().size();
-    Duration needed = all ? times.noNewWorker() : EVERY_STORE_OPENS;
+    Duration quiet = times.areAllFounders(groups.size()) ? Duration.ZERO : times.noNewWorker();
+    Duration needed = all ? quiet : EVERY_STORE_OPENS;
     return isSettled(settledFor, needed) && !groups.isEmpty() && facts.pending().isEmpty()
         ? new Bootstrap(groups)
         : new Wait();

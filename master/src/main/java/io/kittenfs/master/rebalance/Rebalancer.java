@@ -119,8 +119,7 @@ public final class Rebalancer {
         facts.progress());
     NextStep next = NextStep.of(facts, registrar.settledFor(), settings.rules());
     if (next instanceof NextStep.Bootstrap bootstrap) {
-      boolean given = registry.change(new BootstrapMap(bootstrap.groups()));
-      if (given && facts.isReplicated()) {
+      if (registry.change(new BootstrapMap(bootstrap.groups()))) {
         notifyLeaders(facts, bootstrap.groups());
       }
     } else if (next instanceof NextStep.Found found) {

@@ -1,5 +1,6 @@
 package io.kittenfs.store.transfer;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
@@ -168,14 +169,24 @@ public final class Slots {
     submitter.wakeJanitor();
   }
 
-  /** Revokes slots, then assigns slots: one order of the master may do both to a slot. */
-  public void change(List<SlotRange> revoked, List<SlotRange> assigned) {
+  /**
+   * Revokes slots, then assigns slots: one order of the master may do both to a slot.
+   *
+   * @return whether that has changed which slots the store owns
+   */
+  @CanIgnoreReturnValue
+  public boolean change(List<SlotRange> revoked, List<SlotRange> assigned) {
+    if (revoked.isEmpty() && assigned.isEmpty()) {
+      return false;
+    }
+    List<SlotRange> before = overview().owned();
     if (!revoked.isEmpty()) {
       revokeAll(revoked);
     }
     if (!assigned.isEmpty()) {
       assignAll(assigned);
     }
+    return !before.equals(overview().owned());
   }
 
   /**

@@ -288,7 +288,9 @@ public final class Registration implements Closeable {
             () -> {
               // A heartbeat that becomes due meanwhile would report the slots again.
               stopped = true;
-              return send(master(), heartbeat(hooks.report().get().stopping()));
+              Heartbeat last = heartbeat(hooks.report().get().stopping());
+              client.lastHeartbeat(NodeAddress.ofMaster(master()), last, pace.deadline(), calls);
+              return null;
             });
     if (!scheduler.awaitUninterruptibly(goodbye, GOODBYE) || goodbye.isCompletedExceptionally()) {
       LOGGER.debug("The master did not answer the last heartbeat");

@@ -75,6 +75,14 @@ public record HttpSettings(
         host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, tls, other);
   }
 
+  /** The same for a service that closes connections without a request as soon as it stops. */
+  public HttpSettings withoutStopSilence() {
+    // Jetty takes zero for no limit.
+    Duration least = Duration.ofMillis(1);
+    return new HttpSettings(
+        host, port, allowedHosts, idleTimeout, stopTimeout, least, secret, tls, s3);
+  }
+
   /** The scheme in the URL of this service. */
   public NodeUrl.Scheme scheme() {
     return tls.identity().isPresent() ? NodeUrl.Scheme.HTTPS : NodeUrl.Scheme.HTTP;

@@ -186,8 +186,12 @@ public final class ReplicaManager implements Closeable {
             }
           });
     }
-    if (solo.run(store -> store.slots().change(reply.revoked(), reply.assignments()))
-        && !reply.revoked().isEmpty()) {
+    Optional<Boolean> changed =
+        solo.ask(store -> store.slots().change(reply.revoked(), reply.assignments()));
+    if (changed.orElse(false)) {
+      nodes.tellMaster().run();
+    }
+    if (changed.isPresent() && !reply.revoked().isEmpty()) {
       LOGGER.warn(
           "Slots {} ([from, to, epoch]) belong to other workers, so their keys were removed from"
               + " this one",

@@ -184,7 +184,11 @@ public final class ReplicaOrders {
   private void lead(Replica leader, GroupOrder order) {
     Group group = order.group();
     Consensus log = files.log(group.id()).orElseThrow();
-    leader.run(store -> store.slots().change(order.revoked(), order.assignments()));
+    if (leader
+        .ask(store -> store.slots().change(order.revoked(), order.assignments()))
+        .orElse(false)) {
+      tellMaster.run();
+    }
     if (order.dissolve() && leader.run(store -> store.slots().dissolve())) {
       LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
       tellMaster.run();
