@@ -54,8 +54,8 @@
     <!-- Packages with the longest tests come first. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <argLine>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn96m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dkittenfs.effort=${kittenfs.effort} -Dkittenfs.seed=${kittenfs.seed}</argLine>
-    <!-- The quick tier of tests; the profile full runs the next one. -->
-    <excludedGroups>full,nightly</excludedGroups>
+    <!-- mvn verify runs all classes whose names end in Test, and this one. .ci/suites lists the others. -->
+    <it.test>FirstFileIT</it.test>
     <kittenfs.effort>1</kittenfs.effort>
     <kittenfs.seed/>
     <!-- True for who only wants the jars: the scripts. -->
@@ -68,6 +68,7 @@
     <kittenfs.commit>unknown</kittenfs.commit>
     <!-- With -am a class is in one of the modules only. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- Only e2e has something to run: a cluster in one process. -->
     <exec.mainClass>io.kittenfs.e2e.dev.DevCluster</exec.mainClass>
     <exec.classpathScope>test</exec.classpathScope>
@@ -562,6 +563,17 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
@@ -586,29 +598,30 @@
 
   <profiles>
     <profile>
-      <!-- What the quick tier leaves out, and more seeds. -->
-      <id>full</id>
+      <!-- For .ci/run: runs the classes in it.test on what an earlier build of the same sources has left. -->
+      <id>built</id>
       <properties>
-        <groups>full | seeds</groups>
-        <excludedGroups>nightly</excludedGroups>
-        <kittenfs.effort>4</kittenfs.effort>
-        <!-- Beyond the seeds of the quick tier. -->
-        <kittenfs.seed>1001</kittenfs.seed>
-        <!-- These tests wait half of the time. -->
-        <forkCount>3</forkCount>
-        <surefire.reportNameSuffix>full</surefire.reportNameSuffix>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <skipTestClasses>true</skipTestClasses>
+        <skipTests>true</skipTests>
+        <skipJars>true</skipJars>
+        <skipNodeJars>true</skipNodeJars>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <profile>
-      <!-- A class that is named runs, whatever its tier. -->
-      <id>one-class</id>
+      <!-- Failsafe itself ignores -DskipTests. -->
+      <id>no-tests</id>
       <activation>
         <property>
-          <name>test</name>
+          <name>skipTests</name>
+          <value>true</value>
         </property>
       </activation>
       <properties>
-        <excludedGroups/>
+        <skipITs>true</skipITs>
       </properties>
     </profile>
     <profile>

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Measures how soon a test has its store, in turn with adobe/S3Mock. Run mvn install -DskipTests first.
+# Measures how soon a test has its store, in turn with adobe/S3Mock.
+# Run mvn install -DskipTests -pl junit -am first.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 root=$(cd "$bench/.." && pwd -P)

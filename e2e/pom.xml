@@ -121,6 +121,12 @@
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-tls</artifactId>
     </dependency>
+    <dependency>
+      <!-- For scripts/test-planted.sh. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-console</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Both hold answers to the description of the routes. -->
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
@@ -151,10 +157,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- They wait for processes half of the time. -->
-          <forkCount>3</forkCount>
-          <!-- The long ones are in the last package: first they run, then the short ones fill what is left. -->
-          <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <!-- Real processes get a real disk. -->
             <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
@@ -164,37 +166,6 @@
             <kittenfs.root>${maven.multiModuleProjectDirectory}</kittenfs.root>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <id>real-processes</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <excludedGroups>ratis,${excludedGroups}</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Last and alone: a leader that gets no processor time loses its group. -->
-            <id>real-elections</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <excludedGroups>!ratis,${excludedGroups}</excludedGroups>
-              <forkCount>1</forkCount>
-              <dependenciesToScan>
-                <dependency>io.kittenfs:kittenfs-raft:test-jar</dependency>
-              </dependenciesToScan>
-              <includes>
-                <include>**/*IT.java</include>
-                <include>io/kittenfs/raft/**/*Test.java</include>
-              </includes>
-              <reportNameSuffix>ratis${kittenfs.seed}</reportNameSuffix>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -14,8 +14,6 @@
   <name>KittenFS raft</name>
 
   <properties>
-    <!-- Its tests wait for elections, and work little. -->
-    <forkCount>4</forkCount>
     <ratis.version>3.3.0</ratis.version>
   </properties>
 
@@ -64,25 +62,17 @@
   </dependencies>
 
 
-  <profiles>
-    <profile>
-      <!-- Tests with real elections run last and alone, in e2e, unless one is named. -->
-      <id>elections-run-last</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <excludedGroups>ratis,${excludedGroups}</excludedGroups>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Ratis gets a real disk. -->
+            <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -203,6 +203,19 @@ classpath_of_tests() {
   echo "$ROOT/e2e/target/test-classes:$(cat "$ROOT/e2e/target/classpath")"
 }
 
+# Compiles only the files that a patch changes, into DIRECTORY/classes. In a subshell, for its cd.
+compile_patch() ( # JAVA PATCH DIRECTORY CLASSPATH
+  need git
+  need_build_tools "$1"
+  mkdir "$3/patched"
+  sed -n 's|^--- a/||p' "$2" | tr -d '\r' >"$3/files"
+  tar -C "$ROOT" -cf - -T "$3/files" | tar -xf - -C "$3/patched"
+  cd "$3/patched" || exit
+  GIT_CEILING_DIRECTORIES=$3 git apply "$2" || fail "the patch does not fit these sources"
+  find . -name '*.java' -exec "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none \
+    -d "$3/classes" -cp "$4" {} + || fail "the patched sources do not compile"
+)
+
 # Builds kittenfs.jar if it is missing or old, and prepares fast starts. The jars of a master and a worker alone are
 # kept current if they exist.
 build_if_needed() { # JAVA

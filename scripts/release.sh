@@ -21,7 +21,7 @@ trap 'rm -rf "$scratch"' EXIT
 git clone -q "$ROOT" "$scratch/sources"
 cd "$scratch/sources"
 
-mvn -B -q -P 'release,!error-prone' -DskipTests -DskipITs -DskipTestClasses=true -DskipNodeJars=true -Dmaven.install.skip \
+mvn -B -q -P 'release,!error-prone' -DskipTests -DskipTestClasses=true -DskipNodeJars=true -Dmaven.install.skip \
   -DaltDeploymentRepository="release::file://$scratch/maven" -pl junit -am deploy
 version=$(sed -n 's/^version=//p' api/target/maven-archiver/pom.properties)
 cp app/target/generated-sources/license/THIRD-PARTY.txt "$target"

@@ -47,17 +47,8 @@ parent=/dev/shm
 scratch=$(mktemp -d "$parent/kittenfs-simulation.XXXXXX")
 trap 'rm -rf "$scratch"' EXIT
 
-# Compiles only the files that the patch changes, and puts their classes first.
 if [ -n "$patch" ]; then
-  need git
-  need_build_tools "$java"
-  mkdir "$scratch/patched"
-  sed -n 's|^--- a/||p' "$patch" | tr -d '\r' >"$scratch/files"
-  (cd "$ROOT" && tar -cf - -T "$scratch/files") | tar -xf - -C "$scratch/patched"
-  cd "$scratch/patched"
-  GIT_CEILING_DIRECTORIES=$scratch git apply "$patch" || fail "the patch does not fit these sources"
-  find . -name '*.java' -exec "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -proc:none -d "$scratch/classes" -cp "$classpath" {} + ||
-    fail "the patched sources do not compile"
+  compile_patch "$java" "$patch" "$scratch" "$classpath"
   classpath=$scratch/classes:$classpath
 fi
 

@@ -14,11 +14,6 @@
   <artifactId>kittenfs-browser</artifactId>
   <name>KittenFS browser</name>
 
-  <properties>
-    <!-- All classes share one browser and its clusters. -->
-    <forkCount>1</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>

@@ -8,12 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that reach each other only by name, as containers do, need no flag except --advertise. */
-@Tag("nightly")
 class AdvertisedNameIT {
   @TempDir private Path directory;
   private Path names;

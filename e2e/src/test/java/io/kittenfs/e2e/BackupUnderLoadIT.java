@@ -9,13 +9,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of a cluster in use can be restored to one with another size or number of copies. */
-@Tag("nightly")
-@Tag("ratis")
 class BackupUnderLoadIT {
   private static final int KEPT = 300;
   private static final int CHANGING = 20;
@@ -40,7 +37,6 @@ class BackupUnderLoadIT {
   }
 
   @Test
-  @Tag("nightly")
   void oneCopyBecomesThree() throws Exception {
     Path backup = directory.resolve("backup.tar");
     AtomicInteger version = new AtomicInteger();

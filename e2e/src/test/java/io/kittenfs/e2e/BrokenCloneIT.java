@@ -7,12 +7,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A clone whose source dies halfway leaves the target unchanged. */
-@Tag("full")
 class BrokenCloneIT {
   private static final int VALUES = 30;
   private static final int SIZE = 200_000;

@@ -15,12 +15,10 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster changes to TLS node by node, in the steps of docs/nodes.md, and answers throughout. */
-@Tag("nightly")
 class ChangeToTlsIT {
   private static final int KEYS = 8;
 

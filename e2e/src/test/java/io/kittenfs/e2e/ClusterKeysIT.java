@@ -22,12 +22,10 @@ import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cluster keys with a real master, which has little memory, and real workers. */
-@Tag("nightly")
 class ClusterKeysIT {
   private static final int WRITERS = 8;
   private static final String LONG_NAMES = "long/";

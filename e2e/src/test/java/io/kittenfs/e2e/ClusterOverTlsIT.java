@@ -21,13 +21,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with three copies of each value in which all connections use TLS. */
-@Tag("full")
-@Tag("ratis")
 class ClusterOverTlsIT {
   private static final int LARGE = 3_000_000;
 
@@ -118,7 +115,6 @@ class ClusterOverTlsIT {
   }
 
   @Test
-  @Tag("nightly")
   void aStrangerIsRefusedWhereTheMembersOfGroupsSpeak() throws IOException {
     assertThat(firstByte(authority.member().sslContext())).isNotNegative();
     assertThatThrownBy(() -> firstByte(trusting)).isInstanceOf(IOException.class);

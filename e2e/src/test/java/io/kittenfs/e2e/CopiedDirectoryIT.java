@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.fixture.FilesBelow;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A worker on a copy of another worker's directory does not become a second worker with its
  * identity.
  */
-@Tag("nightly")
 class CopiedDirectoryIT {
   @TempDir private Path directory;
 

@@ -14,12 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers with the same command line share a volume, and keep their identities after a restart. */
-@Tag("nightly")
 class DataPoolIT {
   private static final int WORKERS = 3;
 

@@ -16,13 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kittenfs demo} loses nothing when a worker is killed, and leaves nothing behind. */
-@Tag("full")
-@Tag("ratis")
 class DemoIT {
   private static final Pattern PAGE = Pattern.compile("http://127\\.0\\.0\\.1:([0-9]+)/demo$");
 

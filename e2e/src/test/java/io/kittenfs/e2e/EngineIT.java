@@ -6,13 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.TestEngine;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first log line and {@code /stats} name the LevelDB in use, and Java prints no warnings. */
-@Tag("full")
 class EngineIT {
   @TempDir private Path directory;
 

@@ -10,14 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The example configuration and the units in docs/systemd match the flags of the nodes. */
-@Tag("full")
 class ExampleConfigurationIT {
   private static final Path EXAMPLES = Path.of(System.getProperty("kittenfs.root"), "docs/systemd");
   private static final Pattern SETTING = Pattern.compile("(?m)^([A-Z_]+)=(.*)$");

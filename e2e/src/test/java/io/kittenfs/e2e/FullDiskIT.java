@@ -8,7 +8,6 @@ import io.kittenfs.simulation.clients.Bytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A full disk causes only writes to be refused; they are accepted again when there is space. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
-@Tag("full")
 class FullDiskIT {
   private static final int MEGABYTE = 1 << 20;
   private static final int DISK_MEGABYTES = 96;

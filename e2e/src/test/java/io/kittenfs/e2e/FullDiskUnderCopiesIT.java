@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * part again when there is space.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
-@Tag("nightly")
-@Tag("ratis")
 class FullDiskUnderCopiesIT {
   private static final long MIN_FREE = 1 << 30;
 

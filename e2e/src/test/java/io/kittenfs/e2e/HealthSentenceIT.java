@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.WorkerSetup;
-import io.kittenfs.fixture.BitRot;
-import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.TestAuthority;
 import io.kittenfs.model.NodeUrl;
@@ -24,18 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The faults that users of a cluster meet. {@code GET /} of the master and {@code kittenfs status}
- * name each of them with its remedy, which ends it; the console shows the same sentences. {@code
- * ClusterProblemsTest} has quick tests for the faults that are tested here only at night.
+ * name each of them with its remedy, which ends it; the console shows the same sentences. The
+ * simulation has full disks and damaged values.
  */
-@Tag("full")
 class HealthSentenceIT {
-  private static final long GIBIBYTE = 1 << 30;
 
   @TempDir private Path directory;
 
@@ -84,21 +79,6 @@ class HealthSentenceIT {
   }
 
   @Test
-  void aDiskIsNearlyFull() throws Exception {
-    try (DevCluster cluster = DevCluster.start(directory, 1)) {
-      AtomicLong free = new AtomicLong(GIBIBYTE + GIBIBYTE / 2);
-      cluster.addWorker(worker -> worker.onDisk(GIBIBYTE, free::get));
-
-      assertThat(sentence(cluster, "disk-nearly-full"))
-          .startsWith("The disk of worker 1 has 1536 MiB left.")
-          .contains("until three times --min-free is free");
-
-      free.set(3 * GIBIBYTE);
-      awaitNoProblem(cluster);
-    }
-  }
-
-  @Test
   void aClockIsAhead() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 2)) {
       AtomicLong ahead = new AtomicLong(60);
@@ -114,27 +94,6 @@ class HealthSentenceIT {
   }
 
   @Test
-  void aValueIsDamaged() throws Exception {
-    AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
-    InstantSource clock = () -> Instant.now().plus(ahead.get());
-    try (DevCluster cluster = DevCluster.start(directory, 1, clock)) {
-      assertThat(cluster.worker(0).send("PUT", "/kv/cat", "l".repeat(200_000)).status())
-          .isEqualTo(201);
-      FilesBelow.blobs(directory.resolve("worker-0")).forEach(BitRot::flip);
-      // The next comparison of all values with their digests.
-      ahead.set(Duration.ofMinutes(61));
-      assertThat(sentence(cluster, "values-damaged"))
-          .contains("on the disk of worker 0", "Delete them and store them again");
-
-      // The damage is in the first block, so it is found before the answer begins.
-      assertThat(cluster.worker(0).send("GET", "/kv/cat").status()).isEqualTo(500);
-      assertThat(cluster.master().send("DELETE", "/kv/cat").status()).isEqualTo(204);
-      awaitNoProblem(cluster);
-    }
-  }
-
-  @Test
-  @Tag("nightly")
   void aWorkerCannotBeReached() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       String closed = "http://127.0.0.1:" + LeasedPorts.next();
@@ -154,7 +113,6 @@ class HealthSentenceIT {
   }
 
   @Test
-  @Tag("nightly")
   void aCertificateEndsSoonAndNobodyTrustsIt() throws Exception {
     Instant now = Instant.now();
     TlsFiles.Identity issued =
@@ -197,7 +155,6 @@ class HealthSentenceIT {
 
   /** As when a disk is unmounted: open files can still be written, but no new ones created. */
   @Test
-  @Tag("nightly")
   void aDiskFailed() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       DevNode worker = cluster.worker(0);

@@ -16,14 +16,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An idle store writes nothing, so that its disk can sleep; also after it has freed space. */
-@Tag("full")
 class IdleDiskIT {
   /** Longer than the pause of any job that looks for work. */
   private static final Duration QUIET = Duration.ofSeconds(15);

@@ -3,12 +3,10 @@ package io.kittenfs.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only one process can use a data directory; a second one reports this and ends. */
-@Tag("full")
 class OneProcessPerDirectoryIT {
   @TempDir private Path directory;
 

@@ -29,7 +29,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -116,7 +115,6 @@ class ServeIT {
 
   /** 127.0.0.2 and 127.0.0.3 stand for two machines. */
   @Test
-  @Tag("full")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
   void anotherMachineJoinsWithTheCommandThatIsPrinted() throws Exception {
     // An empty variable does not turn the protection off.
@@ -155,7 +153,6 @@ class ServeIT {
 
   /** A directory of the scripts, in which each node has its own port. */
   @Test
-  @Tag("full")
   void aClusterOfTheScriptsGoesOn() throws Exception {
     Path home = directory.resolve("home");
     Path data = Files.createDirectories(home.resolve("data"));
@@ -277,7 +274,6 @@ class ServeIT {
   }
 
   @Test
-  @Tag("full")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
   void aGivenSecretIsUsedOrNamedAsIgnored() throws Exception {
     Path home = directory.resolve("data");
@@ -300,8 +296,6 @@ class ServeIT {
   }
 
   @Test
-  @Tag("full")
-  @Tag("ratis")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
   void threeMachinesFoundAClusterAndOutliveTheFirst() throws Exception {
     String all = "127.0.0.2:%d,127.0.0.3:%<d,127.0.0.4:%<d".formatted(port);
@@ -358,7 +352,6 @@ class ServeIT {
   }
 
   @Test
-  @Tag("full")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
   void aBusyPortOfTheMasterDoesNotStopAJoin() throws Exception {
     run(

@@ -19,12 +19,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker with a small heap stores and returns much larger values, and serves many clients. */
-@Tag("full")
 class SmallHeapIT {
   private static final long SIZE = 300L << 20;
   private static final int CONNECTIONS = 1_500;
@@ -54,7 +52,6 @@ class SmallHeapIT {
 
   /** The values together are larger than the heaps. */
   @Test
-  @Tag("nightly")
   void manyS3ClientsCanUploadAtOnce() throws Exception {
     int size = 10 << 20;
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -90,7 +87,6 @@ class SmallHeapIT {
   }
 
   @Test
-  @Tag("nightly")
   void usualClientsKeepTheirConnections() throws Exception {
     List<Socket> clients = new ArrayList<>();
     try (Node worker = NodeSetup.worker(directory, "worker").options("-Xmx128m").start()) {

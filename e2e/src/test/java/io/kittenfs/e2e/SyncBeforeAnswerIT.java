@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -45,7 +44,6 @@ class SyncBeforeAnswerIT {
   }
 
   @Test
-  @Tag("nightly")
   void withoutFsyncTheSameCheckFails() throws Exception {
     Trace trace = traceWrites("off");
     for (int i = 0; i < WRITES; i++) {

@@ -12,7 +12,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * can still open the files it needs. Without a file for its log, it would refuse writes until a
  * restart.
  */
-@Tag("full")
 @EnabledOnOs(OS.LINUX)
 class TooManyConnectionsIT {
   private static final int FILES = 1_000;

@@ -9,14 +9,12 @@ import io.kittenfs.master.routes.ClientSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator sets up backups, and grows and shrinks a cluster, with commands alone. */
-@Tag("full")
 @EnabledOnOs(OS.LINUX)
 class WithoutCurlIT {
   @TempDir private Path directory;
@@ -80,7 +78,6 @@ class WithoutCurlIT {
   }
 
   @Test
-  @Tag("ratis")
   void eachCommandEndsWhenItsWorkIsDone() throws Exception {
     try (Cluster cluster = Cluster.start(directory, 3)) {
       run(

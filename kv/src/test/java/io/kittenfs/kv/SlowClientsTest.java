@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,7 +109,6 @@ class SlowClientsTest {
   }
 
   @Test
-  @Tag("full")
   void thatTakeLargeValues() throws IOException {
     byte[] value = new byte[LARGE];
     new Random(1).nextBytes(value);

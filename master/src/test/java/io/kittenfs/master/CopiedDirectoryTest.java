@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +44,6 @@ class CopiedDirectoryTest {
   }
 
   /** Slow: the master probes three times, for a second each. */
-  @Tag("full")
   @Test
   void aCopyOfAWorkerThatIsBusyWaitsForAsLongAsThatSendsHeartbeats() {
     FakeClock clock = new FakeClock();

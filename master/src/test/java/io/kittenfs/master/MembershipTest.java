@@ -43,10 +43,11 @@ class MembershipTest {
 
   @Test
   void aDrainedWorkerIsAskedForAHeartbeatSoThatItGetsItsOrders() {
-    int before = one.heartbeatRequests.get();
+    // Each was asked once for its first slots.
+    await().until(() -> zero.heartbeatRequests.get() == 1 && one.heartbeatRequests.get() == 1);
     master.post("/workers/1/drain");
-    await().until(() -> one.heartbeatRequests.get() == before + 1);
-    assertThat(zero.heartbeatRequests).hasValue(0);
+    await().until(() -> one.heartbeatRequests.get() == 2);
+    assertThat(zero.heartbeatRequests).hasValue(1);
   }
 
   @Test

@@ -9,7 +9,6 @@ import com.google.common.collect.ObjectArrays;
 import io.kittenfs.http.access.GuardedRoutes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,7 +154,6 @@ class RoutesOfAMasterAreGuardedTest {
     return route.contains(" /kv") || route.endsWith("/{key}");
   }
 
-  @Tag("full")
   @Test
   void whoMayReadSeesKeysAndHowTheClusterIs() {
     String reader = token("{\"name\": \"reader\", \"rights\": [\"read\"]}");
@@ -199,7 +197,6 @@ class RoutesOfAMasterAreGuardedTest {
             SIGN);
   }
 
-  @Tag("full")
   @Test
   void whoMayWriteChangesKeysOnly() {
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A worker that applies the changes since its view has the master's view. */
@@ -56,7 +55,6 @@ class ViewChangesTest {
   }
 
   @Test
-  @Tag("seeds")
   void leadEachWorkerToThePresentView() {
     Seeds.eachSequence(
         500,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Effort;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dkittenfs.effort=100} runs a hundred times as many, {@code -Dkittenfs.seed=17} repeats a
  * reported failure.
  */
-@Tag("seeds")
 class FakeClusterTest {
   @TempDir Path directory;
 

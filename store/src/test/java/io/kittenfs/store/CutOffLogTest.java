@@ -6,6 +6,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.BootId;
 import io.kittenfs.files.RunningFile;
+import io.kittenfs.fixture.Effort;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,15 +33,8 @@ class CutOffLogTest {
 
   @ParameterizedTest
   @EnumSource(names = {"AUTO", "JAVA"})
-  @Tag("full")
-  void everyByteOfTheLastRecord(EngineChoice engine) throws IOException {
-    cutOff(engine, 1);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"AUTO", "JAVA"})
-  void someBytesOfTheLastRecord(EngineChoice engine) throws IOException {
-    cutOff(engine, 17);
+  void theLastRecordIsCutOff(EngineChoice engine) throws IOException {
+    cutOff(engine, Effort.times(1) > 1 ? 1 : 17);
   }
 
   /**

@@ -31,7 +31,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
  * records match. Values are small; those in files are synced before their record is written, and
  * have their own tests.
  */
-@Tag("seeds")
 class PowerCutTest {
   private static final int COMMANDS = 24;
   private static final int STEPS = 40;

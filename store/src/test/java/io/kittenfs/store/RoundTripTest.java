@@ -11,12 +11,10 @@ import io.kittenfs.store.record.Stored;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Any key and any bytes are returned unchanged. */
-@Tag("seeds")
 class RoundTripTest {
   /** A char takes at most three bytes, and a pair of them four. */
   private static final int KEY_CHARS = 300;

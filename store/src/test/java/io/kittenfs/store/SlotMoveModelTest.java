@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * restarts, abandoned moves and steps that arrive again much later, in any order. At every moment a
  * slot has at most one owner, which behaves like a map, and the other store refuses.
  */
-@Tag("seeds")
 class SlotMoveModelTest {
   enum Kind {
     PUT,

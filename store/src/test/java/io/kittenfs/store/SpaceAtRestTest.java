@@ -21,7 +21,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** After any writes, reads, exports and restarts, a store shrinks to the size of its values. */
 @ParameterizedClass
 @EnumSource(names = {"NATIVE", "JAVA"})
-@Tag("seeds")
 class SpaceAtRestTest {
   private static final int SIZE = 50_000;
   private static final int KEYS = 200;

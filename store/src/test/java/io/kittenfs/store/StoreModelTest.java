@@ -34,12 +34,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random commands, restarts and changes of the engine: the store behaves like a sorted map. */
-@Tag("seeds")
 class StoreModelTest {
   private static final int INLINE_MAX = 64;
   private static final List<String> KEYS =

@@ -21,12 +21,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever a cluster holds is equal in another one after a full and an incremental backup. */
-@Tag("full")
 class BackupRoundTripTest {
   private static final String S3 = "Authorization: AWS4-HMAC-SHA256 Credential=any";
 

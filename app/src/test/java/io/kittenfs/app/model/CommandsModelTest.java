@@ -4,12 +4,10 @@ import io.kittenfs.fixture.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import okhttp3.ConnectionPool;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands keep the {@link FourRules} in generated histories with faults. */
-@Tag("seeds")
 class CommandsModelTest {
   @Test
   void noHistoryBreaksARule(@TempDir Path directory) throws IOException {

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,9 +60,8 @@ class ProtectionOfServeTest {
     Protection.keepSecret(elsewhere, SECRET);
   }
 
-  /** The nightly effort reaches all combinations. */
+  /** An effort of 100 reaches all combinations. */
   @Test
-  @Tag("seeds")
   void combinationsInAnySpelling() {
     List<List<String>> all = new ArrayList<>(Lists.cartesianProduct(SETTINGS));
     Collections.shuffle(all, new Random(Effort.seed()));

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SlotTableTest {
@@ -27,7 +26,6 @@ class SlotTableTest {
   }
 
   @Test
-  @Tag("seeds")
   void isReadAsItWasWritten() {
     Seeds.each(100, choices -> checkReadAsWritten(table(choices)));
   }
@@ -47,7 +45,6 @@ class SlotTableTest {
   }
 
   @Test
-  @Tag("seeds")
   void mergingTakesTheHigherEpochOfEachSlot() {
     Seeds.each(100, choices -> checkMerged(table(choices), table(choices)));
   }
@@ -64,7 +61,6 @@ class SlotTableTest {
   }
 
   @Test
-  @Tag("seeds")
   void theRangesOfAWorkerAreItsSlots() {
     Seeds.each(100, choices -> checkRanges(table(choices)));
   }

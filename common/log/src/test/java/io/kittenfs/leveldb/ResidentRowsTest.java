@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,7 +59,6 @@ class ResidentRowsTest {
   }
 
   @Test
-  @Tag("seeds")
   void theyAreTheRowsOfTheDatabaseAfterEachOfManyWritesAndRestarts() throws IOException {
     Random random = new Random(Effort.seed());
     int steps = Effort.times(1_000);

@@ -4,7 +4,6 @@ import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
@@ -15,7 +14,6 @@ import org.openqa.selenium.Keys;
 /** Runs each test in the console of an open store and of a guarded one, in a folder of its own. */
 @ParameterizedClass(name = "secret: {0}")
 @ValueSource(booleans = {false, true})
-@Tag("full")
 abstract class WithAndWithoutSecret {
   static final String ADMIN = GuardedRoutes.bearer(GuardedRoutes.SECRET);
   @RegisterExtension private static final SharedSetup OPEN = SharedSetup.open();

@@ -10,7 +10,6 @@ import io.kittenfs.simulation.history.History;
 import io.kittenfs.simulation.history.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,8 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
  * No request fails while workers join and leave, or the number of copies changes. Torture makes the
  * same changes during faults.
  */
-@Tag("nightly")
-@Tag("ratis")
 class ChangesUnderLoadIT {
   private static final int WORKERS = 3;
   private static final int CLIENTS = 8;

@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.eclipse.jetty.http.HttpDateTime;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * archive in {@code resources/stores} is the commit that wrote it. Each cluster in it has a
  * manifest of the stored keys.
  */
-@Tag("full")
 class ClustersOfThePastIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int WORKERS = 4;
@@ -58,7 +56,6 @@ class ClustersOfThePastIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"3694abe5", "61637424"})
-  @Tag("ratis")
   void withThreeCopies(String release) throws Exception {
     assertOpensWhole(release, "three");
   }

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * If a worker is killed while it receives a whole copy, the copy continues where it was
  * interrupted: large values that have arrived are not sent again.
  */
-@Tag("nightly")
-@Tag("ratis")
 class CopyBrokenOffIT {
   private static final int VALUES = 12;
   private static final int BYTES = 10_000_000;

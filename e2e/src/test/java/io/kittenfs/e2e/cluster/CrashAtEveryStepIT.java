@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * restarted: every key keeps its value, and the rebalance finishes by itself. Below an effort of
  * 100, only some of the cases run.
  */
-@Tag("full")
 class CrashAtEveryStepIT {
   /** One key in each slot. */
   private static final List<String> KEYS = KeysOfSlots.all();

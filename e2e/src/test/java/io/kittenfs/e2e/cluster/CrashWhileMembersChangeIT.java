@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * continue meanwhile, the replacement finishes, and no acknowledged write is lost or read in an
  * older state.
  */
-@Tag("nightly")
-@Tag("ratis")
 class CrashWhileMembersChangeIT {
   private static final int CRASHES = Effort.share(20);
 

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Damage in the files of LevelDB or Ratis is repaired from another member. {@code DamagedCopyTest}
  * simulates other damage.
  */
-@Tag("nightly")
-@Tag("ratis")
 class DamagedFilesOfACopyIT {
   private static final int KEYS = 20;
   private static final int GROUP = 65_536;

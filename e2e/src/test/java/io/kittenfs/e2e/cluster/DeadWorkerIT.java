@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  * When a worker dies or hangs, requests for its keys are refused and name it. Other keys are not
  * affected, and no response is wrong.
  */
-@Tag("nightly")
 class DeadWorkerIT {
   private static final int KEYS = 60;
   private static final int VICTIM = 1;

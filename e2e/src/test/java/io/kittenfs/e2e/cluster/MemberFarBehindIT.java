@@ -14,7 +14,6 @@ import io.kittenfs.fixture.FilesBelow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A member that was away for so long that the others have deleted the log entries it lacks receives
  * complete copies, including the files of large values. Afterwards it is as good as the others.
  */
-@Tag("full")
-@Tag("ratis")
 class MemberFarBehindIT {
   private static final String SMALL = "s".repeat(50_000);
   private static final String LARGE = "l".repeat(100_000);

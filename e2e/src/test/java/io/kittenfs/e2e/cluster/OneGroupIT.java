@@ -9,13 +9,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code --max-groups 1} one group has all keys, and further workers are spares. */
-@Tag("full")
-@Tag("ratis")
 class OneGroupIT {
   @Test
   void aSpareReplacesTheLeaderAndGetsNoGroupOfItsOwn(@TempDir Path directory) throws Exception {

@@ -14,12 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node-local keys are linearizable, even if the worker is killed repeatedly. */
-@Tag("nightly")
 class OwnKeysLinearizableIT {
   private static final int CLIENTS = 8;
   private static final int LIVES = Effort.share(10);

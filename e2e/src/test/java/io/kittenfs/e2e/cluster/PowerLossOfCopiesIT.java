@@ -12,7 +12,6 @@ import io.kittenfs.simulation.history.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
  * All three machines lose power at the same time during writes, and two or three disks keep only
  * parts of what was not synced. No acknowledged write is lost.
  */
-@Tag("nightly")
-@Tag("ratis")
 class PowerLossOfCopiesIT {
   private static final int CLIENTS = 8;
   private static final int WORKERS = 3;

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * member, when an operator confirms the loss. It gets three copies again. This runs with Ratis;
  * {@code RecoveryTest} simulates more cases.
  */
-@Tag("nightly")
-@Tag("ratis")
 class RecoveredGroupIT {
   private static final int FIRST = 65_536;
   private static final String LARGE = "l".repeat(100_000);

@@ -16,15 +16,12 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Another worker replaces a lost member, with Ratis. {@code ReplacementTest} simulates more cases.
  */
-@Tag("full")
-@Tag("ratis")
 class ReplacedMembersIT {
   private static final String LARGE = "l".repeat(100_000);
 

@@ -39,7 +39,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,8 +47,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Requests of cluster clients do not fail, because each worker hands over its leadership before it
  * stops. Clients that use a single node without retries are at worst asked to try again.
  */
-@Tag("nightly")
-@Tag("ratis")
 class RollingRestartIT {
   private static final int KEYS = 20;
   private static final Duration TIME_LIMIT = Duration.ofMinutes(2);

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Applications with their usual settings for MinIO store data, and get it back. Debian has the
  * registry, and conda-forge the others.
  */
-@Tag("nightly")
 class ApplicationsIT {
   @AutoClose private static ServerProcess server;
   @TempDir private Path directory;

@@ -11,7 +11,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Streams, webhooks and the service for an off-site copy, on {@code kittenfs serve} with a secret.
  */
-@Tag("full")
 @EnabledOnOs(OS.LINUX)
 class FollowingChangesIT {
   private static final String FUNCTIONS =

@@ -16,7 +16,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * MinIO and KittenFS answer generated requests alike, but for {@link AllowedDifferences}. {@code
  * -Dkittenfs.requests=100000} sends more.
  */
-@Tag("full")
 class GeneratedRequestsIT {
   private static final int REQUESTS = Integer.getInteger("kittenfs.requests", 900);
   private static final int STEPS_OF_A_SEED = 150;

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 import okhttp3.Credentials;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,7 +110,6 @@ class SafeWriteCannotDestroyTest {
   }
 
   @Test
-  @Tag("seeds")
   void noSequenceOfRequestsLosesAValue() {
     Seeds.each(5, choices -> new Theft(choices).run());
   }

@@ -20,7 +20,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * restic works with the right safe_write, and its repository outlives whatever that token sends.
  */
-@Tag("full")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
 class SafeWriteIT {
   private static final String RESTIC =

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
  * MinIO and KittenFS give the same answers to the same requests, but for {@link
  * AllowedDifferences}.
  */
-@Tag("full")
 class SameAnswersIT {
   private static final List<String> FIELDS =
       List.of(

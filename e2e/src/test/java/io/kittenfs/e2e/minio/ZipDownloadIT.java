@@ -9,16 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A folder arrives as one ZIP file that unzip and Python read, from a server with 128 MB of heap.
  */
-@Tag("full")
 class ZipDownloadIT {
   private static final String FUNCTIONS =
       """
@@ -31,20 +27,14 @@ class ZipDownloadIT {
   @TempDir private static Path parent;
   @AutoClose private static ServerProcess server;
   @TempDir private Path directory;
-  private Duration timeout;
 
   @BeforeAll
   static void start() throws IOException {
     server = ServerProcess.kittenfs(parent.resolve("volume"), Map.of("_JAVA_OPTIONS", "-Xmx128m"));
   }
 
-  @BeforeEach
-  void chooseTimeout(TestInfo test) {
-    timeout = Duration.ofMinutes(test.getTags().contains("nightly") ? 20 : 2);
-  }
-
   private void run(String commands) throws Exception {
-    server.run(directory, "curl unzip python3", FUNCTIONS + commands, timeout);
+    server.run(directory, "curl unzip python3", FUNCTIONS + commands, Duration.ofMinutes(20));
   }
 
   @Test
@@ -103,7 +93,6 @@ class ZipDownloadIT {
         """);
   }
 
-  @Tag("nightly")
   @Test
   void fiveGigabytes() throws Exception {
     run(
@@ -115,7 +104,6 @@ class ZipDownloadIT {
     assertUnpacksAs("large");
   }
 
-  @Tag("nightly")
   @Test
   void aHundredThousandFiles() throws Exception {
     run(

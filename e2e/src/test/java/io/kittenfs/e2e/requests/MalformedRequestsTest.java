@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends many random invalid requests to all nodes of a cluster. Each is answered as docs/api.md
  * describes, and none does any harm. Failures include a request that reproduces them.
  */
-@Tag("seeds")
 class MalformedRequestsTest {
   private static final int REQUESTS = Effort.times(2_000);
   private static final int SENDERS = 8;

@@ -10,7 +10,7 @@
  * lies in RocksDB, and its lease has the weakness that docs/design/replication.md describes.
  * MicroRaft has neither a log on disk nor a network.
  *
- * <p>Before you upgrade Ratis, run {@code ChangeOfMembersTest} with {@code -Pfull}: a joining
+ * <p>Before you upgrade Ratis, run {@code .ci/run raft}, for {@code ChangeOfMembersIT}: a joining
  * member must neither vote nor stand for election until the leader has caught it up. Check also
  * that {@code SegmentScan} and {@code VoteFile} can still read its files.
  *

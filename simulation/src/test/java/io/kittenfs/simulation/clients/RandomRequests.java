@@ -77,6 +77,12 @@ public final class RandomRequests {
     return answered.get();
   }
 
+  /** Waits until these clients have had this many further requests carried out. */
+  public void awaitMore(Clients clients, int count) {
+    int enough = answered() + count;
+    clients.until("requests were answered", Duration.ofMinutes(5), () -> answered() >= enough);
+  }
+
   /**
    * Sends one request to one of these nodes.
    *

@@ -1,0 +1,84 @@
+# shellcheck shell=bash
+# For .ci/run: installs the programs that suites need, and builds earlier releases. Sourced, never run.
+
+CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/kittenfs
+RELEASES=$CACHE/releases
+export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin"
+
+is_installed() { # PROGRAM
+  case $1 in
+    boto3) /usr/bin/python3 -c 'import boto3' 2>/dev/null ;;
+    faketime) ls /usr/lib/*/faketime >/dev/null 2>&1 ;;
+    *) type -P "$1" >/dev/null ;;
+  esac
+}
+
+# Prints the packages of a program, after their source: apt, or conda if Debian has none.
+packages_of() { # PROGRAM
+  case $1 in
+    aws) echo apt awscli ;;
+    boto3) echo apt python3-boto3 ;;
+    chromedriver) echo apt chromium chromium-driver ;;
+    ip) echo apt iproute2 ;;
+    nginx) echo apt nginx-light ;;
+    nix) echo apt nix-bin ;;
+    pip) echo apt python3-pip ;;
+    promtool) echo apt prometheus ;;
+    wine) echo apt wine wine64 ;;
+    gitea | litestream) echo conda "$1" ;;
+    mc) echo conda minio-client ;;
+    minio) echo conda minio-server ;;
+    npm) echo conda nodejs ;;
+    pwsh) echo conda powershell ;;
+    tofu) echo conda opentofu ;;
+    *) echo apt "$1" ;;
+  esac
+}
+
+# Prints the packages from one source that missing programs need.
+missing_packages() { # SOURCE PROGRAM...
+  local program
+  for program in "${@:2}"; do is_installed "$program" || packages_of "$program"; done | sed -n "s/^$1 //p"
+}
+
+# Installs the programs that are missing. Exit status 77 if some still are.
+# shellcheck disable=SC2086 # lists of packages
+install_programs() { # PROGRAM...
+  local packages program as_root="" verb=create status=0
+  [ "$(id -u)" -eq 0 ] || as_root="sudo -n"
+  packages=$(missing_packages apt "$@")
+  if [ -n "$packages" ] && is_installed apt-get; then
+    $as_root apt-get update -qq
+    $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $packages
+  fi
+  packages=$(missing_packages conda "$@")
+  if [ -n "$packages" ] && is_installed micromamba; then
+    [ ! -d "$CACHE/programs/conda-meta" ] || verb=install
+    micromamba $verb -y -q -p "$CACHE/programs" --override-channels -c conda-forge $packages
+  fi
+  for program in java mvn git curl "$@"; do
+    is_installed "$program" || { echo "$program is missing, and could not be installed." >&2 && status=$CANNOT_RUN; }
+  done
+  return "$status"
+}
+
+# Builds the jars of an earlier commit into $RELEASES/COMMIT, unless they are there.
+build_release() { # COMMIT
+  local sources status=0
+  [ ! -d "$RELEASES/$1" ] || return 0
+  git cat-file -e "$1^{commit}" 2>/dev/null || {
+    echo "This clone lacks commit $1. Run git fetch --unshallow." >&2
+    return "$CANNOT_RUN"
+  }
+  # Outside of this clone, whose commit would become the version of the jars.
+  mkdir -p "$RELEASES" && sources=$(mktemp -d) || return
+  git archive "$1" | tar -xf - -C "$sources" &&
+    mvn -q -B -f "$sources/pom.xml" -P '!error-prone' -DskipTests -DskipTestClasses=true -Dkittenfs.commit="$1" \
+      -pl "worker,master$([ ! -d "$sources/app" ] || echo ,app)" -am package &&
+    mkdir -p "$RELEASES/$1.part" &&
+    find "$sources" \( -name kittenfs.jar -o -name kittenfs-worker.jar -o -name kittenfs-master.jar \) \
+      -exec cp {} "$RELEASES/$1.part" \; &&
+    mv "$RELEASES/$1.part" "$RELEASES/$1" || status=$?
+  rm -rf "$sources"
+  return "$status"
+}

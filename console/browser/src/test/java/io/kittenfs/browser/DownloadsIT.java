@@ -1,0 +1,77 @@
+package io.kittenfs.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Downloads and shared links have the names of their files and folders. */
+@NeedsChromium
+class DownloadsIT extends WithAndWithoutSecret {
+
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void allowDownloads() {
+    browser.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", directory.toString()));
+  }
+
+  private Path saved(String name) {
+    return await().until(() -> directory.resolve(name), file -> file.toFile().length() > 0);
+  }
+
+  private List<String> namesIn(String archive) throws IOException {
+    try (ZipFile zip = new ZipFile(saved(archive).toFile())) {
+      return zip.stream().map(ZipEntry::getName).toList();
+    }
+  }
+
+  @Test
+  void foldersAndSelections() throws IOException {
+    openWith("a & b", "c", "sub/d");
+    page.press("Select sub");
+    page.press("Select a & b");
+    page.press("Download");
+    assertThat(namesIn("foldersAndSelections.zip")).containsExactly("a & b", "sub/d");
+    page.press("sub");
+    page.awaitNames("d");
+    page.press("Download this folder");
+    assertThat(namesIn("sub.zip")).containsExactly("d");
+  }
+
+  @Test
+  void aSharedLink() {
+    cluster.master().sendText("PUT", "/kv/" + folder + "export.zip", "bytes", ADMIN);
+    openWith();
+    page.press("export.zip");
+    page.press("Share");
+    page.find(".qr");
+    if (hasSecret) {
+      long week = until();
+      page.find("dialog select").sendKeys(Keys.HOME);
+      await().ignoreExceptions().until(() -> Duration.ofSeconds(week - until()).toDays() == 6);
+    }
+    browser.get(link());
+    assertThat(saved("export.zip")).hasContent("bytes");
+  }
+
+  private String link() {
+    return page.texts(".copyable pre").get(0);
+  }
+
+  private long until() {
+    return Long.parseLong(link().replaceAll(".*until=|&.*", ""));
+  }
+}

@@ -1,0 +1,127 @@
+package io.kittenfs.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.http.access.GuardedRoutes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WindowType;
+
+/** The console has its own login, and makes tokens for other programs. */
+@NeedsChromium
+class LoginIT {
+  @RegisterExtension private static final SharedSetup SETUP = SharedSetup.guarded();
+
+  private final SmallCluster cluster = SETUP.cluster();
+  private final ConsolePage page = new ConsolePage(SETUP);
+
+  @Test
+  void aNewTokenStartsInItsFolderUntilItIsDeleted() {
+    cluster.put("laptops/config", "meow", GuardedRoutes.bearer(GuardedRoutes.SECRET));
+    page.logIn(GuardedRoutes.SECRET);
+    page.press("Access");
+    page.press("New token");
+    page.type("laptop", Keys.TAB, "laptops", Keys.ENTER);
+    page.awaitText("RESTIC_REPOSITORY=s3:" + page.origin() + "/laptops/");
+    List<String> shown = page.texts("dialog pre");
+    assertThat(shown.get(3)).contains("KEY_ID=" + shown.get(1), shown.get(2));
+
+    page.logIn(shown.get(0));
+    page.awaitNames("config");
+    assertThat(page.texts("nav a")).containsExactly("Files", "Deleted", "Buckets", "Overview");
+    String id =
+        cluster
+            .master()
+            .send("GET", "/tokens", GuardedRoutes.bearer(GuardedRoutes.SECRET))
+            .json()
+            .valueStream()
+            .filter(token -> token.path("name").asText().equals("laptop"))
+            .findAny()
+            .orElseThrow()
+            .path("id")
+            .asText();
+    cluster.master().send("DELETE", "/tokens/" + id, GuardedRoutes.bearer(GuardedRoutes.SECRET));
+    page.find(".login input").sendKeys(shown.get(0), Keys.ENTER);
+    page.awaitText("That is not valid here.");
+  }
+
+  @Test
+  void theSecretSharesAndPublishesAndLogsOut() {
+    cluster.put("press/logo", "meow", GuardedRoutes.bearer(GuardedRoutes.SECRET));
+    page.logIn(GuardedRoutes.SECRET);
+    page.open("keys/press/");
+    page.press("logo");
+    page.press("Share");
+    String link = page.find(".copyable pre").getDomProperty("textContent");
+    assertThat(cluster.master().send("GET", link.substring(page.origin().length())).text())
+        .isEqualTo("meow");
+    assertThat(cluster.master().send("GET", "/kv/press/logo").header("WWW-Authenticate"))
+        .startsWith("Basic ");
+
+    page.open("keys/press/");
+    page.press("Private");
+    page.type(Keys.ARROW_DOWN);
+    page.press("Save");
+    await().until(() -> cluster.master().send("GET", "/kv/press/logo").status() == 200);
+    page.press("Log out");
+    page.find(".login");
+    assertThat(page.browser().executeScript("return sessionStorage.length")).isEqualTo(0L);
+  }
+
+  private JsonNode token(String name, String rest) {
+    return cluster
+        .master()
+        .sendText(
+            "POST",
+            "/tokens",
+            "{\"name\": \"" + name + "\", " + rest + "}",
+            GuardedRoutes.bearer(GuardedRoutes.SECRET))
+        .json();
+  }
+
+  @Test
+  void s3KeysLogInAndANewTabNeedsNoLogin() {
+    JsonNode token = token("twin", "\"rights\": [\"admin\"]");
+    String accessKey = token.path("access_key").asText();
+    page.logIn(token.path("secret_key").asText() + Keys.TAB + accessKey);
+    String first = page.browser().getWindowHandle();
+    page.browser().switchTo().newWindow(WindowType.TAB);
+    page.open("access");
+    page.awaitText(accessKey);
+    page.press("New token");
+    page.type("twin", Keys.ENTER);
+    page.awaitText("A token has this name already.");
+    page.press("Cancel");
+    page.press("Delete twin");
+    page.awaitText("You are logged in with this token.");
+    page.press("Cancel");
+    page.press("Log out");
+    page.browser().switchTo().window(first);
+    page.find(".login");
+  }
+
+  @Test
+  void aTokenThatOnlyWritesGetsAPageToDropFilesOn(@TempDir Path directory) throws IOException {
+    page.logIn(
+        token("sender", "\"rights\": [\"write\"], \"prefixes\": [\"sent/\"]")
+            .path("token")
+            .asText());
+    page.find("#files")
+        .sendKeys(Files.write(directory.resolve("scan"), new byte[100_000]).toString());
+    page.awaitText("Stored 1 file.");
+    assertThat(
+            cluster
+                .master()
+                .send("GET", "/kv/sent/scan", GuardedRoutes.bearer(GuardedRoutes.SECRET))
+                .body())
+        .hasSize(100_000);
+  }
+}

@@ -1,0 +1,27 @@
+package io.kittenfs.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** One machine shows its version, and nothing that only several machines have. */
+@NeedsChromium
+class OneMachineIT extends WithAndWithoutSecret {
+
+  @Test
+  void withoutSlotsAndDraining() {
+    page.open("overview");
+    page.awaitText("All is well");
+    assertThat(page.find("main").getText()).contains("Version").doesNotContain("slot", "Worker");
+    page.press("Workers");
+    page.awaitText("For three copies");
+    // Other tests may have left node-local keys in this cluster.
+    boolean hasOwnKeys = get("/workers/0").json().required("keys").asLong() > 0;
+    assertThat(page.texts("main button"))
+        .containsExactlyInAnyOrderElementsOf(
+            hasOwnKeys
+                ? List.of("Add a machine", "Adopt node-local keys")
+                : List.of("Add a machine"));
+  }
+}
