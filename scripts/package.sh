@@ -19,6 +19,15 @@ version=$("$ROOT/kittenfs" --version | sed -e 's/.* //' -e '/SNAPSHOT/!s/+.*//')
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
+libraries=$ROOT/app/target/generated-sources/license/THIRD-PARTY.txt
+if [ ! -f "$libraries" ] || [ -n "$(find "$ROOT"/{,*/,common/*/}pom.xml -newer "$libraries")" ]; then
+  say "listing the licences of the libraries ..." >&2
+  need_build_tools "$java"
+  rm -f "$libraries"
+  (cd "$ROOT" && mvn -q -B -P 'release,built' -Dmaven.javadoc.skip -Dmaven.source.skip -pl app -am package) \
+    >"$scratch/log" 2>&1 </dev/null || fail_with_log "the licences could not be listed" "$scratch/log"
+fi
+
 # Installs the files of both packages below a directory such as /usr.
 install_files() { # DIRECTORY
   mkdir -p "$1/bin" "$1/lib/kittenfs" "$1/share/man/man1" "$1/share/bash-completion/completions" \
@@ -26,7 +35,7 @@ install_files() { # DIRECTORY
   install -m 755 "$ROOT/scripts/installed.sh" "$1/bin/kittenfs"
   install -m 755 "$ROOT/scripts/launch.sh" "$ROOT/scripts/archive.sh" "$1/lib/kittenfs"
   install -m 644 "$(jar_of app)" "$ROOT/scripts/java.options" "$1/lib/kittenfs"
-  install -m 644 "$ROOT/LICENSE" "$ROOT"/docs/systemd/* "$1/share/doc/kittenfs"
+  install -m 644 "$ROOT/LICENSE" "$libraries" "$ROOT"/docs/systemd/* "$1/share/doc/kittenfs"
   "$ROOT/kittenfs" generate-completion >"$1/share/bash-completion/completions/kittenfs"
   manual | gzip -9n >"$1/share/man/man1/kittenfs.1.gz"
 }
@@ -64,6 +73,15 @@ install_files "$root/usr"
 "$root/usr/lib/kittenfs/runtime/bin/java" -Xshare:dump >/dev/null
 mkdir -p "$root/lib/systemd/system" "$root/DEBIAN"
 install -m 644 "$ROOT/docs/systemd/kittenfs.service" "$root/lib/systemd/system"
+cat >"$root/usr/share/doc/kittenfs/copyright" <<COPYRIGHT
+KittenFS is licensed under the Apache License, Version 2.0: see /usr/share/common-licenses/Apache-2.0.
+
+/usr/lib/kittenfs/kittenfs.jar contains the libraries in THIRD-PARTY.txt, beside this file, under the licences named
+there. Their notices are in META-INF of that jar.
+
+/usr/lib/kittenfs/runtime is part of OpenJDK, under the GNU General Public License, version 2, with the Classpath
+Exception. Its licences and notices are in /usr/lib/kittenfs/runtime/legal.
+COPYRIGHT
 architecture=$(dpkg --print-architecture)
 cat >"$root/DEBIAN/control" <<CONTROL
 Package: kittenfs

@@ -38,6 +38,8 @@ package_works() {
   start_machine "$debian" debian:bookworm-slim "$release"/*.deb
   docker exec "$debian" sh -c 'rm -rf /usr/lib/jvm && ! command -v java'
   quietly docker exec "$debian" sh -c 'dpkg -i /tmp/*.deb && test -s /usr/lib/kittenfs/kittenfs.[aj][os][ta]'
+  contains "$(dpkg-deb -c "$release"/*.deb)" share/doc/kittenfs/copyright
+  contains "$(dpkg-deb -c "$release"/*.deb)" share/doc/kittenfs/THIRD-PARTY.txt
   docker exec --detach "$debian" kittenfs serve /var/lib/kittenfs
   keeps_a_file "$debian"
   contains "$(docker exec "$debian" kittenfs ls kv:)" cat.jpg
@@ -48,6 +50,7 @@ check "the package stores and returns a file, on a Debian without Java" package_
 archive_works() {
   start_machine "$cluster-archive" eclipse-temurin:25-jre "$release/kittenfs-$version.tar.gz"
   docker exec "$cluster-archive" sh -c 'tar -C /opt --strip-components 1 -xzf /tmp/*.tar.gz && test -s /opt/bin/kittenfs.cmd'
+  docker exec "$cluster-archive" grep -q io.javalin:javalin /opt/share/doc/kittenfs/THIRD-PARTY.txt
   docker exec --detach "$cluster-archive" /opt/bin/kittenfs serve /data
   keeps_a_file "$cluster-archive"
 }
