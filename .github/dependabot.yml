@@ -18,7 +18,7 @@ updates:
       - dependency-name: "com.google.errorprone:error_prone_core"
         versions: [">2.42.0"]
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/suites]
     schedule:
       interval: weekly
     groups:

@@ -6,35 +6,42 @@ on:
 permissions:
   contents: read
 jobs:
-  build:
-    name: Build, ${{ matrix.runner }}
-    strategy:
-      matrix:
-        runner: [ubuntu-24.04, ubuntu-24.04-arm]
-    runs-on: ${{ matrix.runner }}
-    timeout-minutes: 45
+  check:
+    name: Check the pom
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with:
-          distribution: temurin
-          java-version: 25
-      - run: |
-          grep -qxF "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml || { echo "error: the tag is not the version in pom.xml"; exit 1; }
-          grep -q "<developers>" pom.xml || { echo "error: Maven Central needs url, scm and developers in pom.xml"; exit 1; }
-          scripts/release.sh release
-      - uses: actions/upload-artifact@330a01c490aca151604b8cf639adc76d48f6c5d4 # v5.0.0
-        with:
-          name: ${{ runner.arch }}
-          path: release
+      - run: .github/central.sh check "${GITHUB_REF_NAME#v}"
 
+  test:
+    name: All suites
+    needs: check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+          # For the earlier releases that are upgraded.
+          fetch-depth: 0
+      - uses: ./.github/actions/suites
+        with:
+          arguments: all
+
+  build:
+    name: Build
+    needs: check
+    uses: ./.github/workflows/build.yml
+
+  # Nothing is public before Maven Central has validated its part. After a failure, run this job again.
   publish:
     name: Publish
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     permissions:
       actions: read
       contents: write
@@ -62,6 +69,14 @@ jobs:
           tar -xzf release/*-maven.tar.gz
           for file in release/SHA256SUMS io/kittenfs/*/*/*.{jar,pom}; do gpg --batch --armor --detach-sign "$file"; done
           zip -qr bundle.zip io
+      - name: Have Maven Central validate its artifacts
+        env:
+          MAVEN_TOKEN: ${{ secrets.MAVEN_TOKEN }}
+        run: .github/central.sh validate "${GITHUB_REF_NAME#v}" bundle.zip >deployment
+      - name: Maven artifacts
+        env:
+          MAVEN_TOKEN: ${{ secrets.MAVEN_TOKEN }}
+        run: '[ ! -s deployment ] || .github/central.sh publish "$(cat deployment)"'
       - name: Images
         env:
           REGISTRY_USER: ${{ vars.REGISTRY_USER }}
@@ -75,20 +90,10 @@ jobs:
             docker push "$IMAGE:$version-$processor"
           done
           docker buildx imagetools create --tag "$IMAGE:$version" --tag "$IMAGE:latest" "$IMAGE:$version"-{amd64,arm64}
-      - name: Maven artifacts
-        env:
-          MAVEN_TOKEN: ${{ secrets.MAVEN_TOKEN }}
-        run: |
-          post() { curl -sS --fail-with-body -X POST -H "Authorization: Bearer $MAVEN_TOKEN" "$@"; }
-          id=$(post -F bundle=@bundle.zip "$MAVEN_PUBLISHER/upload?publishingType=AUTOMATIC")
-          while sleep 30; do
-            status=$(post "$MAVEN_PUBLISHER/status?id=$id")
-            case $(jq -r .deploymentState <<<"$status") in
-              PUBLISHED) break ;;
-              FAILED) echo "error: $status" && exit 1 ;;
-            esac
-          done
       - name: Release page
         run: |
           awk -v version="${GITHUB_REF_NAME#v}" '$1 == "##" { wanted = $2 == version; next } wanted' CHANGELOG.md >notes.md
-          gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file notes.md release/*
+          gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --draft --notes-file notes.md
+          gh release upload "$GITHUB_REF_NAME" --clobber release/*
+          gh release edit "$GITHUB_REF_NAME" --draft=false

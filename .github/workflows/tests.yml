@@ -8,11 +8,11 @@ concurrency:
   group: tests-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  # All tests, with those that need strace, a shell or a container engine.
+  # The gate, and for a pull request the suites whose paths it changes.
   linux:
     name: Linux x86-64, Java ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
@@ -21,15 +21,12 @@ jobs:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-          # For the earlier release that is upgraded.
+          # For the earlier releases that are upgraded.
           fetch-depth: 0
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
+      - uses: ./.github/actions/suites
         with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
-      # The guides and the faults of torture need root.
-      - run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" bash .ci/run
+          java: ${{ matrix.java }}
+          arguments: gate --since ${{ github.event.pull_request.base.sha || github.sha }}
 
   # The build with its tests. Tests that a system cannot run are skipped with a reason.
   elsewhere:
