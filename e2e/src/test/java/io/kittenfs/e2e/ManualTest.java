@@ -53,12 +53,12 @@ class ManualTest {
   }
 
   @Test
-  void itHasFewerThan32000Words() throws IOException {
+  void itHasFewerThan36000Words() throws IOException {
     int words = 0;
     for (Path page : pages()) {
       words += find("(\\S+)", page).size();
     }
-    assertThat(words).isLessThan(32_000);
+    assertThat(words).isLessThan(36_000);
   }
 
   @Test

@@ -43,7 +43,7 @@
  * three copies, fail {@code /ready/here}; {@code /health} must stay 200 everywhere. Torture makes
  * the same check ({@code Availability}), and has the same S3 clients.
  *
- * <p>{@code Scenario} runs steps that are written by hand, as in {@code RecoveryTest}. They can
- * also change records, remove files and set clocks.
+ * <p>{@code Scenario} runs steps that are written by hand, as in {@code RecoveryIT}. They can also
+ * change records, remove files and set clocks.
  */
 package io.kittenfs.simulation;

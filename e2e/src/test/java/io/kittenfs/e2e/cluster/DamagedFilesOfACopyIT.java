@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Damage in the files of LevelDB or Ratis is repaired from another member. {@code DamagedCopyTest}
+ * Damage in the files of LevelDB or Ratis is repaired from another member. {@code DamagedCopyIT}
  * simulates other damage.
  */
 class DamagedFilesOfACopyIT {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A group that has permanently lost a majority of its members continues with the data of one
  * member, when an operator confirms the loss. It gets three copies again. This runs with Ratis;
- * {@code RecoveryTest} simulates more cases.
+ * {@code RecoveryIT} simulates more cases.
  */
 class RecoveredGroupIT {
   private static final int FIRST = 65_536;

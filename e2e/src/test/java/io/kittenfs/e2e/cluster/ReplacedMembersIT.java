@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Another worker replaces a lost member, with Ratis. {@code ReplacementTest} simulates more cases.
+ * Another worker replaces a lost member, with Ratis. {@code ReplacementIT} simulates more cases.
  */
 class ReplacedMembersIT {
   private static final String LARGE = "l".repeat(100_000);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The protocol of {@code ?consistency=stale}. {@code StaleReadsOfCopiesTest} has three copies. */
+/** The protocol of {@code ?consistency=stale}. {@code StaleReadsOfCopiesIT} has three copies. */
 class StaleReadsTest {
   private static final String MOOD = "/kv/mood?consistency=stale";
 

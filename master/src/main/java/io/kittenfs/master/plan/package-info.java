@@ -11,7 +11,7 @@
  * <p><b>One vote more or less at a time</b>, so that any majority before and any after share a
  * member. Ratis can replace a member in one step, but leaves the old members out when a leader is
  * elected in the middle of it; two sets without a common member could then both commit. The fault
- * is in {@code LeaderStateImpl.StartupLogEntry} of Ratis 3.3.0; {@code PlantedFaultsTest} simulates
+ * is in {@code LeaderStateImpl.StartupLogEntry} of Ratis 3.3.0; {@code PlantedFaultsIT} simulates
  * it, so it cannot show whether a newer Ratis is correct.
  *
  * <ul>

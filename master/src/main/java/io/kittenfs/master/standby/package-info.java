@@ -74,7 +74,7 @@
  * changes a token. The others keep calling its address, so it learns of the cluster, unless it is
  * cut off then.
  *
- * <p>Tests: {@code TakeoverIT}, {@code NoActingMasterTest}, {@code FoundingTest}, {@code
+ * <p>Tests: {@code TakeoverIT}, {@code NoActingMasterIT}, {@code FoundingIT}, {@code
  * scripts/test-machines.sh}.
  */
 package io.kittenfs.master.standby;

@@ -34,7 +34,7 @@
  * Its answers are only hints: a waiter reads its key again, a subscription its next page. After any
  * gap all do. So nothing is lost with a hint, and waiting needs no format.
  *
- * <p>Tests: {@code FeedOfAStoreTest}, {@code WaitersTest}, {@code LostChangesTest}, and {@code
+ * <p>Tests: {@code FeedOfAStoreIT}, {@code WaitersIT}, {@code LostChangesIT}, and {@code
  * FeedMirror} in the simulation and in torture.
  */
 package io.kittenfs.store.feed;

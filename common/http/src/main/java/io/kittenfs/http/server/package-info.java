@@ -40,7 +40,7 @@
  *       is complete.
  * </ul>
  *
- * <p>The price: GET and PUT exist twice, and {@code AnswersWithoutAThreadTest} compares them.
+ * <p>The price: GET and PUT exist twice, and {@code AnswersWithoutAThreadIT} compares them.
  *
  * <h2>Threads</h2>
  *
