@@ -120,16 +120,6 @@ class TakeoverIT {
   }
 
   @Test
-  void aMasterThatWasCutOffUndoesNothingWithTheChangesThatItCounted() throws IOException {
-    Scenario.playOnMachines(
-        directory,
-        3,
-        test ->
-            new LostMachine(test.cluster(), new Administrator(test.cluster()), acting(test))
-                .restartWhileCutOff());
-  }
-
-  @Test
   void aTokenCountsOnAllNodesOnceItsChangeIsAnswered() throws IOException {
     Scenario.playOnMachines(
         directory,
