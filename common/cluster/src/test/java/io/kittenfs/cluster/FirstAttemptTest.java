@@ -232,15 +232,31 @@ class FirstAttemptTest extends ClusterClientFixture {
 
   /** Then closes its side, and returns when the client has noticed. */
   private static void answerOnce(ServerSocket server, String end) throws IOException {
-    try (Socket client = server.accept()) {
-      StringBuilder request = new StringBuilder();
-      while (!request.toString().endsWith(end)) {
-        request.append((char) client.getInputStream().read());
+    while (true) {
+      // The client's pool may open one connection more than it needs, and close that unused.
+      try (Socket client = server.accept()) {
+        if (hasRequest(client, end)) {
+          client.getOutputStream().write(head(0, "").getBytes(US_ASCII));
+          client.shutdownOutput();
+          assertThat(client.getInputStream().read()).isEqualTo(-1);
+          return;
+        }
       }
-      client.getOutputStream().write(head(0, "").getBytes(US_ASCII));
-      client.shutdownOutput();
-      assertThat(client.getInputStream().read()).isEqualTo(-1);
     }
+  }
+
+  /** Reads up to this text; false if the connection ends without a byte. */
+  private static boolean hasRequest(Socket client, String end) throws IOException {
+    StringBuilder request = new StringBuilder();
+    while (!request.toString().endsWith(end)) {
+      int read = client.getInputStream().read();
+      if (read == -1) {
+        assertThat(request).isEmpty();
+        return false;
+      }
+      request.append((char) read);
+    }
+    return true;
   }
 
   /** Another response would begin in the middle of the first. */
