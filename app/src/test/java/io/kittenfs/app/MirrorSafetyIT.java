@@ -1,7 +1,6 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -263,17 +261,6 @@ class MirrorSafetyIT {
     delete("m/a");
     succeeds("--delete");
     assertThat(state().path("complete_at")).isNotEqualTo(before);
-  }
-
-  @Test
-  @DisabledOnOs(OS.WINDOWS)
-  void anUnreadableFolderIsNamedAndSkipped() throws IOException {
-    Path closed = Files.createDirectories(copy.resolve("lost+found"));
-    Files.setPosixFilePermissions(closed, Set.of());
-    succeeds("--delete");
-    assertThat(closed).exists();
-    assumeThat(Files.isReadable(closed)).as("root reads all").isFalse();
-    assertThat(command.messages).contains("lost+found: permission denied");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.ObjectArrays;
@@ -8,13 +9,17 @@ import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kittenfs mirror} makes a copy equal, and deletes from it only for a good reason. */
@@ -81,6 +86,17 @@ class MirrorTest {
     assertThat(first.run(to, "mirror", "--reset", "--delete", "kv:m/", "kv:x/")).isZero();
     assertThat(first.messages()).startsWith("0 copied, 0 deleted");
     assertThat(second.run(to, "mirror", "kv:x/", "kv:x/y/")).isEqualTo(2);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void anUnreadableFolderIsNamedAndSkipped() throws IOException {
+    Path closed = Files.createDirectories(copy.resolve("lost+found"));
+    Files.setPosixFilePermissions(closed, Set.of());
+    assertThat(mirror(first, "--delete")).as(first::messages).isZero();
+    assertThat(closed).exists();
+    assumeThat(Files.isReadable(closed)).as("root reads all").isFalse();
+    assertThat(first.messages()).contains("lost+found: permission denied");
   }
 
   @Test
