@@ -10,6 +10,7 @@ import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
+import io.kittenfs.files.PrivateDirectory;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
@@ -135,6 +136,9 @@ public final class MasterServer implements Closeable {
     NodeTls tls = parts.register(new NodeTls(settings.http().tls(), scheduler));
     // Held as long as the process runs, also while the store is closed.
     parts.register(DirectoryLock.acquire(settings.data()));
+    if (settings.http().secret().isPresent()) {
+      PrivateDirectory.restrict(settings.data());
+    }
     Engine engine = machine.engine(settings.engine(), settings.data());
     // Client and node need each other. The reference is set before the first request.
     AtomicReference<MasterNode> itself = new AtomicReference<>();

@@ -3,6 +3,7 @@ package io.kittenfs.worker;
 import io.kittenfs.files.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The choice of the directory in which a worker keeps all its data. Immutable. */
 public sealed interface DataDirectory permits DataDirectory.OneDirectory, DirectoryPool {
@@ -15,11 +16,19 @@ public sealed interface DataDirectory permits DataDirectory.OneDirectory, Direct
    */
   DirectoryLock lock() throws IOException;
 
+  /** The directories that it chooses from, once one is locked; also those that no worker uses. */
+  List<Path> all() throws IOException;
+
   /** A directory that belongs to one worker. */
   record OneDirectory(Path path) implements DataDirectory {
     @Override
     public DirectoryLock lock() throws IOException {
       return DirectoryLock.acquire(path);
+    }
+
+    @Override
+    public List<Path> all() {
+      return List.of(path);
     }
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,6 +37,11 @@ record DirectoryPool(Path path) implements DataDirectory {
     } catch (FileSystemException e) {
       throw Directories.unusable("The data pool", path, "--data-pool", e);
     }
+  }
+
+  @Override
+  public List<Path> all() throws IOException {
+    return List.copyOf(members().values());
   }
 
   private DirectoryLock lockFirstFree() throws IOException {

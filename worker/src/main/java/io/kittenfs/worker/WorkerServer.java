@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.PrivateDirectory;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Port;
@@ -108,6 +109,9 @@ public final class WorkerServer implements Closeable {
     }
     // Locked for as long as the process runs, also while the store is closed.
     Path data = parts.register(settings.data().lock()).directory();
+    if (settings.http().secret().isPresent()) {
+      settings.data().all().forEach(PrivateDirectory::restrict);
+    }
     Engine engine = machine.base().engine(settings.engine(), data);
     WorkerClock clock = new WorkerClock(wall, scheduler::nanoTime);
     WorkerIdentity identity =

@@ -1,0 +1,73 @@
+package io.kittenfs.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps other users of the machine out of a data directory. The mode of that one directory protects
+ * everything below it, whatever the umask is and whichever library creates the files.
+ */
+public final class PrivateDirectory {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PrivateDirectory.class);
+
+  // These attributes include the setgid bit, which the POSIX view would clear.
+  private static final String MODE = "unix:mode";
+  private static final String GROUP_ID = "unix:gid";
+
+  private static final int ALL = 07777;
+  private static final int SETGID = 02000;
+  private static final int GROUP = 0070;
+  private static final int OTHERS = 0007;
+
+  private PrivateDirectory() {}
+
+  /**
+   * Removes the permissions of others, and those that the group has only from the umask. Logs a
+   * warning if that is impossible: a container's volume may belong to another user, and some file
+   * systems have fixed modes. Does nothing on Windows.
+   */
+  public static void restrict(Path directory) {
+    if (!directory.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+      return;
+    }
+    try {
+      int mode = modeOf(directory);
+      if ((mode & OTHERS) != 0) {
+        int removed = isGivenToGroup(directory, mode) ? OTHERS : GROUP | OTHERS;
+        Files.setAttribute(directory, MODE, mode & ~removed);
+      }
+      if ((modeOf(directory) & OTHERS) == 0) {
+        return;
+      }
+    } catch (IOException e) {
+      LOGGER.debug("The mode of {} cannot be changed", directory, e);
+    }
+    LOGGER.warn(
+        "Other users of this machine may read the tokens and values in {}, and this node cannot"
+            + " change that. Run chmod o-rwx on it as its owner, or mount it without permissions for others",
+        directory);
+  }
+
+  private static int modeOf(Path directory) throws IOException {
+    return (int) Files.getAttribute(directory, MODE) & ALL;
+  }
+
+  /**
+   * Whether an operator has chosen the group, or given it more than others have. The default group
+   * of new files may include all users, as on macOS.
+   */
+  private static boolean isGivenToGroup(Path directory, int mode) throws IOException {
+    if ((mode & SETGID) != 0 || ((mode >> 3) & ~mode & OTHERS) != 0) {
+      return true;
+    }
+    Path probe = Files.createTempFile(directory, "group", null);
+    try {
+      return !Files.getAttribute(probe, GROUP_ID).equals(Files.getAttribute(directory, GROUP_ID));
+    } finally {
+      Files.delete(probe);
+    }
+  }
+}
