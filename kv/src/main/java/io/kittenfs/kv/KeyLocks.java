@@ -10,6 +10,7 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.PutOptions;
@@ -55,7 +56,7 @@ final class KeyLocks {
    * Locks a key: 200, also when the sender already holds the lock, or 423 with the lock of another
    * holder.
    */
-  void lock(Exchange exchange, Key key) throws IOException {
+  void lock(Exchange exchange, Key key, AccessControl control) throws IOException {
     byte[] document = JsonBodies.body(exchange, MAX_BYTES, EXPECTED);
     String id = requiredId(document);
     bulkhead.run(
@@ -66,7 +67,9 @@ final class KeyLocks {
             }
             Optional<Held> held = find(exchange, key);
             if (held.isPresent()) {
-              answer(exchange, held.get(), id);
+              if (!held.get().id.equals(id)) {
+                refuse(exchange, key, held.get(), control);
+              }
               return;
             }
           }
@@ -75,7 +78,7 @@ final class KeyLocks {
   }
 
   /** Unlocks a key if the body names its lock. An empty body always unlocks it. */
-  void unlock(Exchange exchange, Key key) throws IOException {
+  void unlock(Exchange exchange, Key key, AccessControl control) throws IOException {
     byte[] document = JsonBodies.body(exchange, MAX_BYTES, EXPECTED);
     Optional<String> id =
         document.length == 0 ? Optional.empty() : Optional.of(requiredId(document));
@@ -84,7 +87,7 @@ final class KeyLocks {
           for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Held> held = find(exchange, key);
             if (held.isPresent() && id.filter(other -> !other.equals(held.get().id)).isPresent()) {
-              answer(exchange, held.get(), id.get());
+              refuse(exchange, key, held.get(), control);
               return;
             }
             if (held.isEmpty() || remove(exchange, key, held.get())) {
@@ -121,10 +124,15 @@ final class KeyLocks {
         ErrorCode.UNAVAILABLE, "Other clients keep locking and unlocking this key. Try again.");
   }
 
-  private static void answer(Exchange exchange, Held held, String id) throws IOException {
-    if (!held.id.equals(id)) {
-      Json.writeBytes(exchange, ErrorCode.LOCKED.status(), held.document);
+  /** The lock is a stored value like any other, so only a sender who may read it gets it. */
+  private static void refuse(Exchange exchange, Key key, Held held, AccessControl control)
+      throws IOException {
+    if (!control.mayRead(exchange, lockOf(key).text())) {
+      throw new KittenException(
+          ErrorCode.LOCKED,
+          "The key has another lock. A token with the read right sees its holder.");
     }
+    Json.writeBytes(exchange, ErrorCode.LOCKED.status(), held.document);
   }
 
   private String requiredId(byte[] document) {

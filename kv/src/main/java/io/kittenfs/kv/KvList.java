@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
@@ -37,17 +39,21 @@ final class KvList {
    * Answers with one page as a document, or with all keys as lines of JSON if the client accepts
    * those.
    */
-  void list(Exchange exchange) throws IOException {
+  void list(Exchange exchange, AccessControl control) throws IOException {
     ListQuery query = ListQuery.of(exchange);
 
-    bulkhead.run(() -> write(exchange, query));
+    bulkhead.run(() -> write(exchange, query, control));
   }
 
-  private void write(Exchange exchange, ListQuery query) throws IOException {
+  private void write(Exchange exchange, ListQuery query, AccessControl control) throws IOException {
     if (Accept.of(exchange).asksFor(LINES)) {
       // No limit unless the request has one.
       int limit = query.limit(Integer.MAX_VALUE);
-      writeLines(exchange, listing(query, limit), limit);
+      writeLines(
+          exchange,
+          listing(query, limit),
+          limit,
+          () -> control.require(exchange, Access.PER_LIST, query.scope().prefix()));
     } else {
       int limit = query.limit(DEFAULT_LIMIT);
       // One more than asked for shows whether there are more.
@@ -89,7 +95,8 @@ final class KvList {
     Json.end(out, exchange);
   }
 
-  private void writeLines(Exchange exchange, KeyListing listing, int limit) throws IOException {
+  private void writeLines(Exchange exchange, KeyListing listing, int limit, Runnable requireAccess)
+      throws IOException {
     Optional<ListedKey> entry = listing.next();
     exchange.begin(200, LINES);
     StringBuilder lines = new StringBuilder();
@@ -99,6 +106,10 @@ final class KvList {
       if (lines.length() > CHUNK_CHARS || entry.isEmpty()) {
         exchange.output().write(lines.toString().getBytes(StandardCharsets.UTF_8));
         lines.setLength(0);
+        if (entry.isPresent()) {
+          // The reader sets the pace, so its permission may have ended.
+          requireAccess.run();
+        }
       }
     }
   }

@@ -6,6 +6,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.GroupFeeds;
@@ -86,10 +87,13 @@ public final class KvRoutes {
             KvProtocol.EXPIRES_AT,
             KeyLocks.ID)
         .deleteKey("/kv", this::delete, KvProtocol.FOREVER);
-    routes.openTo(Access.PER_LIST).getList("/kv", this::list);
+    routes.openTo(Access.PER_LIST).getList("/kv", exchange -> list(exchange, routes.control()));
     perKey
         .patchKey("/kv", this::touch, "ttl")
-        .lockKey("/kv", locks::lock, locks::unlock)
+        .lockKey(
+            "/kv",
+            (exchange, key) -> locks.lock(exchange, key, routes.control()),
+            (exchange, key) -> locks.unlock(exchange, key, routes.control()))
         .deleteList(
             "/kv",
             prefixes::delete,
@@ -139,9 +143,9 @@ public final class KvRoutes {
         : new ValueHandler(keysFor(exchange)).tryPut(exchange, key, body);
   }
 
-  private void list(Exchange exchange) throws IOException {
+  private void list(Exchange exchange, AccessControl control) throws IOException {
     if (!exchange.query().raw().isEmpty() || !KeyPages.areAskedFor(exchange)) {
-      list.list(exchange);
+      list.list(exchange, control);
     } else if (exchange.rawPath().endsWith("/")) {
       open(exchange, "");
     } else {

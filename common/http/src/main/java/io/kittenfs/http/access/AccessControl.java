@@ -154,6 +154,15 @@ public final class AccessControl {
     }
   }
 
+  /** Whether the sender of a request, which has been allowed, may also read this key. */
+  public boolean mayRead(Exchange exchange, String key) {
+    if (callers == null) {
+      return true;
+    }
+    Caller caller = callers.of(exchange);
+    return caller.has(Right.READ) && caller.mayUse(key);
+  }
+
   /** Whether a request has the credentials of a node, as far as the cluster has any. */
   public boolean isOfNode(Exchange exchange) {
     return callers == null || callers.isNode(exchange);
@@ -237,11 +246,7 @@ public final class AccessControl {
       throw e;
     }
     require(signer, rightFor(method), key);
-    if (exchange.header(KeyPath.COPY_FROM).isPresent()) {
-      throw new KittenException(
-          ErrorCode.FORBIDDEN,
-          "A signed URL is valid for one key, and cannot copy from another. Nothing was changed.");
-    }
+    SignedRequests.requireAsSigned(exchange);
     return signer;
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** The requests for {@code /kv} that public prefixes allow. */
 final class PublicReads {
   /** Parameters that could show a value that is deleted, or the name of one. */
-  private static final List<String> PRIVATE = List.of("deleted", "salvage", KvProtocol.CONSISTENCY);
+  static final List<String> PRIVATE = List.of("deleted", "salvage", KvProtocol.CONSISTENCY);
 
   private PublicReads() {}
 
