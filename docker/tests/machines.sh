@@ -20,6 +20,13 @@ founds() {
 }
 set_up "three equal services found one cluster" founds
 
+sends_a_zip_file() {
+  put "$(url_of "$PORT_A")/kv/folder/cat.txt" meow
+  curl -fsS -m 30 -o "$scratch/folder.zip" "$(url_of "$PORT_B")/kv:zip?prefix=folder/"
+  contains "$(unzip -p "$scratch/folder.zip" cat.txt)" meow
+}
+check "a container with a read-only root sends a ZIP file" sends_a_zip_file
+
 replaces_the_first() {
   put_file "$(url_of "$PORT_A")/kv/cat.jpg" "$scratch/cat.jpg"
   quietly docker rm -f "$(service a)"

@@ -17,12 +17,15 @@ import java.util.random.RandomGenerator;
 /**
  * The ways in which every node offers the keys of the cluster: {@code /kv}, public folders and S3.
  *
+ * @param data the node's directory, for temporary files: containers may have no other that is
+ *     writable
  * @param random must be unpredictable
  */
 public record KeyProtocols(
     ClusterClient client,
     RuleChanges rules,
     S3Settings s3,
+    Path data,
     InstantSource clock,
     RandomGenerator random) {
   /** Adds the routes of S3, whose module is independent of this one. */
@@ -47,7 +50,7 @@ public record KeyProtocols(
     new KvRoutes(keys, client.feeds(), new Explanation(client)::document, limits, clock, scheduler)
         .addTo(routes);
     PublicRoutes.addTo(routes, rules, limits.forwarding());
-    new ZipRoute(keys, limits, Path.of(System.getProperty("java.io.tmpdir"))).addTo(routes);
+    new ZipRoute(keys, routes.control(), limits, data).addTo(routes);
     s3Routes.addTo(routes, keys, rules, limits, s3, clock, scheduler, random);
   }
 }

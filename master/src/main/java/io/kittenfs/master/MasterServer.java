@@ -245,7 +245,13 @@ public final class MasterServer implements Closeable {
                           expiry::wake,
                           machine.random())
                       .addTo(forwarded);
-                  new KeyProtocols(keys, rules, settings.http().s3(), clock, machine.random())
+                  new KeyProtocols(
+                          keys,
+                          rules,
+                          settings.http().s3(),
+                          settings.data(),
+                          clock,
+                          machine.random())
                       .addTo(routes, S3Routes::addTo);
                   new NodeLocalKeyRoutes(node, new WorkerFanOut(client, calls)).addTo(forwarded);
                 }));

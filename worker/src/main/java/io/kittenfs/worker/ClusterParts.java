@@ -61,6 +61,7 @@ import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.registration.WorkerReport;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -104,6 +105,7 @@ final class ClusterParts implements Closeable {
 
   private final RuleChanges rules;
   private final S3Settings s3;
+  private final Path data;
   private final RandomGenerator random;
   private final NodeTls tls;
   private final Scheduler scheduler;
@@ -142,6 +144,7 @@ final class ClusterParts implements Closeable {
             .map(urls -> new MasterChoice(urls, identity, nodes));
     this.rules = new RemoteRules(nodes.http(), () -> masters.map(MasterChoice::current));
     this.s3 = settings.http().s3();
+    this.data = stores.data();
     this.random = stores.random();
     this.zone = settings.zone();
     this.scheduler = stores.scheduler();
@@ -418,7 +421,7 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    new KeyProtocols(client, rules, s3, clock, random).addTo(routes, S3Routes::addTo);
+    new KeyProtocols(client, rules, s3, data, clock, random).addTo(routes, S3Routes::addTo);
     new PeerRoutes(keys, identity, maps).addTo(routes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(routes);

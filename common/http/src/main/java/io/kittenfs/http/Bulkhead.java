@@ -81,8 +81,17 @@ public final class Bulkhead {
 
   /** For ZIP files. They also count as lists, and take at most a quarter of those places. */
   public static Bulkhead forArchives(long heap) {
-    int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST) / 4);
-    return new Bulkhead(max, "Too many ZIP downloads at once. Try again later.");
+    return new Bulkhead(maxArchives(heap), "Too many ZIP downloads at once. Try again later.");
+  }
+
+  /** The half of those that readers of public folders may take, so that others always get one. */
+  public static Bulkhead forAnonymousArchives(long heap) {
+    return new Bulkhead(
+        maxArchives(heap) / 2, "Too many ZIP downloads at once. Try again later, or send a token.");
+  }
+
+  private static int maxArchives(long heap) {
+    return (int) Math.max(2, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST) / 4);
   }
 
   /** For requests that a master sends to workers while a client waits. */

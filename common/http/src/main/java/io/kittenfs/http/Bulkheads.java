@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
  * @param lists for lists over all workers
  * @param batches for batches
  * @param archives for ZIP files
+ * @param anonymousArchives for those among them that readers of public folders download
  * @param cleanup for deletions that no client waits for
  * @param waiters for requests that wait without a thread
  */
@@ -20,6 +21,7 @@ public record Bulkheads(
     Bulkhead lists,
     Bulkhead batches,
     Bulkhead archives,
+    Bulkhead anonymousArchives,
     Executor cleanup,
     WaitLimit waiters) {
   /** Those of a node whose process may use this many bytes of heap. */
@@ -29,6 +31,7 @@ public record Bulkheads(
         Bulkhead.forLists(bytes, scheduler),
         Bulkhead.forBatches(bytes),
         Bulkhead.forArchives(bytes),
+        Bulkhead.forAnonymousArchives(bytes),
         new ThreadShare(scheduler.threads("cleanup"), 4),
         new WaitLimit(bytes, OpenFiles.read()));
   }

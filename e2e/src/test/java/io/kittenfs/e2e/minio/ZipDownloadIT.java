@@ -49,6 +49,7 @@ class ZipDownloadIT {
         mv odd.zip got.zip
         """);
     assertUnpacksAs("expected");
+    run("unzip -v got.zip empty/ | grep -E '0 +Stored +0 '");
     run(
         """
         admin -o got.zip "$URL/kv:zip?prefix=odd/&name=f/&name=f/g&name=C:x"
@@ -76,6 +77,23 @@ class ZipDownloadIT {
         admin -X PUT "$URL/kv:public?prefix=pub/&list=true"
         [ $(status "$zip=pub/") = 200 ]
         [ $(status "$zip=") = 401 ]
+        """);
+  }
+
+  @Test
+  void readersOfAPublicFolderLeaveAPlaceForOthers() throws Exception {
+    run(
+        """
+        head -c 30M /dev/urandom | admin -T - $URL/kv/busy/large
+        admin -X PUT "$URL/kv:public?prefix=busy/&list=true"
+        exec 3<>/dev/tcp/127.0.0.1/$PORT
+        printf 'GET /kv:zip?prefix=busy/ HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n' >&3
+        read -r answer <&3
+        [[ $answer = *200* ]]
+        [ $(status "$URL/kv:zip?prefix=busy/") = 503 ]
+        [ $(status -u "$KITTEN_TOKEN" "$URL/kv:zip?prefix=busy/") = 200 ]
+        exec 3>&-
+        until [ $(status "$URL/kv:zip?prefix=busy/") = 200 ]; do :; done
         """);
   }
 

@@ -4,10 +4,13 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
@@ -19,7 +22,6 @@ import io.kittenfs.model.PartKey;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,7 @@ import java.util.TreeSet;
  *
  * @param temporary a directory for temporary files
  */
-public record ZipRoute(ClusterKeys keys, Bulkheads limits, Path temporary) {
+public record ZipRoute(ClusterKeys keys, AccessControl control, Bulkheads limits, Path temporary) {
   public static final String PATH = "/kv:zip";
 
   public void addTo(Routes routes) {
@@ -52,22 +54,22 @@ public record ZipRoute(ClusterKeys keys, Bulkheads limits, Path temporary) {
   private void answer(Exchange exchange) throws IOException {
     String folder = requireFolder(exchange.query().get("prefix").orElse(""));
     List<String> selection = selection(exchange.query(), folder);
-    limits
-        .archives()
-        .run(
-            () ->
-                limits
-                    .lists()
-                    .run(
-                        () -> {
-                          selection.forEach(this::requirePresent);
-                          exchange.begin(200, "application/zip");
-                          exchange.header("Content-Disposition", disposition(folder));
-                          exchange.header("Cache-Control", "no-store");
-                          if (!exchange.method().equals("HEAD")) {
-                            write(exchange.output(), folder, selection);
-                          }
-                        }));
+    try (Bulkhead.Place anonymous = limits.anonymousArchives().place();
+        Bulkhead.Place archive = limits.archives().place();
+        Bulkhead.Place list = limits.lists().place()) {
+      if (control.isAnonymous(exchange) && !UrlSignature.isWhatIsAskedFor(exchange.query())) {
+        anonymous.take();
+      }
+      archive.take();
+      list.take();
+      selection.forEach(this::requirePresent);
+      exchange.begin(200, "application/zip");
+      exchange.header("Content-Disposition", disposition(folder));
+      exchange.header("Cache-Control", "no-store");
+      if (!exchange.method().equals("HEAD")) {
+        write(exchange, folder, selection);
+      }
+    }
   }
 
   /** Keys and folders in the order of a list, without those that a selected folder contains. */
@@ -109,12 +111,12 @@ public record ZipRoute(ClusterKeys keys, Bulkheads limits, Path temporary) {
         .formatted(name.replaceAll("[^\\w. -]", "_"), PercentEncoding.encode(name));
   }
 
-  private void write(OutputStream out, String folder, List<String> selection) throws IOException {
+  private void write(Exchange exchange, String folder, List<String> selection) throws IOException {
     ZipNames names = new ZipNames();
-    try (ZipWriter zip = new ZipWriter(out, temporary)) {
+    try (ZipWriter zip = new ZipWriter(exchange.output(), temporary)) {
       for (String path : selection) {
         if (!isFolder(path)) {
-          add(zip, names, folder, Key.of(path));
+          add(exchange, zip, names, folder, Key.of(path));
           continue;
         }
         KeyListing listing = keys.list(ListScope.of(path), Optional.empty(), Integer.MAX_VALUE);
@@ -122,7 +124,7 @@ public record ZipRoute(ClusterKeys keys, Bulkheads limits, Path temporary) {
             entry.isPresent();
             entry = listing.next()) {
           if (!path.isEmpty() || !entry.get().key().text().startsWith(PartKey.PREFIX)) {
-            add(zip, names, folder, entry.get().key());
+            add(exchange, zip, names, folder, entry.get().key());
           }
         }
       }
@@ -131,7 +133,10 @@ public record ZipRoute(ClusterKeys keys, Bulkheads limits, Path temporary) {
   }
 
   /** Leaves out a key that has been deleted since it was listed, as a later list would. */
-  private void add(ZipWriter zip, ZipNames names, String folder, Key key) throws IOException {
+  private void add(Exchange exchange, ZipWriter zip, ZipNames names, String folder, Key key)
+      throws IOException {
+    // The reader sets the pace, so the token, the link or the public access may have ended.
+    control.require(exchange, Access.PER_FOLDER, folder);
     Optional<Value> found = keys.get(key, ReadOptions.NONE);
     if (found.isEmpty()) {
       return;

@@ -22,14 +22,15 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
+import java.util.zip.ZipEntry;
 
 /**
  * Streams a ZIP file, with ZIP64 where sizes need it. The writers of the JDK and of Commons
  * Compress keep the central directory on the heap; this one keeps it in a file. Without {@link
  * #finish}, no program takes the output for a whole archive. Used by one thread.
  *
- * <p>The records are those of PKWARE's APPNOTE, section 4.3. Entries are deflated at level 0: some
- * programs cannot read a stored entry whose checksum follows it.
+ * <p>The records are those of PKWARE's APPNOTE, section 4.3. Files are deflated at level 0: some
+ * programs cannot read a stored entry whose checksum follows it. Folders have no data at all.
  */
 final class ZipWriter implements Closeable {
   private static final int LOCAL_HEADER = 0x04034b50;
@@ -44,7 +45,8 @@ final class ZipWriter implements Closeable {
   private static final int VERSION = 20;
   private static final int ZIP64_VERSION = 45;
   private static final int MADE_ON_UNIX = 3 << 8;
-  private static final int UTF_8_AND_DESCRIPTOR = 1 << 11 | 1 << 3;
+  private static final int UTF_8 = 1 << 11;
+  private static final int HAS_DESCRIPTOR = 1 << 3;
   private static final int FILE_MODE = 0100644 << 16;
   private static final int FOLDER_MODE = 040755 << 16;
   private static final long MAX_32 = 0xffffffffL;
@@ -90,6 +92,10 @@ final class ZipWriter implements Closeable {
   }
 
   private record Entry(byte[] name, Instant time, long size, long offset) {
+    boolean isFolder() {
+      return name[name.length - 1] == '/';
+    }
+
     boolean isLarge() {
       return size > MAX_SMALL_ENTRY;
     }
@@ -104,6 +110,11 @@ final class ZipWriter implements Closeable {
     Instant time = Comparators.max(FIRST_TIME, Comparators.min(modified, LAST_TIME));
     Entry entry = new Entry(name.getBytes(StandardCharsets.UTF_8), time, size, counted.getCount());
     writeLocalHeader(entry);
+    entries++;
+    if (entry.isFolder()) {
+      writeCentralHeader(entry, 0, 0, FOLDER_MODE);
+      return;
+    }
     CRC32 checksum = new CRC32();
     deflater.reset();
     content.writeTo(new CheckedOutputStream(deflated, checksum));
@@ -116,9 +127,7 @@ final class ZipWriter implements Closeable {
     } else {
       ints(out, packed, size);
     }
-    writeCentralHeader(
-        entry, checksum.getValue(), packed, name.endsWith("/") ? FOLDER_MODE : FILE_MODE);
-    entries++;
+    writeCentralHeader(entry, checksum.getValue(), packed, FILE_MODE);
   }
 
   private void writeLocalHeader(Entry entry) throws IOException {
@@ -149,8 +158,8 @@ final class ZipWriter implements Closeable {
     shorts(
         to,
         entry.needsZip64() ? ZIP64_VERSION : VERSION,
-        UTF_8_AND_DESCRIPTOR,
-        Deflater.DEFLATED,
+        entry.isFolder() ? UTF_8 : UTF_8 | HAS_DESCRIPTOR,
+        entry.isFolder() ? ZipEntry.STORED : ZipEntry.DEFLATED,
         time.getHour() << 11 | time.getMinute() << 5 | time.getSecond() >> 1,
         (time.getYear() - 1980) << 9 | time.getMonthValue() << 5 | time.getDayOfMonth());
   }
