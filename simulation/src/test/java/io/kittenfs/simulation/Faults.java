@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 final class Faults {
   private static final int MAX_WORKERS = 5;
   private static final Duration CONGESTION = Duration.ofSeconds(4);
+  private static final Duration SLOW_REFILL = Duration.ofSeconds(40);
 
   private final SimulatedCluster cluster;
   private final Administrator administrator;
@@ -380,6 +381,10 @@ final class Faults {
       cluster.note(host + " loses its disk");
       happened.accept(isMaster ? "disks lost by the master" : "disks lost by a member");
       host.replaceDisk(cluster.emptyDisk());
+      if (!isMaster && random.nextBoolean()) {
+        happened.accept("slow refills");
+        cluster.network().congest(SLOW_REFILL);
+      }
       mayLoseDisk &= isMaster;
       mayMasterBeEmpty |= isMaster && !hasStandbys;
     }

@@ -50,6 +50,7 @@ final class RandomRun {
   private final List<CompletableFuture<Void>> probes = new ArrayList<>();
   private int sent;
   private int carriedOut;
+  private boolean isAtRest;
 
   RandomRun(long seed) {
     this.runsServers = seed % 3 != 0;
@@ -73,6 +74,11 @@ final class RandomRun {
     int workers = Math.max(hasStandbys ? 3 : copies, simulator.random().nextInt(2, 5));
     IntStream.range(0, workers).forEach(worker -> cluster.addWorker());
     cluster.awaitRest();
+    HealthOfFiles files = new HealthOfFiles(cluster);
+    files.store();
+    CompletableFuture<Void> watching =
+        CompletableFuture.runAsync(
+            () -> files.watch(() -> !isAtRest), cluster.test().threads("health"));
     S3Users s3 = new S3Users(new SimulatedAccess(cluster));
     probes.addAll(s3.start(() -> sent < REQUESTS));
     RandomRequests requests =
@@ -105,6 +111,8 @@ final class RandomRun {
     carriedOut = requests.answered();
     causes.awaitEnd();
     cluster.awaitRest();
+    isAtRest = true;
+    cluster.test().join(watching);
     check(cluster, requests);
     s3.check(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     consumers.check();
@@ -208,7 +216,8 @@ final class RandomRun {
     assertThat(list.status()).as("%s", list).isEqualTo(200);
     List<String> listed =
         list.json().findValuesAsText("key").stream()
-            .filter(key -> !key.startsWith("once/") && !S3Users.owns(key))
+            .filter(
+                key -> !key.startsWith("once/") && !S3Users.owns(key) && !HealthOfFiles.owns(key))
             .toList();
     if (!listed.equals(present)) {
       // A write that got no answer may have been stored between the reads and the list.

@@ -405,7 +405,7 @@ public final class Store implements Closeable {
 
   /**
    * The number of large values that have a record here, but no file yet; 0 on the only copy. At
-   * least 1 until the whole store has been searched after opening, and at most 10,001.
+   * least 1 until the whole store has been searched after opening.
    */
   public long missingBlobs() {
     return parts.keeper.missing();

@@ -82,6 +82,7 @@ public final class ClusterProblems {
     boolean isAnyDown = facts.members().values().stream().anyMatch(ClusterProblems::isDown);
     boolean isPlanned =
         !isAnyDown
+            && !MissingReplicas.isAnyIncomplete(facts)
             && facts.snapshot().rebalance().isRunning()
             && facts.present() >= facts.snapshot().view().copies()
             && facts.replicatedGroups().stream()

@@ -47,6 +47,7 @@ public final class Liveness {
    *     when it does not lead the group that it reports
    * @param figures its figures, with the time of the heartbeat
    * @param absences the absences of its copies, by the id of the group
+   * @param backlogs what its copies lack, by the id of the group
    * @param upSince since when it has sent heartbeats without a break
    * @param fullAt when it last reported a full disk; {@link Instant#MIN} for never
    */
@@ -55,6 +56,7 @@ public final class Liveness {
       SlotReport slots,
       SavedFigures figures,
       Map<Integer, Absence> absences,
+      Map<Integer, Backlog> backlogs,
       Instant upSince,
       Instant fullAt) {}
 
@@ -74,8 +76,13 @@ public final class Liveness {
    *
    * @param memberOf the replicated groups of which its sender is a member, or will become one, by
    *     the id under which it votes
+   * @param leaders those of these groups that have values, with the report of each one's leader
    */
-  void heard(int index, Heartbeat heartbeat, Set<Integer> memberOf) {
+  void heard(
+      int index,
+      Heartbeat heartbeat,
+      Set<Integer> memberOf,
+      Map<Integer, Optional<GroupReport>> leaders) {
     Instant now = clock.instant();
     Heard before = heard.get(index);
     MemberState was = state(before, now);
@@ -84,9 +91,8 @@ public final class Liveness {
       // A worker that was down needs time to open its copies.
       Absence earlier =
           was == MemberState.DOWN || before == null ? null : before.absences().get(group);
-      Optional<GroupReport> copy =
-          heartbeat.groups().stream().filter(told -> told.group() == group).findAny();
-      Absence.after(earlier, copy, now).ifPresent(absence -> absences.put(group, absence));
+      Absence.after(earlier, copyIn(heartbeat, group), now)
+          .ifPresent(absence -> absences.put(group, absence));
     }
     heard.put(
         index,
@@ -95,8 +101,31 @@ public final class Liveness {
             RegistrySnapshot.groupOf(index, heartbeat).isPresent() ? heartbeat.slots() : null,
             new SavedFigures(heartbeat.figures(), now),
             absences,
+            backlogs(was == MemberState.DOWN ? null : before, heartbeat, leaders, now),
             was == MemberState.UP ? before.upSince() : now,
             fullAt(heartbeat, before, now)));
+  }
+
+  private static Optional<GroupReport> copyIn(Heartbeat heartbeat, int group) {
+    return heartbeat.groups().stream().filter(told -> told.group() == group).findAny();
+  }
+
+  /**
+   * @param before null unless the worker has sent heartbeats until now
+   */
+  private static Map<Integer, Backlog> backlogs(
+      Heard before, Heartbeat heartbeat, Map<Integer, Optional<GroupReport>> leaders, Instant now) {
+    Map<Integer, Backlog> backlogs = new HashMap<>();
+    leaders.forEach(
+        (group, leader) -> {
+          Optional<Backlog> earlier =
+              Optional.ofNullable(before).map(it -> it.backlogs().get(group));
+          boolean wasComplete =
+              before != null && earlier.isEmpty() && copyIn(before.heartbeat(), group).isPresent();
+          Backlog.after(earlier, wasComplete, copyIn(heartbeat, group), leader, now)
+              .ifPresent(backlog -> backlogs.put(group, backlog));
+        });
+    return backlogs;
   }
 
   private static Instant fullAt(Heartbeat heartbeat, Heard before, Instant now) {

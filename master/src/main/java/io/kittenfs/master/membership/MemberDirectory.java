@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -91,7 +92,15 @@ public final class MemberDirectory {
   void heard(int index, Heartbeat heartbeat) {
     Heartbeat marked =
         stalled.mark(index, heartbeat, group -> leaderOf(group, heartbeat.voter()), liveness.now());
-    liveness.heard(index, marked, registry.snapshot().groupsOf(heartbeat.voter()));
+    RegistrySnapshot now = registry.snapshot();
+    Set<Integer> memberOf = now.groupsOf(heartbeat.voter());
+    Map<Integer, Optional<GroupReport>> leaders = new HashMap<>();
+    for (int group : memberOf) {
+      if (now.view().slots().count(group) > 0) {
+        leaders.put(group, now.view().group(group).flatMap(this::leaderOf));
+      }
+    }
+    liveness.heard(index, marked, memberOf, leaders);
   }
 
   /** The report of the leader of a group that has this member. */
@@ -101,9 +110,14 @@ public final class MemberDirectory {
         .view()
         .group(group)
         .filter(known -> member != null && known.peers().contains(member))
-        .flatMap(Group::leader)
+        .flatMap(this::leaderOf);
+  }
+
+  private Optional<GroupReport> leaderOf(Group group) {
+    return group
+        .leader()
         .flatMap(this::member)
-        .flatMap(leader -> leader.copyOf(group))
+        .flatMap(leader -> leader.copyOf(group.id()))
         .filter(GroupReport::leads);
   }
 

@@ -97,6 +97,18 @@ public record MemberFacts(
         .map(Absence::since);
   }
 
+  /** What its copy of this replicated group lacks, unless that is only the most recent writes. */
+  public Optional<Backlog> backlogOf(int group) {
+    return Optional.ofNullable(last)
+        .map(known -> known.backlogs().get(group))
+        .filter(backlog -> !last.figures().lastSeen().isBefore(backlog.countsFrom()));
+  }
+
+  /** How long it will take to fetch the files of a backlog; empty while that is unknown. */
+  public Optional<Duration> timeFor(Backlog backlog) {
+    return backlog.timeLeft(last.figures().lastSeen());
+  }
+
   /** Whether its copy of this replicated group has failed for good, or does not exist. */
   public boolean lacksCopyOf(int group) {
     return reportOf(group).map(GroupReport::failed).orElse(true);

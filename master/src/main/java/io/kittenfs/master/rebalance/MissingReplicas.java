@@ -1,11 +1,14 @@
 package io.kittenfs.master.rebalance;
 
 import com.google.common.base.Joiner;
+import io.kittenfs.master.membership.Backlog;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,7 +26,71 @@ public final class MissingReplicas {
    * copies. A copy counts only once its worker was heard.
    */
   public static Optional<String> of(ClusterFacts facts) {
-    return known(facts).or(() -> ofUnheardMembers(facts));
+    return joined(
+            Stream.concat(
+                ofMembers(facts).stream(),
+                incomplete(facts).map(worker -> describeBacklog(facts, worker))))
+        .or(() -> ofUnheardMembers(facts));
+  }
+
+  private static Optional<String> joined(Stream<String> sentences) {
+    return Optional.of(sentences.collect(Collectors.joining(" "))).filter(text -> !text.isEmpty());
+  }
+
+  /** Whether a member that runs lacks files or entries that the others have. */
+  public static boolean isAnyIncomplete(ClusterFacts facts) {
+    return incomplete(facts).findAny().isPresent();
+  }
+
+  private static Stream<MemberFacts> incomplete(ClusterFacts facts) {
+    return facts.members().values().stream()
+        .filter(worker -> worker.state() != MemberState.DOWN && !worker.isPending())
+        .filter(worker -> !backlogs(facts, worker).isEmpty() || hasUnopenedCopy(facts, worker));
+  }
+
+  private static boolean hasUnopenedCopy(ClusterFacts facts, MemberFacts worker) {
+    return facts.groupsWith(worker.index()).stream()
+        .anyMatch(
+            group -> worker.reportOf(group.id()).isEmpty() && facts.table().count(group.id()) > 0);
+  }
+
+  private static List<Backlog> backlogs(ClusterFacts facts, MemberFacts worker) {
+    return facts.groupsWith(worker.index()).stream()
+        .flatMap(group -> worker.backlogOf(group.id()).stream())
+        .toList();
+  }
+
+  private static String describeBacklog(ClusterFacts facts, MemberFacts worker) {
+    List<Backlog> backlogs = backlogs(facts, worker);
+    long files = backlogs.stream().mapToLong(Backlog::files).sum();
+    // A copy reports one file until it has searched its store.
+    if (backlogs.stream().allMatch(backlog -> backlog.files() <= 1)) {
+      return catchingUp(worker);
+    }
+    return String.format(
+        Locale.ROOT,
+        "Worker %d lacks %,d files of large values, and %s.",
+        worker.index(),
+        files,
+        backlogs.stream()
+            .flatMap(backlog -> worker.timeFor(backlog).stream())
+            .max(Duration::compareTo)
+            .map(time -> "should have them in about " + roughly(time))
+            .orElse("has not fetched enough for an estimate of the time"));
+  }
+
+  private static String catchingUp(MemberFacts worker) {
+    return "Worker " + worker.index() + " has not caught up with the other copies.";
+  }
+
+  private static String roughly(Duration time) {
+    if (time.toMinutes() < 2) {
+      return Math.max(2, time.toSeconds()) + " seconds";
+    }
+    if (time.toHours() < 2) {
+      return time.toMinutes() + " minutes";
+    }
+    return time.toDays() < 2 ? time.toHours() + " hours" : time.toDays() + " days";
   }
 
   private static Optional<String> ofUnheardMembers(ClusterFacts facts) {
@@ -45,8 +112,25 @@ public final class MissingReplicas {
             || worker.vote().filter(vote -> !group.peers().contains(vote)).isPresent());
   }
 
-  /** The same without copies that may be there, as after each start of a master. */
+  /**
+   * The same for events: without figures that keep changing, and without copies that may be there,
+   * as after each start of a master.
+   */
   public static Optional<String> known(ClusterFacts facts) {
+    return joined(
+        Stream.concat(
+            ofMembers(facts).stream(),
+            incomplete(facts)
+                .filter(
+                    worker ->
+                        worker
+                            .lastKnown()
+                            .lastSeen()
+                            .isAfter(worker.started().plus(Backlog.TOLERATED)))
+                .map(MissingReplicas::catchingUp)));
+  }
+
+  private static Optional<String> ofMembers(ClusterFacts facts) {
     int copies = facts.snapshot().view().copies();
     if (facts.isReplicated()) {
       return ofGroups(facts);
@@ -81,12 +165,10 @@ public final class MissingReplicas {
   }
 
   private static Optional<String> ofGroups(ClusterFacts facts) {
-    String missing =
+    return joined(
         Stream.of(
                 ofSlotsWithOneCopy(facts), ofWorkersThatAreDown(facts), ofGroupsThatAreShort(facts))
-            .flatMap(Optional::stream)
-            .collect(Collectors.joining(" "));
-    return missing.isEmpty() ? Optional.empty() : Optional.of(missing);
+            .flatMap(Optional::stream));
   }
 
   private static Optional<String> ofWorkersThatAreDown(ClusterFacts facts) {

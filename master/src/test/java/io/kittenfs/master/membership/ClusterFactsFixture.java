@@ -211,6 +211,7 @@ public final class ClusterFactsFixture {
             closed.contains(index) ? null : Samples.slotReport(List.of()),
             FIGURES,
             absences,
+            Map.of(),
             Instant.EPOCH,
             Instant.MIN);
     return new MemberFacts(

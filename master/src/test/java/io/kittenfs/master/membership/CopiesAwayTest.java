@@ -26,7 +26,8 @@ class CopiesAwayTest {
     liveness.heard(
         WORKER,
         cluster.heartbeat(WORKER),
-        cluster.snapshot().groupsOf(cluster.heartbeat(WORKER).voter()));
+        cluster.snapshot().groupsOf(cluster.heartbeat(WORKER).voter()),
+        Map.of());
     now = now.plusSeconds(1);
   }
 

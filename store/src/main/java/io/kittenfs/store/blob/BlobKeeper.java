@@ -70,6 +70,9 @@ public final class BlobKeeper implements AutoCloseable {
   private volatile boolean scanned;
   private volatile boolean scanAgain;
 
+  /** How many missing files the running search has counted beyond those that it has listed. */
+  private volatile long unlisted;
+
   /**
    * A reader that waits for a file.
    *
@@ -128,12 +131,14 @@ public final class BlobKeeper implements AutoCloseable {
 
   /**
    * The number of files that are known to be missing: at least 1 until the whole store has been
-   * searched after opening, and at most 10,001.
+   * searched after opening.
    */
   public long missing() {
     // In the opposite order of the writes: a search is marked as begun before its request is
     // cleared, and adds what it finds before it is marked as ended.
-    return peers.hasOthers() ? (!scanAgain && scanned ? 0 : 1) + missing.count() : 0;
+    return peers.hasOthers()
+        ? (!scanAgain && scanned ? 0 : Math.max(1, unlisted)) + missing.count()
+        : 0;
   }
 
   /**
@@ -292,6 +297,11 @@ public final class BlobKeeper implements AutoCloseable {
     if (!scanned && missing.room() > 0) {
       List<BlobContent> found = scan.next(missing.room(), task::isClosed);
       found.forEach(this::committed);
+      // Counted once: the rest of the search only lists them.
+      unlisted =
+          unlisted > found.size() && !scan.hasEnded()
+              ? unlisted - found.size()
+              : scan.countRest(task::isClosed);
       scanned = scan.hasEnded();
     }
     return missing() == 0;

@@ -10,7 +10,9 @@ import io.kittenfs.store.record.StoredRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -57,7 +59,7 @@ public final class BlobScan {
     while (!further.hasEnded() && missing.size() < limit && !stop.getAsBoolean()) {
       further.step(
           cursor -> {
-            addIfMissing(cursor.key(), missing);
+            ifMissing(cursor.key()).ifPresent(missing::add);
             return missing.size() < limit;
           });
     }
@@ -69,11 +71,23 @@ public final class BlobScan {
     return found;
   }
 
-  private void addIfMissing(byte[] row, Set<BlobId> missing) {
-    BlobId id = Formats.decode(RowKeys.withoutFamily(row), BlobId::of);
-    if (!files.has(id)) {
-      missing.add(id);
+  /** Counts the missing files that {@link #next} has not reached yet. */
+  long countRest(BooleanSupplier stop) {
+    RowWalk further = walk.copy();
+    LongAdder count = new LongAdder();
+    while (!further.hasEnded() && !stop.getAsBoolean()) {
+      further.step(
+          cursor -> {
+            ifMissing(cursor.key()).ifPresent(id -> count.increment());
+            return true;
+          });
     }
+    return count.sum();
+  }
+
+  private Optional<BlobId> ifMissing(byte[] row) {
+    return Optional.of(Formats.decode(RowKeys.withoutFamily(row), BlobId::of))
+        .filter(id -> !files.has(id));
   }
 
   private List<BlobContent> contents(Set<BlobId> ids, BooleanSupplier stop) {

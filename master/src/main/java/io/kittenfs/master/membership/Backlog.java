@@ -1,0 +1,65 @@
+package io.kittenfs.master.membership;
+
+import io.kittenfs.wire.GroupReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the copy of a group on one worker lacks: entries of the log, or the files of large values,
+ * which travel outside the log. Immutable.
+ *
+ * @param files how many files it lacks; 0 if it lacks only entries, or has not reported
+ * @param countsFrom when it becomes a missing copy. A copy that was complete has some seconds, in
+ *     which it lacks only recent writes; any other may lack old ones.
+ * @param mostFiles the most files that it has lacked, from which its progress is measured
+ * @param mostFilesAt when it last lacked that many
+ */
+public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mostFilesAt) {
+  /** Longer than a healthy member takes to receive a write. */
+  public static final Duration TOLERATED = Duration.ofSeconds(5);
+
+  /**
+   * The backlog after a heartbeat; empty if the copy is complete.
+   *
+   * @param before that after the previous heartbeat, if there was one
+   * @param wasComplete whether the previous heartbeat was recent, and had a complete copy
+   * @param leader the last report of the group's leader, if it has one
+   */
+  static Optional<Backlog> after(
+      Optional<Backlog> before,
+      boolean wasComplete,
+      Optional<GroupReport> copy,
+      Optional<GroupReport> leader,
+      Instant now) {
+    long files = copy.map(GroupReport::missingBlobs).orElse(0L);
+    if (files == 0 && copy.filter(own -> hasAllEntries(own, leader, wasComplete)).isPresent()) {
+      return Optional.empty();
+    }
+    Instant countsFrom =
+        before.map(Backlog::countsFrom).orElse(wasComplete ? now.plus(TOLERATED) : now);
+    return Optional.of(
+        before
+            .filter(earlier -> earlier.mostFiles > files)
+            .map(earlier -> new Backlog(files, countsFrom, earlier.mostFiles, earlier.mostFilesAt))
+            .orElse(new Backlog(files, countsFrom, files, now)));
+  }
+
+  /** Without a leader nothing is written, so a copy stays as complete as it was. */
+  private static boolean hasAllEntries(
+      GroupReport copy, Optional<GroupReport> leader, boolean wasComplete) {
+    return !copy.renewing()
+        && (copy.leads() || leader.map(it -> copy.applied() >= it.applied()).orElse(wasComplete));
+  }
+
+  /** How long its files will take at the rate so far; empty until the first has arrived. */
+  Optional<Duration> timeLeft(Instant now) {
+    return mostFiles == files
+        ? Optional.empty()
+        : Optional.of(
+            Duration.between(mostFilesAt, now)
+                .abs()
+                .multipliedBy(files)
+                .dividedBy(mostFiles - files));
+  }
+}
