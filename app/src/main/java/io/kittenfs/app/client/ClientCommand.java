@@ -1,8 +1,10 @@
 package io.kittenfs.app.client;
 
 import com.google.common.base.CharMatcher;
+import io.kittenfs.api.internal.Passwords;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.client.KittenClientException;
+import io.kittenfs.error.ErrorCode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -81,7 +83,10 @@ public abstract class ClientCommand implements Callable<Integer> {
   private int report(Exception failure) {
     CommandFailure refusal = CommandFailure.of(failure);
     out().flush();
-    messages().println(refusal.getMessage());
+    messages()
+        .println(
+            Passwords.hide(
+                refusal.getMessage(), command.commandLine().getParseResult().originalArgs()));
     return refusal.exitCode();
   }
 

@@ -1,5 +1,6 @@
 package io.kittenfs.client.internal;
 
+import io.kittenfs.api.internal.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,10 @@ public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
               isHost ? scheme + entry + (entry.matches(".*:[0-9]+") ? "" : ":3000") : entry);
       if (url == null) {
         throw new IllegalArgumentException(
-            names.url() + " is not a URL such as http://localhost:3000: " + text);
+            names.url()
+                + " is not a URL such as http://localhost:3000: "
+                + Passwords.hide(text, List.of(text))
+                + (text.contains("@") ? ". In a password, write # / ? as %23 %2F %3F." : ""));
       }
       urls.add(url);
     }

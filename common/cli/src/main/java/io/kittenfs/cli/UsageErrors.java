@@ -1,5 +1,7 @@
 package io.kittenfs.cli;
 
+import com.google.common.collect.Iterables;
+import io.kittenfs.api.internal.Passwords;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +26,9 @@ final class UsageErrors implements IParameterExceptionHandler {
   public int handleParseException(ParameterException failure, String[] arguments) {
     CommandLine command = failure.getCommandLine();
     String name = command.getCommandSpec().qualifiedName();
-    command.getErr().println(name + ": " + sentence(failure, arguments));
+    Iterable<String> typed =
+        Iterables.concat(Arrays.asList(arguments), defaults.variables().values());
+    command.getErr().println(name + ": " + Passwords.hide(sentence(failure, arguments), typed));
     command.getErr().println("Try " + name + " --help.");
     return CommandLine.ExitCode.USAGE;
   }
