@@ -84,9 +84,10 @@ class SlipsTest {
   void whatIsMeantStillWorks() {
     for (String line :
         List.of(
-            "cp notes.txt kv:/x",
+            "cp -y notes.txt kv:/x",
+            "cp notes.txt kv:/y",
             "ls kv:/",
-            "rm /x",
+            "rm /x /y",
             "rm kv:notes.txt",
             "cp notes.txt kv:",
             "cp kv:a/1 kv:",

@@ -6,6 +6,7 @@ import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.NodeDirectories;
 import io.kittenfs.app.client.PartFile;
+import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
 import io.kittenfs.app.client.StandardOutput;
@@ -60,6 +61,14 @@ public final class Backup extends ClientCommand {
     Optional<Path> file = file();
     if (!folder.isEmpty() && keys.isEmpty(folder)) {
       throw CommandFailure.nothingUnder(folder);
+    }
+    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + folder));
+    if (selection.excludesAny()
+        && !keys.isEmpty(folder)
+        && !keys.hasAny(folder, key -> !selection.excludes(key, folder))) {
+      throw new CommandFailure(
+          "--exclude leaves out every key below kv:" + printable(folder) + ". No backup was made.",
+          CommandFailure.NOT_FOUND);
     }
     FailureLog failures = new FailureLog(messages());
     try (Archive before = since == null ? null : Archive.read(since, context().in())) {

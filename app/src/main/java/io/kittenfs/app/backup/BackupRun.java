@@ -3,6 +3,7 @@ package io.kittenfs.app.backup;
 import com.google.common.base.Strings;
 import com.google.common.io.Closer;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.ExcludePattern;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
@@ -261,7 +262,13 @@ final class BackupRun {
       omissions.add("keys outside kv:" + folder);
       omissions.add(Settings.NAME);
     }
-    return new Manifest(cluster(), folder, since.isPresent(), settings, List.copyOf(omissions));
+    return new Manifest(
+        cluster(),
+        folder,
+        selection.excluded().stream().map(ExcludePattern::text).toList(),
+        since.isPresent(),
+        settings,
+        List.copyOf(omissions));
   }
 
   private String cluster() {

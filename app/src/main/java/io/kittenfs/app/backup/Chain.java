@@ -2,6 +2,7 @@ package io.kittenfs.app.backup;
 
 import com.google.common.collect.Iterables;
 import com.google.common.io.Closer;
+import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A backup, after those that it continues.
@@ -71,6 +73,9 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     for (int number = 1; number < archives.size(); number++) {
       requireOrder(archives.get(number - 1), archives.get(number));
     }
+    for (Archive earlier : archives.subList(0, archives.size() - 1)) {
+      requireWithinLast(earlier);
+    }
     Set<Archive> unused = new LinkedHashSet<>(archives);
     unused.removeIf(archive -> archive.equals(last()) || !archive.hasValues());
     return new Contents(count(false, unused), count(true, unused), unused);
@@ -89,6 +94,34 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
                   + " newest.")
               .formatted(later, earlier));
     }
+  }
+
+  /** Only the keys of the last backup are restored, so it must not have left out a wanted one. */
+  private void requireWithinLast(Archive earlier) throws IOException {
+    Manifest last = last().manifest().orElse(Manifest.DAMAGED);
+    if (last.folder().isEmpty() && last.excluded().isEmpty()) {
+      return;
+    }
+    Predicate<String> isLeftOut = isWanted.and(last.scope().negate());
+    try (KeyList.Reader list = earlier.list(false)) {
+      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+        if (isLeftOut.test(line.get().key().text())) {
+          throw new CommandFailure(
+              ClientCommand.printable(
+                  ("%s has kv:%s, which %s was not made for. Nothing was restored. Restore the backups"
+                          + " before %3$s alone. Then repeat this command with%s.")
+                      .formatted(earlier, line.get().key().text(), last(), flagsFor(last))),
+              CommandFailure.USAGE);
+        }
+      }
+    }
+  }
+
+  private static String flagsFor(Manifest backup) {
+    return (backup.folder().isEmpty() ? "" : " --only kv:" + backup.folder())
+        + backup.excluded().stream()
+            .map(pattern -> " --exclude '" + pattern + "'")
+            .collect(Collectors.joining());
   }
 
   /** A backup made with {@code --since} has only some of its values. */

@@ -2,11 +2,14 @@ package io.kittenfs.app.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.hash.Hashing;
+import io.kittenfs.app.client.ExcludePattern;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +17,7 @@ import java.util.stream.Stream;
  *
  * @param cluster the id of its cluster; empty text if unknown
  * @param folder the prefix of its keys
+ * @param excluded the patterns of its {@code --exclude}; none in backups of 1.0.0 and earlier
  * @param continues whether it was made with {@code --since}
  * @param settings tokens, public folders and lifecycle rules, as the master has sent them
  * @param omissions what it lacks, and other backups may have
@@ -21,6 +25,7 @@ import java.util.stream.Stream;
 record Manifest(
     String cluster,
     String folder,
+    List<String> excluded,
     boolean continues,
     Optional<SettingsDocument> settings,
     List<String> omissions) {
@@ -28,19 +33,21 @@ record Manifest(
       new Manifest(
           "",
           "",
+          List.of(),
           false,
           Optional.empty(),
           List.of(Settings.NAME + ", and held values (an earlier release made the backup)"));
 
   /** Stands for one that cannot be read. */
   static final Manifest DAMAGED =
-      new Manifest("", "", false, Optional.empty(), List.of(Settings.NAME));
+      new Manifest("", "", List.of(), false, Optional.empty(), List.of(Settings.NAME));
 
   /** A manifest as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Json(
       String cluster,
       String folder,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> excluded,
       boolean continues,
       SettingsDocument settings,
       List<String> omissions) {}
@@ -55,6 +62,7 @@ record Manifest(
         new Manifest(
             json.cluster(),
             json.folder(),
+            Objects.requireNonNullElse(json.excluded(), List.of()),
             json.continues(),
             Optional.ofNullable(json.settings()),
             json.omissions()));
@@ -65,7 +73,8 @@ record Manifest(
   }
 
   byte[] json() {
-    return WireJson.write(new Json(cluster, folder, continues, settings.orElse(null), omissions));
+    return WireJson.write(
+        new Json(cluster, folder, excluded, continues, settings.orElse(null), omissions));
   }
 
   /** Whether it is known to be of other keys than an earlier backup. */
@@ -74,6 +83,15 @@ record Manifest(
         && !cluster.isEmpty()
         && !earlier.cluster.isEmpty()
         && !(cluster.equals(earlier.cluster) && earlier.folder.startsWith(folder));
+  }
+
+  /** Selects the keys that the backup would have if they existed. */
+  Predicate<String> scope() {
+    List<ExcludePattern> patterns = excluded.stream().map(ExcludePattern::parse).toList();
+    return key ->
+        key.startsWith(folder)
+            && patterns.stream()
+                .noneMatch(pattern -> pattern.matches(key.substring(folder.length())));
   }
 
   /** The last line of a command, with its own further omissions. */

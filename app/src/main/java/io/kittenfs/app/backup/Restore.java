@@ -6,6 +6,7 @@ import io.kittenfs.app.backup.RestoreTarget.Outcome;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.ExcludePattern;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
@@ -84,6 +85,7 @@ public final class Restore extends ClientCommand {
         archives.add(closer.register(Archive.read(file, context().in())));
       }
       Chain chain = new Chain(archives, key -> isWanted(key, named));
+      requireMatchingPaths(chain.last(), named);
       Chain.Contents contents = examine(chain, failures);
       if (isCheck) {
         check(chain, contents, failures);
@@ -100,6 +102,48 @@ public final class Restore extends ClientCommand {
   private boolean isWanted(String key, String named) {
     return (key.equals(named) || key.startsWith(RemoteKeys.folder(named)))
         && !selection.excludes(key, named);
+  }
+
+  /**
+   * Refuses a path in {@code --exclude} that matches no key of the backup, but would if it began at
+   * another level of the folder that was saved or is restored.
+   */
+  private void requireMatchingPaths(Archive backup, String named) throws IOException {
+    String folder = RemoteKeys.folder(named);
+    for (ExcludePattern pattern : selection.excluded()) {
+      Optional<String> missed =
+          pattern.isPath() ? missedBy(pattern, backup, folder) : Optional.empty();
+      if (missed.isPresent()) {
+        throw wrong(
+            printable(
+                "--exclude %s would not leave out kv:%s, because patterns begin below kv:%s. Nothing was restored."
+                    .formatted(pattern.text(), missed.get(), folder)));
+      }
+    }
+  }
+
+  private static Optional<String> missedBy(ExcludePattern pattern, Archive backup, String folder)
+      throws IOException {
+    String saved = backup.manifest().orElse(Manifest.DAMAGED).folder();
+    String outer = saved.startsWith(folder) ? saved : folder;
+    Optional<String> missed = Optional.empty();
+    try (KeyList.Reader list = backup.list(false)) {
+      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+        String key = line.get().key().text();
+        if (!key.startsWith(folder)) {
+          continue;
+        }
+        if (pattern.matches(key.substring(folder.length()))) {
+          return Optional.empty();
+        }
+        int start = 0;
+        do {
+          missed = pattern.matches(key.substring(start)) ? Optional.of(key) : missed;
+          start = outer.indexOf('/', start) + 1;
+        } while (start > 0 && key.startsWith(outer));
+      }
+    }
+    return missed;
   }
 
   private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {

@@ -146,6 +146,26 @@ public abstract class ClientCommand implements Callable<Integer> {
     return key;
   }
 
+  /**
+   * Refuses a target in which a folder has no name, as an empty variable leaves it, unless the
+   * cluster has such keys already.
+   */
+  public final void requireNoEmptyName(RemoteKeys keys, String target) throws IOException {
+    int end = ("/" + target).indexOf("//") + 1;
+    try {
+      if (end > 0 && keys.isEmpty(target.substring(0, end))) {
+        throw wrong(
+            printable("kv:" + target)
+                + " has a folder without a name; is a variable empty? If you mean it, add --yes.");
+      }
+    } catch (CommandFailure e) {
+      // A token that may only write cannot find out.
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+    }
+  }
+
   final ParameterException namesNothing(String place) {
     return wrong(
         place + " has no name; is a variable empty? Name a key, or a folder that ends in a slash.");

@@ -1,6 +1,7 @@
 package io.kittenfs.app.client;
 
 import java.nio.file.FileSystem;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -12,6 +13,11 @@ public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
   /** A URL, or the cluster in any letter case. A drive of Windows has only one letter. */
   private static final Pattern REMOTE = Pattern.compile("(?i)[a-z][a-z0-9+.-]+://|kv:");
 
+  /** HOST:PATH, as for scp, tar and rclone. The colon of a time such as 10:30 is none. */
+  private static final Pattern ON_HOST =
+      Pattern.compile(
+          "([\\w.-]+@)?(\\w[\\w.-]+|\\[[0-9a-fA-F:]+]):(?!(?<=[0-9]:)[0-5][0-9](?![0-9]))");
+
   static boolean looksRemote(String argument) {
     return REMOTE.matcher(argument).lookingAt();
   }
@@ -21,7 +27,7 @@ public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
     if (argument.isEmpty()) {
       throw new TypeConversionException("An argument is empty. Write . for the current folder.");
     }
-    if (looksRemote(argument)) {
+    if (looksRemote(argument) || (ON_HOST.matcher(argument).lookingAt() && !isFile(argument))) {
       throw new TypeConversionException(
           ClientCommand.printable(argument)
               + " is not a local path. Write kv:KEY for the cluster of KITTEN_URL, or begin a"
@@ -32,6 +38,14 @@ public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
     } catch (InvalidPathException e) {
       throw new TypeConversionException(
           ClientCommand.printable(argument) + " cannot be a path: " + e.getReason() + ".");
+    }
+  }
+
+  private boolean isFile(String name) {
+    try {
+      return Files.isRegularFile(files.getPath(name));
+    } catch (InvalidPathException e) {
+      return false;
     }
   }
 }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The client as commands use it: each failure is a {@link CommandFailure}. Thread-safe. */
@@ -268,6 +269,19 @@ public final class RemoteKeys {
   /** Whether no key has this prefix. */
   public boolean isEmpty(String prefix) throws IOException {
     return page(prefix, Optional.empty(), Map.of("limit", "1")).keys().isEmpty();
+  }
+
+  /** Whether a key with this prefix meets a condition. Lists only up to the first that does. */
+  public boolean hasAny(String prefix, Predicate<String> condition) throws IOException {
+    Optional<String> after = Optional.empty();
+    do {
+      KeyPage page = page(prefix, after, Map.of("salvage", "true"));
+      if (page.keys().stream().map(ListingEntry::key).anyMatch(condition)) {
+        return true;
+      }
+      after = Optional.ofNullable(page.next());
+    } while (after.isPresent());
+    return false;
   }
 
   /** The prefix of all keys below a folder. */

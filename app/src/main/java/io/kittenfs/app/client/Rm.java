@@ -83,6 +83,8 @@ public final class Rm extends ClientCommand {
     if (isOnlyHeld && selection.excludesAny()) {
       throw wrong("--held works on whole folders, not with --exclude.");
     }
+    new PatternCheck(this, keys, selection)
+        .requireBelow(wanted.stream().map(key -> "kv:" + key).toList());
     if (wanted.size() == 1) {
       remove(keys, wanted.get(0));
       return ExitCode.OK;

@@ -1,16 +1,11 @@
 package io.kittenfs.app.client;
 
-import com.google.common.base.CharMatcher;
 import java.util.List;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The flags of all commands that touch many keys. A picocli mixin. */
 public final class Selection {
-  private static final Pattern GLOB_PART = Pattern.compile("\\*\\*+/?|\\*|\\?|[^*?]+");
-
   @Option(names = "--dry-run", description = "Print what would be done, and change nothing.")
   private boolean isDryRun;
 
@@ -20,9 +15,9 @@ public final class Selection {
       converter = Glob.class,
       description =
           "Leave out files and folders with such a name, as in '*.tmp'. A pattern with a slash"
-              + " inside begins at the top of the folder; ** also matches slashes. Repeat it for"
-              + " several.")
-  private List<Pattern> excluded = List.of();
+              + " inside begins below the folder that you name; ** also matches slashes, and [a-z] and"
+              + " {a,b} work as in shells. Repeat it for several.")
+  private List<ExcludePattern> excluded = List.of();
 
   public boolean isDryRun() {
     return isDryRun;
@@ -44,7 +39,7 @@ public final class Selection {
    * @param name relative to the folder that the user has named, with slashes
    */
   public boolean excludes(String name) {
-    return excluded.stream().anyMatch(pattern -> pattern.matcher(name).find());
+    return excluded.stream().anyMatch(pattern -> pattern.matches(name));
   }
 
   /** The same for a whole key. One that the user has named itself is matched by its last part. */
@@ -61,33 +56,18 @@ public final class Selection {
 
   /** The patterns, as text that is equal for equal lists. */
   public List<String> patterns() {
-    return excluded.stream().map(Pattern::pattern).sorted().distinct().toList();
+    return excluded.stream().map(pattern -> pattern.regex().pattern()).sorted().distinct().toList();
   }
 
-  /** Reads a pattern as git reads a line of .gitignore, but without negation and ranges. */
-  static final class Glob implements ITypeConverter<Pattern> {
-    @Override
-    public Pattern convert(String text) {
-      String glob = CharMatcher.is('/').trimFrom(text.replaceFirst("^\\./", "/"));
-      if (glob.isEmpty()) {
-        throw new TypeConversionException("the pattern is empty");
-      }
-      StringBuilder regex =
-          new StringBuilder(
-              CharMatcher.is('/').trimTrailingFrom(text).contains("/") ? "^" : "(?:^|/)");
-      GLOB_PART.matcher(glob).results().forEach(part -> regex.append(regexOf(part.group())));
-      return Pattern.compile(regex + (text.endsWith("/") ? "/" : "(?:/|\\z)"), Pattern.DOTALL);
-    }
+  /** The patterns of {@code --exclude}. */
+  public List<ExcludePattern> excluded() {
+    return excluded;
+  }
 
-    private static String regexOf(String part) {
-      if (part.startsWith("**")) {
-        return part.endsWith("/") ? "(?:.*/)?" : ".*";
-      }
-      return switch (part) {
-        case "*" -> "[^/]*";
-        case "?" -> "[^/]";
-        default -> Pattern.quote(part);
-      };
+  static final class Glob implements ITypeConverter<ExcludePattern> {
+    @Override
+    public ExcludePattern convert(String text) {
+      return ExcludePattern.parse(text);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -56,6 +57,7 @@ public final class Undo extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     String key = keyOrFolder(place);
+    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + key));
     if (key.endsWith("/")) {
       restoreFolder(keys, key);
     } else if (since != null) {

@@ -3,6 +3,7 @@ package io.kittenfs.app.cp;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
 import io.kittenfs.app.client.StandardOutput;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -55,6 +57,12 @@ public final class Cp extends ClientCommand {
     if (places.contains("")) {
       throw wrong("An argument is empty. Write . for the current folder.");
     }
+    new PatternCheck(this, keys, flags.selection())
+        .requireBelow(
+            sources,
+            isRemote(to) || to.equals(StandardOutput.NAME)
+                ? sources
+                : Stream.concat(sources.stream(), Stream.of(to)).toList());
     if (places.stream().allMatch(ClientCommand::isRemote)) {
       return new RemoteCopies(this, keys, flags, false).run(places);
     }

@@ -2,6 +2,7 @@ package io.kittenfs.app.cp;
 
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.util.List;
@@ -36,6 +37,8 @@ public final class Mv extends ClientCommand {
     if (!places.stream().allMatch(ClientCommand::isRemote)) {
       throw wrong("All arguments begin with kv:. For local files, use kittenfs cp.");
     }
+    new PatternCheck(this, keys, flags.selection())
+        .requireBelow(places.subList(0, places.size() - 1));
     return new RemoteCopies(this, keys, flags, true).run(places);
   }
 }

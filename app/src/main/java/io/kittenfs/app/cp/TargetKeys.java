@@ -22,10 +22,14 @@ import java.util.function.Function;
  */
 record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isSure) {
   /** Reads an argument; {@code kv:} alone is the top. */
-  static TargetKeys of(ClientCommand command, RemoteKeys keys, String place, boolean isSure) {
+  static TargetKeys of(ClientCommand command, RemoteKeys keys, String place, boolean isSure)
+      throws IOException {
     String to = ClientCommand.key(place).isEmpty() ? "" : command.keyOrFolder(place);
     if (to.startsWith("//") && !isSure) {
       throw command.wrong("Write kv:KEY without //. For keys that do begin so, add --yes.");
+    }
+    if (!isSure) {
+      command.requireNoEmptyName(keys, to);
     }
     return new TargetKeys(command, keys, to, isSure);
   }

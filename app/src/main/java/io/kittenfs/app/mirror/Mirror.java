@@ -3,11 +3,13 @@ package io.kittenfs.app.mirror;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -73,6 +75,7 @@ public final class Mirror extends ClientCommand {
     if (follows && selection.isDryRun()) {
       throw wrong("--dry-run and --follow exclude each other.");
     }
+    new PatternCheck(this, keys, selection).requireBelow(List.of(from), List.of(from, to));
     Feed feed = new Feed(keys, RemoteKeys.folder(key(from)));
     Scope scope = new Scope(feed.prefix(), selection, deletes);
     try (MirrorTarget target =
@@ -123,6 +126,9 @@ public final class Mirror extends ClientCommand {
       id = second.about().cluster();
     } catch (CommandFailure e) {
       throw e.ofTarget();
+    }
+    if (!isSure) {
+      requireNoEmptyName(second, prefix);
     }
     if ((prefix.startsWith(source.prefix()) || source.prefix().startsWith(prefix))
         && Objects.equals(id, source.keys().about().cluster())) {

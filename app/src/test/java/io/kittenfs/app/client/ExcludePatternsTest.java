@@ -31,7 +31,22 @@ class ExcludePatternsTest {
     "a/**/c, a/c, true",
     "a/**/c, a/b/b/c, true",
     "a?(, ab(, true",
-    "a?b, a/b, false"
+    "a?b, a/b, false",
+    "*.[jJ]pg, a/b.Jpg, true",
+    "*.[!j]pg, b.jpg, false",
+    "[a-c], b, true",
+    "a[!x]b, a/b, false",
+    "photo[1].jpg, photo[1].jpg, true",
+    "a[, a[, true",
+    "'*.{jpg,png}', a/b.png, true",
+    "'*.{jpg,png}', b.gif, false",
+    "\\*, *, true",
+    "\\*, a, false",
+    "a\\\\b, a\\b, true",
+    "$RECYCLE.BIN, $RECYCLE.BIN/a, true",
+    "#recycle, #recycle/a, true",
+    "~$*, ~$report.doc, true",
+    "My Photos, My Photos/a, true"
   })
   void matches(String pattern, String name, boolean isExcluded) {
     assertThat(excluding(pattern).excludes(name)).isEqualTo(isExcluded);

@@ -5,6 +5,7 @@ import static io.kittenfs.app.model.Job.SOURCE;
 import static io.kittenfs.app.model.LocalFiles.DISK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
@@ -25,7 +26,6 @@ final class History {
   private static final int JOBS = 6;
   private static final String REMOTE_COPY = "to:m/";
   private static final String STATE = ".kittenfs-mirror";
-  private static final String EXCLUDED = ".tmp";
   private static final Pattern COMPLETE_AT = Pattern.compile("\"complete_at\": ?\"([^\"]+)\"");
 
   private static final List<String> PLAIN_NAMES =
@@ -61,6 +61,9 @@ final class History {
           List.of("mirror", SOURCE, "http://localhost:3000/kv/t"),
           List.of("mirror", "kv:typo/", DISK + "/typo"),
           List.of("mirror", SOURCE, "mnt/not/mounted"),
+          List.of("cp", "home/", "kv:/t/"),
+          List.of("cp", "home/", "kv:t//u/"),
+          List.of("backup", "--exclude=*", DISK + "/none.tar"),
           List.of("backup", ""),
           List.of("restore", ""));
 
@@ -111,12 +114,76 @@ final class History {
       changeDisk();
       Snapshot now = world.snapshot();
       if (choices.nextInt(12) == 0) {
-        assertThat(world.run(world.first(), oneOf(SLIPS))).isNotZero();
-        FourRules.nothingHasChanged(now, world.snapshot());
+        List<String> slip = choices.nextInt(3) == 0 ? toAnotherHost() : oneOf(SLIPS);
+        if (!now.below("kv:").isEmpty()) {
+          assertThat(world.run(world.first(), slip)).isNotZero();
+          FourRules.nothingHasChanged(now, world.snapshot());
+        }
       } else {
-        check(mirrorsMostly && step != 1 ? mirror(now) : anyJob(now), now);
+        checkWithAnyPattern(mirrorsMostly && step != 1 ? mirror(now) : anyJob(now), now);
       }
     }
+    checkChainOfDifferentScopes();
+  }
+
+  /** A command with a target as scp, tar and rclone take it. */
+  private List<String> toAnotherHost() {
+    String host = choices.of("", "me@") + choices.of("nas", "nas2", "nas.example", "192.0.2.1");
+    return List.of(
+        choices.of("backup", "cp", "mirror"),
+        SOURCE,
+        host + ":" + choices.of("", "copy", "/srv/copy", "2026.tar"));
+  }
+
+  /**
+   * A command does what the author of a pattern means, or refuses it before it changes anything.
+   */
+  private void checkWithAnyPattern(Job job, Snapshot now) throws IOException {
+    if (job.command().equals("backup") || choices.nextInt(3) > 0) {
+      check(job, now);
+      return;
+    }
+    if (job.command().equals("restore")) {
+      check(job.excluding(new TypedPattern("*.tmp", name -> name.endsWith(".tmp"), true)), now);
+      return;
+    }
+    String workingDirectory = "/" + Joiner.on('/').join(world.files().path("")) + "/";
+    TypedPattern pattern = TypedPattern.any(choices, oneOf(job.folders()), workingDirectory);
+    Job excluding = job.excluding(pattern);
+    if (!pattern.isDocumented()
+        && world.run(world.first(), excluding.with("--dry-run").arguments()) == 2) {
+      assertThat(world.run(world.first(), excluding.arguments())).isEqualTo(2);
+      FourRules.nothingHasChanged(now, world.snapshot());
+    } else {
+      check(excluding, now);
+    }
+  }
+
+  /** A restore brings back the keys of all its files, or none. */
+  private void checkChainOfDifferentScopes() throws IOException {
+    List<String> files = new ArrayList<>();
+    Map<String, String> wanted = new HashMap<>();
+    Snapshot now = world.snapshot();
+    for (int length = choices.between(2, 3); files.size() < length; ) {
+      String folder = choices.of("kv:", SOURCE, SOURCE, SOURCE + "d/");
+      String end = choices.of("never", "never", ".tmp");
+      Job backup = Job.backup(folder, "chain-" + files.size() + ".tar");
+      backup = end.equals("never") ? backup : backup.with("--exclude=*" + end);
+      backup = files.isEmpty() ? backup : backup.with("--since", Iterables.getLast(files));
+      if (world.run(world.first(), backup.arguments()) != 0) {
+        return;
+      }
+      files.add(backup.target());
+      wanted.putAll(
+          Maps.filterKeys(
+              now.below("kv:"), key -> ("kv:" + key).startsWith(folder) && !key.endsWith(end)));
+    }
+
+    int exitCode = world.run(world.second(), Job.restore(files, Map.of()).arguments());
+
+    assertThat(exitCode).isIn(0, 2);
+    assertThat(Maps.filterKeys(world.second().present(), key -> !key.startsWith("m/")))
+        .isEqualTo(exitCode == 0 ? wanted : Map.of());
   }
 
   private void setBack() throws IOException {
@@ -196,21 +263,18 @@ final class History {
   }
 
   private Job anyJob(Snapshot now) {
-    Job job =
-        switch (choices.nextInt(14)) {
-          case 0 -> Job.download(now, DISK + "/down/");
-          case 1 -> Job.copy(now, "home/", SOURCE);
-          case 2 -> Job.copy(now, SOURCE, "kv:t/");
-          case 3 -> choices.of(Job.move(now, SOURCE, "kv:t/"), Job.move(now, "kv:t/", SOURCE));
-          case 4 -> Job.remove(choices.of(SOURCE, SOURCE + "d/"));
-          case 5 -> Job.undo(now, SOURCE, false);
-          case 6, 7 -> Job.undo(now, SOURCE, datedBack.isEmpty());
-          case 8, 9 -> backup();
-          case 10 -> backups.isEmpty() ? backup() : Job.restore(backups, saved);
-          default -> mirror(now);
-        };
-    boolean mayExclude = !job.command().equals("backup");
-    return mayExclude && choices.nextInt(6) == 0 ? job.excluding(EXCLUDED) : job;
+    return switch (choices.nextInt(14)) {
+      case 0 -> Job.download(now, DISK + "/down/");
+      case 1 -> Job.copy(now, "home/", SOURCE);
+      case 2 -> Job.copy(now, SOURCE, "kv:t/");
+      case 3 -> choices.of(Job.move(now, SOURCE, "kv:t/"), Job.move(now, "kv:t/", SOURCE));
+      case 4 -> Job.remove(choices.of(SOURCE, SOURCE + "d/"));
+      case 5 -> Job.undo(now, SOURCE, false);
+      case 6, 7 -> Job.undo(now, SOURCE, datedBack.isEmpty());
+      case 8, 9 -> backup();
+      case 10 -> backups.isEmpty() ? backup() : Job.restore(backups, saved);
+      default -> mirror(now);
+    };
   }
 
   private Job mirror(Snapshot now) {
@@ -218,7 +282,7 @@ final class History {
   }
 
   private Job backup() {
-    Job job = Job.backup(DISK + "/" + counter++ + ".tar");
+    Job job = Job.backup("kv:", DISK + "/" + counter++ + ".tar");
     return backups.isEmpty() || choices.nextBoolean()
         ? job
         : job.with("--since", Iterables.getLast(backups));

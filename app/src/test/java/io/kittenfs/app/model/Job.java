@@ -70,8 +70,13 @@ record Job(
   }
 
   /** Its content is checked by restoring it. */
-  static Job backup(String file) {
-    return new Job(List.of("backup", file), file, Map.of(), place -> false, false);
+  static Job backup(String folder, String file) {
+    return new Job(
+        folder.equals("kv:") ? List.of("backup", file) : List.of("backup", folder, file),
+        file,
+        Map.of(),
+        place -> false,
+        false);
   }
 
   /**
@@ -92,15 +97,30 @@ record Job(
     return new Job(all, target, wanted, removed, owns);
   }
 
-  /** The same job, which leaves the names that end in this text alone. */
-  Job excluding(String end) {
+  /** The folders that it reads and, if it is local, that which it writes. */
+  List<String> folders() {
+    return switch (command()) {
+      case "restore" -> List.of("kv:");
+      case "cp", "mirror" ->
+          target.contains(":") ? arguments.subList(1, 2) : arguments.subList(1, 3);
+      case "mv" -> arguments.subList(1, 2);
+      default -> List.of(target);
+    };
+  }
+
+  /** The same job, which leaves alone what the author of a pattern means. */
+  Job excluding(TypedPattern pattern) {
+    // Mirrors remove from their target, and the others from their source.
+    String folder = command().equals("mirror") ? target : folders().get(0);
+    Predicate<String> isSpared =
+        place -> place.startsWith(folder) && pattern.means().test(place.substring(folder.length()));
     return new Job(
             arguments,
             target,
-            Maps.filterKeys(wanted, name -> !name.endsWith(end)),
-            removed.and(place -> !place.endsWith(end)),
+            Maps.filterKeys(wanted, name -> !pattern.means().test(name)),
+            removed.and(isSpared.negate()),
             owns)
-        .with("--exclude=*" + end);
+        .with("--exclude=" + pattern.text());
   }
 
   /** Whether the job may change a place at all. */

@@ -1,0 +1,130 @@
+package io.kittenfs.app.client;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
+import io.kittenfs.error.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * Refuses patterns of {@code --exclude} that were written from outside the folder, as for tar or
+ * rsync. They are matched against the names below it, so they would spare nothing.
+ */
+public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection selection) {
+  /**
+   * Checks the patterns against the sources of a command.
+   *
+   * @param sources kv:KEY, or a local path
+   */
+  public void requireBelow(List<String> sources) throws IOException {
+    requireBelow(sources, sources);
+  }
+
+  /**
+   * The same for a command whose patterns also protect what is in its target.
+   *
+   * @param places the sources and that target
+   */
+  public void requireBelow(List<String> sources, List<String> places) throws IOException {
+    for (ExcludePattern pattern : selection.excluded()) {
+      for (String place : places) {
+        Optional<String> below = partBelow(pattern, place);
+        // A folder may contain another of its own name.
+        if (below.isPresent() && !anyHasFolder(sources, pattern.segments().get(0))) {
+          throw refusal(pattern, place, below.get());
+        }
+        if (sources.size() > 1 && matchesItself(pattern, place)) {
+          throw command.wrong(
+              ClientCommand.printable(
+                  "--exclude %s applies only below %s, not to that folder itself. Nothing was changed. Do not name the folder."
+                      .formatted(pattern.text(), place)));
+        }
+      }
+    }
+  }
+
+  private ParameterException refusal(ExcludePattern pattern, String place, String below) {
+    return command.wrong(
+        ClientCommand.printable(
+            "--exclude %s would spare nothing, because patterns begin below %s. Nothing was changed. Write --exclude /%s"
+                .formatted(pattern.text(), place, below)));
+  }
+
+  /** The rest of a pattern that begins with the name or the path of a place. */
+  private Optional<String> partBelow(ExcludePattern pattern, String place) {
+    List<String> segments = pattern.segments();
+    List<String> names = namesOf(place);
+    for (int count = segments.size() - 1; count > 0; count--) {
+      List<String> start = segments.subList(0, count);
+      boolean isItsPath =
+          (count <= names.size() && start.equals(names.subList(names.size() - count, names.size())))
+              || isSameFolder(
+                  place, (pattern.text().startsWith("/") ? "/" : "") + String.join("/", start));
+      if (isItsPath) {
+        return Optional.of(String.join("/", segments.subList(count, segments.size())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<String> namesOf(String place) {
+    return ClientCommand.isRemote(place)
+        ? Splitter.on('/').omitEmptyStrings().splitToList(ClientCommand.key(place))
+        : Streams.stream(command.localPath(place).toAbsolutePath().normalize())
+            .map(Path::toString)
+            .toList();
+  }
+
+  /** Finds paths with links or a drive, which names alone do not show. */
+  private boolean isSameFolder(String place, String path) {
+    try {
+      return !ClientCommand.isRemote(place)
+          && Files.isSameFile(command.localPath(place), command.context().files().getPath(path));
+    } catch (IOException | InvalidPathException e) {
+      return false;
+    }
+  }
+
+  private boolean matchesItself(ExcludePattern pattern, String place) throws IOException {
+    List<String> names = namesOf(place);
+    return !names.isEmpty()
+        && pattern.matches(names.get(names.size() - 1) + "/")
+        && hasFolder(place, "");
+  }
+
+  private boolean anyHasFolder(List<String> places, String name) throws IOException {
+    for (String place : places) {
+      if (hasFolder(place, name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Also if only undo has its keys. */
+  private boolean hasFolder(String place, String name) throws IOException {
+    try {
+      if (!ClientCommand.isRemote(place)) {
+        return Files.isDirectory(command.localPath(place).resolve(name));
+      }
+      String folder = RemoteKeys.folder(ClientCommand.key(place)) + RemoteKeys.folder(name);
+      return !keys.isEmpty(folder)
+          || !keys.page(folder, Optional.empty(), Map.of("limit", "1", "deleted", "true"))
+              .keys()
+              .isEmpty();
+    } catch (InvalidPathException e) {
+      return false;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.FORBIDDEN)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}
