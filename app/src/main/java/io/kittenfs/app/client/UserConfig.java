@@ -25,6 +25,7 @@ public final class UserConfig {
       Pattern.compile(
           "(?:export\\h+)?(KITTEN_[A-Z_]+)\\h*=\\h*(?:\"(.*?)\"|'(.*?)'|(.*?))(?:\\h*(?<=\\h)#.*)?",
           Pattern.DOTALL);
+  private static final Pattern FURTHER_VARIABLE = Pattern.compile("[\\h;]KITTEN_[A-Z_]+=");
   private static final Pattern HOME = Pattern.compile("^(~|\\$HOME|\\$\\{HOME})(?=[/\\\\])");
 
   private UserConfig() {}
@@ -76,9 +77,14 @@ public final class UserConfig {
             file + ", line " + number + ": write a variable such as KITTEN_URL=https://host:3000",
             CommandFailure.USAGE);
       }
-      variables.put(
-          variable.group(1),
-          Stream.of(2, 3, 4).map(variable::group).filter(Objects::nonNull).findFirst().get());
+      String value =
+          Stream.of(2, 3, 4).map(variable::group).filter(Objects::nonNull).findFirst().get();
+      if (FURTHER_VARIABLE.matcher(value).find()) {
+        throw new CommandFailure(
+            file + ", line " + number + ": write each variable on a line of its own",
+            CommandFailure.USAGE);
+      }
+      variables.put(variable.group(1), value);
     }
     return variables;
   }

@@ -51,6 +51,12 @@ class UserConfigTest {
         .containsEntry("KITTEN_URL", "http://b:2");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"export KITTEN_TOKEN='t' KITTEN_URL='u'", "KITTEN_TOKEN=t;KITTEN_URL=u"})
+  void twoVariablesOnALineAreRefused(String line) {
+    assertThatThrownBy(() -> read(line, Map.of())).hasMessageContaining("line of its own");
+  }
+
   @Test
   void aLineThatIsNoVariableIsNamed() {
     assertThatThrownBy(() -> read("KITTEN_URL=https://a:1\nurl: b", Map.of()))

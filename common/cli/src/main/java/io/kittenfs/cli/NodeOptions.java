@@ -315,7 +315,7 @@ public final class NodeOptions {
   public HttpSettings http(Optional<String> advertisedHost) {
     Set<String> names = new LinkedHashSet<>();
     if (allowedHosts != null) {
-      names.addAll(allowedHosts);
+      names.addAll(AllowedHosts.parse(String.join(",", allowedHosts)));
     }
     advertisedHost.ifPresent(names::add);
     return new HttpSettings(host, port, names).withSecret(secret()).withTls(tls()).withS3(s3());

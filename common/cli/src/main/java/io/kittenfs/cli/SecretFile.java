@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
+import org.slf4j.LoggerFactory;
 
 /** Reads the file with a cluster's secret. Refuses one that other users of the machine may read. */
 final class SecretFile {
@@ -28,7 +29,15 @@ final class SecretFile {
   static ClusterSecret read(Path file) {
     try {
       requirePrivate(file);
-      return ClusterSecret.of(TextFile.read(file).strip());
+      String text = TextFile.read(file).strip();
+      if (text.matches("(['\"]).*\\1|KITTEN_[A-Z_]+=.*")) {
+        // Not refused or removed: a cluster whose nodes all have this file has this secret.
+        LoggerFactory.getLogger(SecretFile.class)
+            .warn(
+                "All of {} is the secret, with its quotes or the name of the variable. Nodes and clients that lack those are refused",
+                file);
+      }
+      return ClusterSecret.of(text);
     } catch (FileSystemException e) {
       throw invalid("It cannot be read: " + Directories.why(e) + ".");
     } catch (IOException e) {
