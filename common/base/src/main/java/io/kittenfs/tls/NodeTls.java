@@ -8,6 +8,7 @@ import io.kittenfs.tasks.TaskQueue;
 import java.io.Closeable;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class NodeTls implements Closeable {
   private final boolean hasOwnAuthorities;
   private final Supplier<X509ExtendedTrustManager> trusted;
   private final Supplier<SSLContext> clientContext = Suppliers.memoize(this::newClientContext);
+  private final TrustedCertificates trust = new TrustedCertificates();
   private final List<WatchedFiles> watched = new ArrayList<>();
   private final TaskQueue watcher;
 
@@ -54,25 +56,30 @@ public final class NodeTls implements Closeable {
   }
 
   private Supplier<X509ExtendedTrustManager> trusted(Optional<Path> file) {
-    if (file.isEmpty()) {
+    if (file.isEmpty() && certificate.isEmpty()) {
       // Reading them takes long, and most nodes without TLS never need them.
       return Suppliers.memoize(TrustManagerUtils::createTrustManagerWithJdkTrustedCertificates);
     }
-    // Trusts nobody until the file is read.
-    X509ExtendedTrustManager current =
-        TrustManagerUtils.createSwappableTrustManager(TrustManagerUtils.createDummyTrustManager());
-    watched.add(
-        new WatchedFiles(
-            List.of(file.get()),
-            texts ->
-                TrustManagerUtils.swapTrustManager(
-                    current, PemUtils.parseTrustMaterial(texts.get(0)))));
-    return () -> current;
+    if (file.isEmpty()) {
+      trust.setAuthorities(TrustManagerUtils.createTrustManagerWithJdkTrustedCertificates());
+    } else {
+      watched.add(
+          new WatchedFiles(
+              List.of(file.get()),
+              texts -> trust.setAuthorities(PemUtils.parseTrustMaterial(texts.get(0)))));
+    }
+    return trust::manager;
   }
 
   private OwnCertificate certificate(TlsFiles.Identity files) {
     OwnCertificate own = new OwnCertificate();
-    watched.add(new WatchedFiles(List.of(files.certificate(), files.key()), own::take));
+    watched.add(
+        new WatchedFiles(
+            List.of(files.certificate(), files.key()),
+            texts -> {
+              own.take(texts);
+              trust.setOwn(own.certificate());
+            }));
     return own;
   }
 
@@ -112,6 +119,11 @@ public final class NodeTls implements Closeable {
   /** Whether this node has its own list of authorities, instead of those that Java trusts. */
   public boolean hasOwnAuthorities() {
     return hasOwnAuthorities;
+  }
+
+  /** The certificates in its own list of authorities; none without that list. */
+  public List<X509Certificate> authorities() {
+    return hasOwnAuthorities ? trust.authorities() : List.of();
   }
 
   /** The trust manager for certificates of other nodes; changes together with the file. */

@@ -68,6 +68,11 @@ final class OwnCertificate {
     certificate = chain[0];
   }
 
+  /** The certificate itself, without its chain. */
+  X509Certificate certificate() {
+    return (X509Certificate) certificate;
+  }
+
   /**
    * Whether it names this host, as clients require.
    *

@@ -104,7 +104,7 @@ public final class CredentialRoutes {
     exchange.begin(200, "application/x-pem-file");
     JcaPEMWriter pem =
         new JcaPEMWriter(new OutputStreamWriter(exchange.output(), StandardCharsets.US_ASCII));
-    for (X509Certificate authority : tls.trusted().getAcceptedIssuers()) {
+    for (X509Certificate authority : tls.authorities()) {
       pem.writeObject(authority);
     }
     pem.flush();
