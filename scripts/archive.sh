@@ -36,12 +36,10 @@ clean_up() {
 }
 trap clean_up EXIT
 
-# Prints the port of the node, once its log names it.
-port() {
-  sed -n -e 's|.* listens on http://[^ ]*:\([0-9]*\), .*|\1|p' \
-    -e 's|^KittenFS is ready: http://[^ ]*:\([0-9]*\)/$|\1|p' "$log"
-}
-
+# Prints the port of the node, once its log names it. That of kittenfs serve names several nodes before it is ready.
+ready='.* listens on http://[^ ]*:\([0-9]*\), .*'
+[[ " $* " != *" serve "* ]] || ready='^KittenFS is ready: http://[^ ]*:\([0-9]*\)/$'
+port() { sed -n "s|$ready|\1|p" "$log"; }
 # ask METHOD PATH [BODY]: sends a request and ignores the response
 ask() {
   exec 3<>"/dev/tcp/127.0.0.1/$(port)"

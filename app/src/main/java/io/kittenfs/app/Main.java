@@ -68,7 +68,8 @@ public final class Main {
       case "worker" -> io.kittenfs.worker.Main.main(rest);
       default -> {
         // Commands log only warnings and errors, nodes everything.
-        boolean isNode = Arrays.asList(arguments).contains(Start.FOREGROUND);
+        boolean isNode =
+            command.equals("serve") || Arrays.asList(arguments).contains(Start.FOREGROUND);
         if (!isNode && System.getProperty(LOG_LEVEL) == null) {
           System.setProperty(LOG_LEVEL, "warn");
         }

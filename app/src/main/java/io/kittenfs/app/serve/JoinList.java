@@ -2,6 +2,7 @@ package io.kittenfs.app.serve;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import com.google.common.net.InetAddresses;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,6 +71,17 @@ record JoinList(List<String> masters) {
       }
     }
     return found;
+  }
+
+  /** Whether all entries are loopback addresses. A name may stand for another address elsewhere. */
+  boolean isLoopback() {
+    return urls(false).stream()
+        .map(NodeUrl::host)
+        .allMatch(
+            host ->
+                host.equals("localhost")
+                    || (InetAddresses.isUriInetAddress(host)
+                        && InetAddresses.forUriString(host).isLoopbackAddress()));
   }
 
   private static boolean isOwn(InetAddress address) throws IOException {

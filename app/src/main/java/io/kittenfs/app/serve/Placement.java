@@ -84,6 +84,11 @@ record Placement(
     return join.filter(list -> list.masters().size() > 1).isPresent();
   }
 
+  /** Whether it joins loopback addresses without {@code --host}, and so opens no network port. */
+  boolean staysOnLoopback() {
+    return host == null && join.filter(JoinList::isLoopback).isPresent();
+  }
+
   /** Whether other machines should reach the nodes, as far as the address says. */
   boolean isBeyondThisMachine() {
     return host == null
@@ -100,6 +105,9 @@ record Placement(
   String address() throws IOException {
     if (own.isPresent()) {
       return CharMatcher.anyOf("[]").trimFrom(own.get().host());
+    }
+    if (staysOnLoopback()) {
+      return "127.0.0.1";
     }
     return hasSingleAddress()
         ? host

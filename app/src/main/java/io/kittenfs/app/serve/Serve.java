@@ -142,7 +142,7 @@ public final class Serve implements Callable<Integer> {
       warnings.forEach(command.commandLine().getErr()::println);
     }
     if (plan.protection().hasTls()) {
-      NativeCrypto.install();
+      NativeCrypto.install(directory);
     }
     if (plan.protection().issuesCertificate()) {
       CertificateRenewal.start(

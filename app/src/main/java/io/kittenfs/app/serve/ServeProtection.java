@@ -8,6 +8,7 @@ import com.google.common.base.Splitter;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.Protection;
+import io.kittenfs.cli.AllowedHosts;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.NodeProtection.Fact;
@@ -106,6 +107,7 @@ final class ServeProtection {
     }
     boolean joinsUnencrypted =
         placement.join().isPresent()
+            && !placement.staysOnLoopback()
             && facts().contains(Fact.NETWORK)
             && !protection.hasTls()
             && !protection.trustsNetwork();
@@ -185,7 +187,7 @@ final class ServeProtection {
   /** The allowed hosts and those of buckets, as far as a certificate can name them. */
   private List<String> furtherNames() {
     return Stream.concat(
-            names("KITTEN_ALLOWED_HOST"),
+            AllowedHosts.parse(variable("KITTEN_ALLOWED_HOST").orElse("")).stream(),
             names("KITTEN_S3_DOMAIN").flatMap(domain -> Stream.of(domain, "*." + domain)))
         .filter(name -> name.matches("([*][.])?[A-Za-z0-9._:-]+"))
         .toList();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The flags of {@code serve} decide on which ports its master and its worker listen. */
 class PlacementTest {
@@ -28,6 +29,13 @@ class PlacementTest {
     assertThat(Placement.of(host, port, join, Placement.MASTER_PORT))
         .extracting(Placement::masterPort, Placement::workerPort, it -> it.own().isPresent())
         .containsExactly(master, worker, isListed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"localhost:3000", "http://127.0.0.1", "[::1]:3000", "127.0.0.2"})
+  void joiningLoopbackOpensNoNetworkPort(String join) throws IOException {
+    assertThat(Placement.of(null, null, join, Placement.MASTER_PORT).address())
+        .isEqualTo("127.0.0.1");
   }
 
   @ParameterizedTest
