@@ -105,15 +105,21 @@ final class SegmentScan {
    * ends with a zero may pass for that.
    */
   boolean endsInAnEntry() {
-    return endOfData() < endOfDamagedEntry() && lengthsAgree() && matchesWrittenChecksum();
+    return endOfData() < endOfDamagedEntry()
+        && lengthsAgree(endOfData())
+        && matchesWrittenChecksum();
   }
 
-  /** Whether the damaged entry ends with its last field, if the length of that was written. */
-  private boolean lengthsAgree() {
+  /**
+   * Whether the damaged entry ends with its last field, if the length of that was written.
+   *
+   * @param writtenEnd the byte up to which the entry reached the disk
+   */
+  private boolean lengthsAgree(int writtenEnd) {
     if (validEnd == 0) {
       return true;
     }
-    int written = endOfData() - validEnd;
+    int written = writtenEnd - validEnd;
     CodedInputStream in = CodedInputStream.newInstance(bytes, validEnd, written);
     try {
       long end = in.readRawVarint64() + in.getTotalBytesRead();
@@ -175,7 +181,8 @@ final class SegmentScan {
 
   /**
    * Whether the damage is a page that never reached the disk: on one page, the damaged entry has
-   * only zeros. Later damage of the disk looks different.
+   * only zeros. Later damage of the disk looks different. A damaged length may reach into the zeros
+   * that are allocated ahead, so the length is checked, as far as it precedes that page.
    *
    * @param page the size of a page
    */
@@ -183,7 +190,7 @@ final class SegmentScan {
     long end = Math.max(endOfDamagedEntry(), validEnd + 1L);
     for (int from = validEnd; from < Math.min(end, bytes.length); from = nextPage(from, page)) {
       if (isZero(from, Math.min(nextPage(from, page), bytes.length))) {
-        return true;
+        return lengthsAgree(from);
       }
     }
     return false;

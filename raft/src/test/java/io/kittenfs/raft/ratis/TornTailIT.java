@@ -222,6 +222,19 @@ class TornTailIT {
     }
   }
 
+  /** A length that is too large reaches into the zeros ahead, which look like a lost page. */
+  @Test
+  void aFlippedBitAtTheStartOfAnEarlierEntryIsRefusedAlsoAfterALossOfPower() {
+    for (int entry = 1; entry < ends.size() - 1; entry++) {
+      for (int bit = 0; bit < 8 * 10; bit++) {
+        byte[] content = Arrays.copyOf(whole, end(0) + 64 * PAGE);
+        content[ends.get(entry - 1) + bit / 8] ^= (byte) (1 << (bit % 8));
+        assertThatThrownBy(() -> repair(content, true), "bit %d of entry %d", bit, entry)
+            .isInstanceOf(IOException.class);
+      }
+    }
+  }
+
   @Test
   void eachKindOfEntryIsCutIfOnlyItsStartWasWritten() throws IOException {
     // The first entry has the members of the group.
