@@ -2,6 +2,7 @@ package io.kittenfs.worker.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Policy;
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.Ints;
 import io.kittenfs.files.SpaceGuard;
@@ -16,6 +17,7 @@ import io.kittenfs.wire.CacheStats;
 import java.io.Closeable;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,9 @@ public final class FileCache implements Closeable {
   /** A reader who begins further ahead of a fetch asks the owner instead. */
   private static final long MAX_WAIT_BYTES = 32 << 20;
 
+  /** A file that nobody has read for this long gives way to any other. */
+  private static final Duration IDLE = Duration.ofMinutes(5);
+
   private final Path directory;
   private final long maxBytes;
   private final KeyOperations owners;
@@ -65,6 +70,9 @@ public final class FileCache implements Closeable {
 
   /** Also the files that have left the index, and are still read. */
   private final Map<CachedFile, Key> files = new LinkedHashMap<>();
+
+  /** When each file was last read, the least recent first. */
+  private final Map<CachedFile, Long> readAt = new LinkedHashMap<>(16, 0.75f, true);
 
   private long bytes;
   private long hits;
@@ -101,11 +109,13 @@ public final class FileCache implements Closeable {
         // Otherwise it counts no reads until it is half full.
         .initialCapacity(MAX_FILES)
         .maximumWeight(maxBytes >> 10)
-        .<Key, CachedFile>weigher(
-            (key, file) ->
-                Ints.saturatedCast((Math.max(file.length(), maxBytes / MAX_FILES) >> 10) + 1))
+        .<Key, CachedFile>weigher((key, file) -> weight(file))
         .removalListener((key, file, cause) -> file.release())
         .build();
+  }
+
+  private int weight(CachedFile file) {
+    return Ints.saturatedCast((Math.max(file.length(), maxBytes / MAX_FILES) >> 10) + 1);
   }
 
   /**
@@ -127,6 +137,7 @@ public final class FileCache implements Closeable {
       hits++;
       hitBytes += part.length();
       known.confirm(scheduler.nanoTime());
+      readAt.put(known, scheduler.nanoTime());
       known.retain();
       return Optional.of(known);
     }
@@ -151,7 +162,9 @@ public final class FileCache implements Closeable {
   private Optional<CachedFile> fetch(Key key, ValueInfo version) {
     CachedFile file = new CachedFile(directory, BlobId.random(random), version, this::deleted);
     file.confirm(scheduler.nanoTime());
+    removeIdleFor(file);
     files.put(file, key);
+    readAt.put(file, scheduler.nanoTime());
     bytes += file.length();
     // Before a byte is written, the policy makes room or rejects the file.
     index.get().put(key, file);
@@ -166,6 +179,25 @@ public final class FileCache implements Closeable {
     fetches.put(
         file, CompletableFuture.runAsync(() -> fill(key, file), scheduler.threads("cache-fetch")));
     return Optional.of(file);
+  }
+
+  /**
+   * Caffeine prefers files that were read often, and forgets those reads only after thousands of
+   * others. A few large files never cause that many, so those that were popular once would stay.
+   */
+  private void removeIdleFor(CachedFile file) {
+    Policy.Eviction<Key, CachedFile> size = index.get().policy().eviction().orElseThrow();
+    while (!readAt.isEmpty()
+        && size.weightedSize().orElseThrow() + weight(file) > size.getMaximum()) {
+      Map.Entry<CachedFile, Long> least = readAt.entrySet().iterator().next();
+      if (scheduler.nanoTime() - least.getValue() < IDLE.toNanos()) {
+        return;
+      }
+      CachedFile idle = least.getKey();
+      readAt.remove(idle);
+      remove(files.get(idle), idle);
+      index.get().cleanUp();
+    }
   }
 
   private void fill(Key key, CachedFile file) {
@@ -183,6 +215,7 @@ public final class FileCache implements Closeable {
 
   private synchronized void deleted(CachedFile file) {
     files.remove(file);
+    readAt.remove(file);
     bytes -= file.length();
   }
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,11 +45,37 @@ class FileCacheTest {
   private static final long MIN_FREE = 1_000_000;
 
   private final InMemoryKeys owner = new InMemoryKeys(InstantSource.system());
-  private final Scheduler scheduler = new SystemScheduler();
+  private final SkippingScheduler scheduler = new SkippingScheduler();
   private final AtomicLong disk = new AtomicLong(1L << 40);
   private final SpaceGuard space = new SpaceGuard(() -> disk.get() - bytesOnDisk(), MIN_FREE);
   @TempDir private Path directory;
   private FileCache cache;
+
+  /** Real threads, with a clock that a test moves ahead. */
+  private static final class SkippingScheduler implements Scheduler {
+    private final Scheduler real = new SystemScheduler();
+    private final AtomicLong ahead = new AtomicLong();
+
+    @Override
+    public long nanoTime() {
+      return real.nanoTime() + ahead.get();
+    }
+
+    @Override
+    public Timer after(Duration delay, Runnable action) {
+      return real.after(delay, action);
+    }
+
+    @Override
+    public Executor threads(String name) {
+      return real.threads(name);
+    }
+
+    @Override
+    public boolean await(CompletableFuture<?> event, Duration atMost) throws InterruptedException {
+      return real.await(event, atMost);
+    }
+  }
 
   @BeforeEach
   void start() {
@@ -129,6 +157,22 @@ class FileCacheTest {
     long hits = cache.stats().hits();
     readAll(IntStream.range(0, 5));
     assertThat(cache.stats().hits() - hits).isEqualTo(5);
+  }
+
+  @Test
+  void filesThatWerePopularOnceGiveWayWhenTheyAreIdle() throws IOException {
+    for (int round = 0; round < 21; round++) {
+      readAll(IntStream.range(0, CAPACITY));
+    }
+    scheduler.ahead.set(Duration.ofMinutes(6).toNanos());
+    long misses = cache.stats().misses();
+
+    for (int round = 0; round < 30; round++) {
+      readAll(IntStream.range(CAPACITY, CAPACITY + 3));
+    }
+
+    assertThat(cache.stats().misses() - misses).isEqualTo(3);
+    assertThat(cache.files().values()).contains(Key.of("key" + (CAPACITY - 1)));
   }
 
   @Test
