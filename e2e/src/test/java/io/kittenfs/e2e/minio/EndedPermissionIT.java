@@ -2,13 +2,13 @@ package io.kittenfs.e2e.minio;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EndedPermissionIT {
   private static final String ADMIN = GuardedRoutes.bearer(GuardedRoutes.SECRET);
+
+  private static final String LAST_CHUNK = "\r\n0\r\n\r\n";
 
   /** More than the buffers of a connection hold. */
   private static final int LARGE_BYTES = 16 << 20;
@@ -115,7 +117,7 @@ class EndedPermissionIT {
       reader
           .getOutputStream()
           .write(
-              "GET %s HTTP/1.1\r\nHost: localhost\r\nAccept: application/x-ndjson\r\nConnection: close\r\n%s\r\n"
+              "GET %s HTTP/1.1\r\nHost: localhost\r\nAccept: application/x-ndjson\r\n%s\r\n"
                   .formatted(target, sendsToken ? credentials + "\r\n" : "")
                   .getBytes(ISO_8859_1));
       assertThat(reader.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
@@ -123,23 +125,46 @@ class EndedPermissionIT {
         case NEVER -> {}
         case TOKEN_IS_DELETED, SIGNER_IS_DELETED ->
             admin("DELETE", "/tokens/" + token.path("id").asText(), "");
-        case TOKEN_EXPIRES, LINK_EXPIRES -> ahead.updateAndGet(it -> it.plusHours(2));
+        case TOKEN_EXPIRES, LINK_EXPIRES -> passTwoHours();
         case FOLDER_IS_CLOSED -> admin("DELETE", "/kv:public?prefix=" + folder, "");
       }
       String rest = rest(reader);
 
       assertThat(rest.contains("z-last")).as("has the last entry").isEqualTo(end == End.NEVER);
-      assertThat(rest.endsWith("\r\n0\r\n\r\n")).as("looks whole").isEqualTo(end == End.NEVER);
+      assertThat(rest.endsWith(LAST_CHUNK)).as("looks whole").isEqualTo(end == End.NEVER);
     }
   }
 
+  /** The master waits only for live workers to learn of a change, and this one then seems down. */
+  private void passTwoHours() {
+    ahead.updateAndGet(it -> it.plusHours(2));
+    RawClient master = new RawClient(cluster.master().port());
+    await()
+        .until(
+            () ->
+                master
+                    .sendText("GET", "/workers/0", "", ADMIN)
+                    .json()
+                    .path("state")
+                    .asText()
+                    .equals("up"));
+  }
+
+  /** Reads up to the end of the answer or of the connection. */
   private static String rest(Socket reader) throws IOException {
-    ByteArrayOutputStream rest = new ByteArrayOutputStream();
+    StringBuilder rest = new StringBuilder();
+    byte[] buffer = new byte[1 << 16];
     try {
-      reader.getInputStream().transferTo(rest);
+      while (rest.indexOf(LAST_CHUNK, rest.length() - LAST_CHUNK.length()) < 0) {
+        int length = reader.getInputStream().read(buffer);
+        if (length < 0) {
+          break;
+        }
+        rest.append(new String(buffer, 0, length, ISO_8859_1));
+      }
     } catch (SocketException e) {
       // The server has reset the connection.
     }
-    return rest.toString(ISO_8859_1);
+    return rest.toString();
   }
 }
