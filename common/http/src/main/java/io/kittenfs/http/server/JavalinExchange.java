@@ -139,6 +139,9 @@ final class JavalinExchange implements Exchange {
 
   @Override
   public void abort(Throwable cause) {
+    if (response.isCommitted()) {
+      BrokenResponses.resetIfUnframed(jetty().getConnectionMetaData(), fields());
+    }
     jetty().getServletChannel().abort(cause);
   }
 

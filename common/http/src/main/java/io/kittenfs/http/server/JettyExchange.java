@@ -297,6 +297,9 @@ final class JettyExchange implements ServedExchange {
   public void abort(Throwable cause) {
     waiting.ifPresent(WaitingClient::end);
     aborted = true;
+    if (response.isCommitted()) {
+      BrokenResponses.resetIfUnframed(request.getConnectionMetaData(), response.getHeaders());
+    }
     callback.failed(cause);
   }
 
