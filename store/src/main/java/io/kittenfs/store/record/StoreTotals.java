@@ -1,11 +1,6 @@
-package io.kittenfs.store.database;
+package io.kittenfs.store.record;
 
 import io.kittenfs.model.SpaceUse;
-import io.kittenfs.store.record.Counters;
-import io.kittenfs.store.record.Formats;
-import io.kittenfs.store.record.GenerationState;
-import io.kittenfs.store.record.Layer;
-import io.kittenfs.store.record.RowKeys;
 import java.util.Map;
 import java.util.NavigableMap;
 
