@@ -99,7 +99,7 @@ class MisleadingSelectionsTest {
     machine.clear();
 
     assertThat(shell.run("restore full.tar part.tar")).isEqualTo(2);
-    assertThat(shell.messages()).contains("before part.tar alone", "--only kv:e/keep/");
+    assertThat(shell.messages()).contains("before part.tar alone", "--only 'kv:e/keep/'");
     assertThat(shell.run("restore --only kv:e/e2/ full.tar part.tar")).isEqualTo(2);
     assertThat(keys()).isEmpty();
 

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.io.Closer;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.home.ThisProgram;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -118,9 +119,11 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   }
 
   private static String flagsFor(Manifest backup) {
-    return (backup.folder().isEmpty() ? "" : " --only kv:" + backup.folder())
+    return (backup.folder().isEmpty()
+            ? ""
+            : " --only " + ThisProgram.quoted("kv:" + backup.folder()))
         + backup.excluded().stream()
-            .map(pattern -> " --exclude '" + pattern + "'")
+            .map(pattern -> " --exclude " + ThisProgram.quoted(pattern))
             .collect(Collectors.joining());
   }
 

@@ -58,7 +58,12 @@ public final class ThisProgram {
 
   /** A path as one word of a shell. */
   public static String quoted(Path path) {
-    return "'" + path.toString().replace("'", IS_ON_WINDOWS ? "''" : "'\\''") + "'";
+    return quoted(path.toString());
+  }
+
+  /** Any text as one word of a shell. */
+  public static String quoted(String text) {
+    return "'" + text.replace("'", IS_ON_WINDOWS ? "''" : "'\\''") + "'";
   }
 
   /**
