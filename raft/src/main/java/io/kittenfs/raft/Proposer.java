@@ -60,6 +60,9 @@ final class Proposer {
    */
   private boolean proposing;
 
+  /** The number of threads that are about to submit more commands. */
+  private int submitters;
+
   /** Whether the next check for overdue callers is scheduled. */
   private boolean watching;
 
@@ -110,6 +113,18 @@ final class Proposer {
             answers.fail(List.of(command), RaftFailures::tooMany);
           }
         });
+  }
+
+  /** Proposes no commands while this runs, unless they fill an entry or a read waits. */
+  <T> T submitTogether(Supplier<T> submitting) {
+    synchronized (lock) {
+      submitters++;
+    }
+    try {
+      return submitting.get();
+    } finally {
+      act(answers -> submitters--);
+    }
   }
 
   /** Completes a read once an entry is applied that was proposed after this, or fails it. */
@@ -324,7 +339,9 @@ final class Proposer {
 
   private boolean isGathering() {
     return proposals.hasRoomForMore()
-        && batchDelay.holds(proposals.unanswered(), clock.getAsLong(), scheduler, this::propose);
+        && (submitters > 0
+            || batchDelay.holds(
+                proposals.unanswered(), clock.getAsLong(), scheduler, this::propose));
   }
 
   /** Schedules a check for overdue callers while any caller waits. */

@@ -130,6 +130,11 @@ public final class RaftLog implements CommandLog {
     return CommandLog.await(scheduler, submit(command));
   }
 
+  @Override
+  public <T> T submitTogether(Supplier<T> submitting) {
+    return proposer.submitTogether(submitting);
+  }
+
   private long deadline() {
     return clock.getAsLong() + RaftLimits.ANSWER_NANOS;
   }

@@ -36,6 +36,15 @@ public interface CommandLog extends Closeable {
   <R> R submitAndWait(Command<R> command);
 
   /**
+   * Holds back the next write while this submits its commands, so that they share it.
+   *
+   * @param submitting must not wait for anything
+   */
+  default <T> T submitTogether(Supplier<T> submitting) {
+    return submitting.get();
+  }
+
+  /**
    * Waits for the result of a command.
    *
    * @throws KittenException as {@link #submit} completes

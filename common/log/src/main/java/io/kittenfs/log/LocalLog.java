@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,6 +107,13 @@ public final class LocalLog implements CommandLog {
   @Override
   public <R> R submitAndWait(Command<R> command) {
     return CommandLog.await(scheduler, submit(command));
+  }
+
+  @Override
+  public <T> T submitTogether(Supplier<T> submitting) {
+    synchronized (waiting) {
+      return submitting.get();
+    }
   }
 
   /** Whether the queue is full. An empty queue accepts a command of any size. */

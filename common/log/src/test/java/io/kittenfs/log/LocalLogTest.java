@@ -14,8 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +31,27 @@ class LocalLogTest {
     @Override
     protected CommandLog open(Database opened, StateMachine machine) {
       return new LocalLog(opened, machine, Fsync.ALWAYS, "log", new SystemScheduler());
+    }
+
+    @Test
+    void commandsThatAreSubmittedTogetherShareOneSync() throws Exception {
+      List<Integer> batches = new CopyOnWriteArrayList<>();
+      Database database = TestDatabases.open(directory.resolve("together"), EngineChoice.AUTO);
+      try (database;
+          CommandLog log =
+              new LocalLog(
+                  database,
+                  new CounterMachine(),
+                  Fsync.ALWAYS,
+                  "log",
+                  new SystemScheduler(),
+                  (commands, nanos) -> batches.add(commands))) {
+        List<CompletableFuture<Long>> answers =
+            log.submitTogether(
+                () -> IntStream.range(0, 1000).mapToObj(i -> log.submit(new Add(1))).toList());
+        assertThat(answers.get(999).join()).isEqualTo(1000);
+        assertThat(batches).containsExactly(1000);
+      }
     }
   }
 
