@@ -4,14 +4,15 @@ import io.kittenfs.error.KittenException;
 import java.io.IOException;
 
 /**
- * Goes through a family of rows once, range by range. Reads the live rows of each range, and
- * compacts it if its tables are larger than those need. Corrects the {@link DeadBytes} by what it
- * finds. Not thread-safe.
+ * Goes through a family of rows, or a part of it, once, range by range. Reads the live rows of each
+ * range, and compacts it if its tables are larger than those need. Corrects the {@link DeadBytes}
+ * by what it finds. Not thread-safe.
  */
 public final class CompactionPass {
   private final Database database;
   private final Compactor compactor;
   private final byte family;
+  private final boolean isOfFamily;
   private final double minDeadShare;
   private KeyRange rest;
   private boolean hasBegun;
@@ -29,12 +30,13 @@ public final class CompactionPass {
    */
   private byte[] nextLive;
 
-  CompactionPass(Database database, Compactor compactor, byte family, double minDeadShare) {
+  CompactionPass(Database database, Compactor compactor, KeyRange range, double minDeadShare) {
     this.database = database;
     this.compactor = compactor;
-    this.family = family;
+    this.family = range.from()[0];
+    this.isOfFamily = range.isFamily();
     this.minDeadShare = minDeadShare;
-    this.rest = KeyRange.ofFamily(family);
+    this.rest = range;
     this.nextLive = rest.from();
   }
 
@@ -61,7 +63,9 @@ public final class CompactionPass {
     if (hasWritten) {
       compactor.removeOldTables();
     }
-    database.deadBytes().add(family, skipped - expected);
+    if (isOfFamily) {
+      database.deadBytes().add(family, skipped - expected);
+    }
     return true;
   }
 

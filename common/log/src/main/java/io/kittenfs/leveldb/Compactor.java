@@ -99,6 +99,11 @@ public final class Compactor {
    * @param minDeadShare ranges with a smaller share of dead bytes stay as they are
    */
   public CompactionPass pass(byte family, double minDeadShare) {
-    return new CompactionPass(database, this, family, minDeadShare);
+    return new CompactionPass(database, this, KeyRange.ofFamily(family), minDeadShare);
+  }
+
+  /** Prepares to remove one of the {@link DeadRuns}. */
+  public CompactionPass pass(KeyRange run) {
+    return new CompactionPass(database, this, run, 0);
   }
 }

@@ -6,7 +6,9 @@ import io.kittenfs.error.KittenException;
 import java.io.Closeable;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -17,11 +19,13 @@ import java.util.function.Supplier;
 public final class Cursor implements Closeable {
   private final Database database;
   private final EngineIterator iterator;
+  private final Function<Byte, OptionalLong> versions;
   private Map.Entry<byte[], byte[]> entry;
   private boolean closed;
   private boolean ended;
 
-  Cursor(Database database, EngineIterator iterator) {
+  Cursor(Database database, EngineIterator iterator, Function<Byte, OptionalLong> versions) {
+    this.versions = versions;
     this.database = database;
     this.iterator = iterator;
   }
@@ -80,6 +84,14 @@ public final class Cursor implements Closeable {
     seek(key);
     Map.Entry<byte[], byte[]> found = use(iterator::peek);
     return found != null && Arrays.equals(found.getKey(), key) ? found.getValue() : null;
+  }
+
+  /**
+   * Two cursors of a database that have the same version of a resident family see the same rows of
+   * it. Empty if they were being changed when this one was opened.
+   */
+  public OptionalLong versionOf(byte family) {
+    return versions.apply(family);
   }
 
   /** The current key; only after a call that found one. Shared: do not modify it. */

@@ -33,6 +33,7 @@ import java.util.function.Function;
 public final class Database implements Closeable {
   private volatile EngineDatabase db;
   private final ResidentRows resident;
+  private final FamilyVersions versions;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
 
@@ -40,6 +41,7 @@ public final class Database implements Closeable {
   private final Lock writing = new ReentrantLock(true);
 
   private final DeadBytes dead = new DeadBytes();
+  private final DeadRuns runs = new DeadRuns(this);
   private final LongAdder reads = new LongAdder();
 
   /** Whether anything was written since the opening or the last compaction. */
@@ -48,9 +50,10 @@ public final class Database implements Closeable {
   private volatile Throwable failure;
   private volatile boolean closed;
 
-  private Database(EngineDatabase db, ResidentRows resident) {
+  private Database(EngineDatabase db, byte... residentFamilies) {
     this.db = db;
-    this.resident = resident;
+    this.resident = new ResidentRows(residentFamilies);
+    this.versions = new FamilyVersions(residentFamilies);
   }
 
   /**
@@ -65,7 +68,7 @@ public final class Database implements Closeable {
   public static Database open(Path directory, Engine engine, byte... residentFamilies)
       throws IOException {
     Files.createDirectories(directory);
-    Database database = new Database(engine.open(directory), new ResidentRows(residentFamilies));
+    Database database = new Database(engine.open(directory), residentFamilies);
     try (Cursor cursor = database.cursor()) {
       database.resident.load(cursor);
     } catch (RuntimeException e) {
@@ -118,9 +121,10 @@ public final class Database implements Closeable {
     writing.lock();
     try {
       hasNewRows = true;
-      append(writes, sync);
+      versions.changing(writes, () -> append(writes, sync));
       // Afterwards: counted rows that are found alive are taken off the count for good.
       dead.count(writes);
+      runs.sample(writes);
     } finally {
       writing.unlock();
       use.unlock();
@@ -190,6 +194,11 @@ public final class Database implements Closeable {
   /** Counts the rows that have been deleted or replaced. */
   public DeadBytes deadBytes() {
     return dead;
+  }
+
+  /** Finds long runs of deleted rows. */
+  public DeadRuns deadRuns() {
+    return runs;
   }
 
   /** How many single rows have been read. Changes read rows, too, so this shows the load. */
@@ -266,7 +275,9 @@ public final class Database implements Closeable {
   public Cursor cursor() {
     Lock use = use();
     try {
-      Cursor cursor = new Cursor(this, db.iterator());
+      long[] before = versions.now();
+      EngineIterator iterator = db.iterator();
+      Cursor cursor = new Cursor(this, iterator, versions.since(before));
       cursors.add(cursor);
       return cursor;
     } catch (RuntimeException e) {
@@ -317,6 +328,7 @@ public final class Database implements Closeable {
       db = next.handOver();
       failure = next.failure;
       resident.takeOver(next.resident);
+      versions.changeAll();
     } finally {
       next.lock.writeLock().unlock();
       lock.writeLock().unlock();

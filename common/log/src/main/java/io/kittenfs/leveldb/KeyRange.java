@@ -32,6 +32,11 @@ public final class KeyRange {
     return to;
   }
 
+  /** Whether it is all of one family. */
+  boolean isFamily() {
+    return from.length == 1 && Arrays.equals(to, ofFamily(from[0]).to);
+  }
+
   boolean isEmpty() {
     return endsBefore(from);
   }

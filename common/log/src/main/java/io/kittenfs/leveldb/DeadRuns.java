@@ -1,0 +1,104 @@
+package io.kittenfs.leveldb;
+
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Sets;
+import com.google.common.primitives.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+
+/**
+ * Finds long runs of deleted rows with no live one in between. LevelDB's iterators have no upper
+ * bound, so a cursor that arrives at such a run reads all of it, even if it wants nothing there.
+ *
+ * <p>It remembers one of every few hundred deleted keys. Several of those before the same live row
+ * show a run. Thread-safe.
+ */
+public final class DeadRuns {
+
+  private static final int ROWS_PER_SAMPLE = 512;
+
+  /** Skipping this many dead rows takes about a millisecond. */
+  private static final int MIN_SAMPLES = 8;
+
+  private static final int MAX_SAMPLES = 2_048;
+
+  private final Database database;
+
+  // Guarded by this.
+  private final Map<Byte, Integer> deletions = new HashMap<>();
+  private final Queue<byte[]> samples = EvictingQueue.create(MAX_SAMPLES);
+  private boolean hasNews;
+
+  DeadRuns(Database database) {
+    this.database = database;
+  }
+
+  /** Begins to watch these families. */
+  public synchronized void watch(byte... families) {
+    Bytes.asList(families).forEach(family -> deletions.putIfAbsent(family, 0));
+  }
+
+  synchronized void sample(Changes writes) {
+    writes.forEach(
+        (key, value) -> {
+          if (value.isEmpty() && deletions.containsKey(key[0])) {
+            int count = (deletions.get(key[0]) + 1) % ROWS_PER_SAMPLE;
+            deletions.put(key[0], count);
+            if (count == 0) {
+              samples.add(key);
+              hasNews = true;
+            }
+          }
+        });
+  }
+
+  /** Whether {@link #take} may find something. */
+  public synchronized boolean hasNews() {
+    return hasNews && samples.size() >= MIN_SAMPLES;
+  }
+
+  /** The runs that have not been taken yet. May read each of them. */
+  public List<KeyRange> take() {
+    List<byte[]> sorted = takeNews();
+    List<KeyRange> runs = new ArrayList<>();
+    try (Cursor cursor = database.cursor()) {
+      for (int first = 0; first + MIN_SAMPLES <= sorted.size(); ) {
+        KeyRange gap = gapFrom(sorted.get(first), cursor);
+        int end = first + 1;
+        while (end < sorted.size() && !gap.endsBefore(sorted.get(end))) {
+          end++;
+        }
+        if (end - first >= MIN_SAMPLES) {
+          runs.add(gap);
+          forget(sorted.subList(first, end));
+        }
+        first = end;
+      }
+    }
+    return runs;
+  }
+
+  private synchronized List<byte[]> takeNews() {
+    hasNews = false;
+    return samples.stream().sorted(Arrays::compareUnsigned).toList();
+  }
+
+  private synchronized void forget(List<byte[]> taken) {
+    Set<byte[]> same = Sets.newIdentityHashSet();
+    same.addAll(taken);
+    samples.removeAll(same);
+  }
+
+  /** From a key up to the next live one of its family. */
+  private static KeyRange gapFrom(byte[] key, Cursor cursor) {
+    cursor.seek(key);
+    return new KeyRange(
+        key,
+        cursor.nextWithin(new byte[] {key[0]}) ? cursor.key() : KeyRange.ofFamily(key[0]).to());
+  }
+}

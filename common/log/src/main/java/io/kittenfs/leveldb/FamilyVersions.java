@@ -1,0 +1,62 @@
+package io.kittenfs.leveldb;
+
+import com.google.common.primitives.Bytes;
+import io.kittenfs.files.IoAction;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * Counts the changes of some families of rows, so that what was read through one cursor can be
+ * known to hold for another. A count is odd during a change. One thread at a time makes changes;
+ * any may read.
+ */
+final class FamilyVersions {
+
+  private final byte[] families;
+
+  /** By the position in {@link #families}; replaced, and never modified. */
+  private volatile long[] counts;
+
+  FamilyVersions(byte... families) {
+    this.families = families.clone();
+    this.counts = new long[families.length];
+  }
+
+  /** Runs a write. If it fails, its families have no version any more. */
+  void changing(Changes writes, IoAction write) throws IOException {
+    long[] during = counts.clone();
+    for (ByteBuffer key : writes.rows().keySet()) {
+      int position = Bytes.indexOf(families, key.get(0));
+      if (position >= 0) {
+        during[position] |= 1;
+      }
+    }
+    counts = during;
+    write.run();
+    counts = Arrays.stream(during).map(count -> count + (count & 1)).toArray();
+  }
+
+  /** Notes that all rows are others, while nobody reads or writes. */
+  void changeAll() {
+    counts = Arrays.stream(counts).map(count -> (count | 1) + 1).toArray();
+  }
+
+  /** The counts of now, for {@link #since}. */
+  long[] now() {
+    return counts;
+  }
+
+  /** The version of each family that has not been changed since an earlier moment. */
+  Function<Byte, OptionalLong> since(long[] before) {
+    long[] after = counts;
+    return family -> {
+      int position = Bytes.indexOf(families, family);
+      return before[position] == after[position] && after[position] % 2 == 0
+          ? OptionalLong.of(after[position])
+          : OptionalLong.empty();
+    };
+  }
+}
