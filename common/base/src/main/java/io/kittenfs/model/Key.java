@@ -71,6 +71,11 @@ public final class Key implements Comparable<Key> {
     return invalid("The key is not valid UTF-8. Percent-encode its UTF-8 bytes.");
   }
 
+  /** Whether a text is not too long for a key. */
+  public static boolean fits(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
+  }
+
   /** The key's bytes, shared: callers must not change them. */
   public byte[] utf8() {
     return utf8;

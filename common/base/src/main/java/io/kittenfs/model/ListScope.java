@@ -20,12 +20,14 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     /** The one that is kept for undo, unless the key exists. */
     DELETED,
     /** The one that is kept for undo, also if it was replaced. */
-    KEPT
+    KEPT,
+    /** The description of an unfinished upload, under its {@link UploadName}. */
+    UPLOADS
   }
 
   /** Whether it lists values that are kept for undo. */
   public boolean deleted() {
-    return kind != Kind.PRESENT;
+    return kind == Kind.DELETED || kind == Kind.KEPT;
   }
 
   /** Keys that exist. */
@@ -48,9 +50,22 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     return new ListScope(prefix, delimiter, Kind.KEPT, salvage);
   }
 
+  /** The same for the uploads whose targets have this prefix. */
+  public ListScope ofUploads() {
+    return new ListScope(prefix, delimiter, Kind.UPLOADS, false);
+  }
+
+  /** The key whose value is listed under a name. */
+  public Key storedAs(Key listed) {
+    return kind == Kind.UPLOADS ? UploadName.parse(listed).description() : listed;
+  }
+
   /** The beginning that stands for a key in the list; empty when it is listed by itself. */
   public Optional<Key> beginning(Key key) {
-    String text = key.text();
+    String text =
+        kind == Kind.UPLOADS
+            ? key.text().substring(0, UploadName.endOfHead(key.text()))
+            : key.text();
     if (delimiter.isEmpty() || !text.startsWith(prefix)) {
       return Optional.empty();
     }

@@ -39,6 +39,11 @@ public record Metadata(
     return new Metadata(key, other, created, modified, fields, size, digest, expires);
   }
 
+  /** The same under another name. */
+  public Metadata withKey(Key other) {
+    return new Metadata(other, version, created, modified, fields, size, digest, expires);
+  }
+
   /** The same with another expiry time; empty for never. */
   public Metadata withExpiry(Optional<Instant> other) {
     return new Metadata(key, version, created, modified, fields, size, digest, other);

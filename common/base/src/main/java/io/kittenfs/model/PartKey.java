@@ -32,6 +32,11 @@ public record PartKey(String upload, int number) {
     return upload + Strings.padStart(Integer.toString(number), 5, '0') + "-";
   }
 
+  /** The place in a list between the keys of this part and those of the next. */
+  public Key end() {
+    return Key.of(prefix() + "~");
+  }
+
   /** The key in a slot. Takes about a thousand attempts, or a millisecond. */
   public Key in(int slot) {
     String prefix = prefix();

@@ -10,7 +10,7 @@ import nl.altindag.ssl.util.TrustManagerUtils;
 
 /**
  * The certificates that a node trusts: its authorities, and its own. The master and the worker of
- * one machine call each other with that one, whoever has signed it. Thread-safe.
+ * one machine call each other with its own certificate, whoever has signed it. Thread-safe.
  */
 final class TrustedCertificates {
   /** Trusts nobody until the authorities are set. Lazy, for nodes without TLS. */

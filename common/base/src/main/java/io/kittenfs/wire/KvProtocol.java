@@ -8,6 +8,12 @@ public final class KvProtocol {
   /** The route of an owner for the value that a key holds. */
   public static final String HELD_VALUES = "/local/held";
 
+  /** The route of an owner for many calls at once. Earlier releases do not have it. */
+  public static final String MANY_VALUES = "/local/many";
+
+  /** The route of an owner for its list of uploads. Earlier releases do not have it. */
+  public static final String UPLOADS = "/local/uploads";
+
   /** Route on which owners report to other nodes what they know of a key. */
   public static final String EXPLAIN = "/local/explain";
 

@@ -17,6 +17,9 @@ public final class WorkerFormat {
   /** Marks and horizons for the feed of changes. */
   public static final int FEED = 4;
 
+  /** The indexes of deleted keys and of uploads. */
+  public static final int INDEXES = 5;
+
   private WorkerFormat() {}
 
   /** The refusal of something that needs a later format. */

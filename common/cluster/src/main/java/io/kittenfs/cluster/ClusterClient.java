@@ -2,10 +2,12 @@ package io.kittenfs.cluster;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KeyReplica;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.Content;
@@ -28,6 +31,9 @@ import org.eclipse.jetty.io.Content;
 public final class ClusterClient {
   /** How long requests wait for moves to end, and for workers to restart. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** For all requests about many keys together. They are no request threads. */
+  private static final int MANY_KEYS_THREADS = 64;
 
   private static final Duration INSPECT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -42,6 +48,7 @@ public final class ClusterClient {
   private final RetryPolicy retries;
   private final ServingCheck serving;
   private final NearestBytes nearest;
+  private final Executor manyKeysThreads;
 
   /**
    * A client of one cluster.
@@ -77,9 +84,10 @@ public final class ClusterClient {
     this.known = new KnownCluster(maps, client, others, local, down, jitter);
     this.calls = new OwnerClient(client.http());
     this.first = new FirstAttempt(client.http(), calls, known);
+    this.manyKeysThreads = new ThreadShare(scheduler().threads("many-keys"), MANY_KEYS_THREADS);
     this.nearest = new NearestBytes(local, scheduler());
     this.serving =
-        new ServingCheck(known, () -> new GroupPages(client, known, PROBED, 1), scheduler());
+        new ServingCheck(known, () -> new GroupPages(client, known, PROBED), scheduler());
   }
 
   /** Answers a request from the store of a worker in this process. */
@@ -129,6 +137,10 @@ public final class ClusterClient {
 
   LocalWorkers localWorkers() {
     return known.local();
+  }
+
+  ManyKeys manyKeys(KeyOperations singly, ManyKeys.Leaders leaders) {
+    return new ManyKeys(singly, leaders, maps(), scheduler(), manyKeysThreads);
   }
 
   NearestBytes nearest() {
@@ -215,7 +227,7 @@ public final class ClusterClient {
    * @param atMost roughly how many keys are wanted, so that no more are fetched
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
-    return new ClusterListing(new GroupPages(client, known, scope, atMost), after, retries);
+    return new ClusterListing(new GroupPages(client, known, scope), after, atMost, retries);
   }
 
   /** The check whether this node can serve keys. */

@@ -31,13 +31,22 @@ public final class ClusterListing implements KeyListing {
 
   private final PageSource source;
   private final RetryPolicy retries;
+  private final int atMost;
+  private long returned;
   private PriorityQueue<GroupKeys> groups;
   private Optional<Key> last;
+
+  /** The group of the last key, until it is among the others again; may be null. */
+  private GroupKeys current;
 
   /** Where to continue after the keys that are being merged; empty when they go to the end. */
   private Optional<Key> rest = Optional.empty();
 
-  ClusterListing(PageSource source, Optional<Key> after, RetryPolicy retries) {
+  /**
+   * @param atMost roughly how many keys are wanted
+   */
+  ClusterListing(PageSource source, Optional<Key> after, int atMost, RetryPolicy retries) {
+    this.atMost = atMost;
     this.retries = retries;
     this.source = source;
     this.last = after;
@@ -46,6 +55,7 @@ public final class ClusterListing implements KeyListing {
   @Override
   public Optional<ListedKey> next() {
     while (true) {
+      putBack();
       if (groups == null) {
         fetchAll();
       }
@@ -53,8 +63,11 @@ public final class ClusterListing implements KeyListing {
       if (first != null) {
         // Several groups may have keys with the same prefix.
         boolean isToldAlready = last.filter(first.first()::equals).isPresent();
-        ListedKey entry = take(first);
+        ListedKey entry = first.take();
+        last = Optional.of(entry.key());
+        current = first;
         if (!isToldAlready) {
+          returned++;
           return Optional.of(entry);
         }
         continue;
@@ -67,26 +80,31 @@ public final class ClusterListing implements KeyListing {
     }
   }
 
-  private ListedKey take(GroupKeys first) {
-    ListedKey entry = first.take();
-    last = Optional.of(entry.key());
-    if (first.refill()) {
-      if (first.hasMore()) {
-        groups.add(first);
+  /** Only now, so that no page is fetched after the last key that the caller wants. */
+  private void putBack() {
+    if (current != null) {
+      if (!current.refill()) {
+        groups = null;
+      } else if (current.hasMore()) {
+        groups.add(current);
       }
-    } else {
-      groups = null;
+      current = null;
     }
-    return entry;
+  }
+
+  /** How many keys are still of use. For a caller that goes on after those, pages keep growing. */
+  private int wanted() {
+    return (int)
+        (returned < atMost ? atMost - returned : Math.min(Integer.MAX_VALUE, returned + 1));
   }
 
   private void fetchAll() {
     Backoff deadline = new Backoff(retries);
-    OverlappingPages rounds = new OverlappingPages();
+    OverlappingPages rounds = new OverlappingPages(source::slotOf);
     rest = Optional.empty();
     while (true) {
       Map<Integer, CompletableFuture<ListingPage>> asked = new HashMap<>();
-      source.groups().forEach(group -> asked.put(group, source.page(group, last)));
+      source.groups().forEach(group -> asked.put(group, source.page(group, last, wanted())));
       Map<Integer, ListingPage> pages = new HashMap<>();
       KittenException missing = null;
       for (Map.Entry<Integer, CompletableFuture<ListingPage>> each : asked.entrySet()) {
@@ -225,7 +243,10 @@ public final class ClusterListing implements KeyListing {
 
     ListedKey take() {
       ListedKey entry = page.entries().get(taken++);
-      if (page.next() != null && coming == null && taken > page.entries().size() / 2) {
+      if (page.next() != null
+          && coming == null
+          && taken > page.entries().size() / 2
+          && atMost - returned > page.entries().size() - taken + 1) {
         ask();
       }
       prepareFirst();
@@ -233,7 +254,7 @@ public final class ClusterListing implements KeyListing {
     }
 
     private void ask() {
-      coming = source.page(group, Optional.of(Key.of(page.next())));
+      coming = source.page(group, Optional.of(Key.of(page.next())), wanted());
     }
 
     private Optional<ListingPage> comingPage() {

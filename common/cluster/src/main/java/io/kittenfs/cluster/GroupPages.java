@@ -1,6 +1,9 @@
 package io.kittenfs.cluster;
 
 import com.google.common.base.Ascii;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.NoIndexException;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -40,17 +43,15 @@ final class GroupPages implements PageSource {
   private final NodeClient client;
   private final KnownCluster known;
   private final ListScope scope;
-  private final int atMost;
   private final GroupLeaders leaders;
   private Set<Integer> groups = Set.of();
   private boolean askAll;
 
-  GroupPages(NodeClient client, KnownCluster known, ListScope scope, int atMost) {
+  GroupPages(NodeClient client, KnownCluster known, ListScope scope) {
     this.client = client;
     this.known = known;
     this.leaders = new GroupLeaders(known);
     this.scope = scope;
-    this.atMost = atMost;
   }
 
   @Override
@@ -84,23 +85,39 @@ final class GroupPages implements PageSource {
   }
 
   @Override
-  public CompletableFuture<ListingPage> page(int group, Optional<Key> after) {
+  public CompletableFuture<ListingPage> page(int group, Optional<Key> after, int wanted) {
+    int limit = limit(wanted);
     return leaders.ask(
         group,
         new GroupLeaders.Question<>() {
           @Override
           public CompletableFuture<ListingPage> locally(LocalWorker worker, int id)
               throws IOException {
-            return CompletableFuture.completedFuture(
-                worker.page(id, scope, after, limit(), bytes()));
+            try {
+              return CompletableFuture.completedFuture(
+                  worker.page(id, scope, after, limit, bytes()));
+            } catch (KittenException e) {
+              return CompletableFuture.failedFuture(explained(e));
+            }
           }
 
           @Override
           public CompletableFuture<ListingPage> remotely(
               NodeAddress worker, OptionalInt id, Duration deadline) {
-            return client.list(worker, id, scope, after, limit(), bytes(), deadline);
+            return client
+                .list(worker, id, scope, after, limit, bytes(), deadline)
+                .exceptionallyCompose(
+                    failure -> CompletableFuture.failedFuture(explained(failure)));
           }
         });
+  }
+
+  private Throwable explained(Throwable failure) {
+    return scope.kind() == ListScope.Kind.UPLOADS
+            && failure instanceof KittenException refusal
+            && (refusal.code() == ErrorCode.CONFLICT || refusal.code() == ErrorCode.NOT_FOUND)
+        ? new NoIndexException(refusal)
+        : failure;
   }
 
   private int sources() {
@@ -111,10 +128,15 @@ final class GroupPages implements PageSource {
     return Math.max(MIN_BYTES, Math.min(MAX_BYTES, MAX_TOTAL_BYTES / sources()));
   }
 
-  private int limit() {
+  private int limit(int atMost) {
     return Math.max(
         Math.min(MIN_ENTRIES, atMost),
         Math.min(Math.min(MAX_ENTRIES, atMost), MAX_TOTAL_ENTRIES / sources()));
+  }
+
+  @Override
+  public int slotOf(Key listed) {
+    return scope.storedAs(listed).slot();
   }
 
   @Override

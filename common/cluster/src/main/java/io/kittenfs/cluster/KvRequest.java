@@ -13,12 +13,12 @@ import java.util.Optional;
  * A request about one cluster key: for the worker that leads the owner of its slot, or for any
  * worker that has a copy. Immutable except for the body.
  *
- * @param method GET, HEAD, PUT, PATCH or DELETE
+ * @param method that of HTTP
  * @param route the route on the owner, such as {@code /local/kv}
  * @param key the key
  * @param parameters further parameters of the query
  * @param headers names and values, in order
- * @param body what a PUT sends
+ * @param body what a PUT or POST sends
  */
 public record KvRequest(
     String method,

@@ -3,16 +3,20 @@ package io.kittenfs.cluster;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,6 +75,31 @@ final class KvRequests {
         key,
         forever && !options.holds() ? Map.of(KvProtocol.FOREVER, "true") : parameters(options),
         headers(options));
+  }
+
+  /** It goes to the owner of the first key. */
+  static KvRequest runAll(List<KeyCall> calls) {
+    byte[] json = KeyCallsJson.writeCalls(calls);
+    ReplayableBody body =
+        new ReplayableBody() {
+          @Override
+          public long contentLength() {
+            return json.length;
+          }
+
+          /** Asking first would take another round trip. */
+          @Override
+          public boolean expectContinue() {
+            return false;
+          }
+
+          @Override
+          public void writeTo(OutputStream out) throws IOException {
+            out.write(json);
+          }
+        };
+    return new KvRequest(
+        "POST", KvProtocol.MANY_VALUES, calls.get(0).key(), Map.of(), List.of(), Optional.of(body));
   }
 
   static KvRequest forgetHeld(Key key) {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /**
  * Merges pages that begin after the same key and were read one after the other while slots moved
@@ -28,9 +29,11 @@ final class OverlappingPages {
 
   private final int[] pageOf = new int[SlotTable.SLOTS];
   private final long[] epochs = new long[SlotTable.SLOTS];
+  private final ToIntFunction<Key> slotOf;
   private int next;
 
-  OverlappingPages() {
+  OverlappingPages(ToIntFunction<Key> slotOf) {
+    this.slotOf = slotOf;
     Arrays.fill(pageOf, NONE);
   }
 
@@ -75,7 +78,7 @@ final class OverlappingPages {
             Key key = entry.key();
             boolean isKnown = end.isEmpty() || key.compareTo(end.get()) <= 0;
             // A prefix belongs to no slot, but every page has it while there are keys with it.
-            boolean isOfThisPage = entry.isPrefix() || pageOf[key.slot()] == number;
+            boolean isOfThisPage = entry.isPrefix() || pageOf[slotOf.applyAsInt(key)] == number;
             if (isKnown && isOfThisPage) {
               entries.put(key, entry);
             }

@@ -12,6 +12,7 @@ import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.transport.StreamedBody;
 import io.kittenfs.transport.Timeouts;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,7 +92,12 @@ public final class OwnerClient {
   private AttemptResult attempt(NodeAddress worker, KvRequest request, Timeouts timeouts) {
     Request sent = request(worker, request);
     try {
-      return classify(http.send(sent, timeouts));
+      NodeStream response = http.send(sent, timeouts);
+      // That answer of an earlier release does not name its cluster.
+      return request.route().equals(KvProtocol.MANY_VALUES)
+              && KeyCallsJson.isUnknownRoute(response.status())
+          ? new AttemptResult.Answered(response)
+          : classify(response);
     } catch (IOException e) {
       return new AttemptResult.Failed(
           NodeHttp.sent(sent, e),

@@ -140,31 +140,47 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
           written.modifiedAt(),
           Optional.ofNullable(written.expiresAt()));
     } catch (IOException e) {
-      throw new KittenException(
-          ErrorCode.OUTCOME_UNKNOWN,
-          "The response of the key's owner broke off. The write may or may not have been stored:"
-              + " read the key before you try again.",
-          e);
+      throw brokenOff(e);
     }
   }
 
-  private KittenException failure() {
-    ProblemDocument problem = ProblemDocument.parse(body);
-    String detail =
-        problem.equals(ProblemDocument.EMPTY)
-            ? "The owner of the key answered with " + status + "."
-            : problem.detail();
-    ErrorCode code = ErrorCode.ofAnswer(status, problem.reason());
-    if (code == ErrorCode.PRECONDITION_FAILED) {
-      return new PreconditionFailedException(
-          Optional.ofNullable(fields.get(HttpHeader.ETAG)), detail);
-    }
+  /** The failure of a write whose response cannot be read. */
+  static KittenException brokenOff(Exception cause) {
+    return new KittenException(
+        ErrorCode.OUTCOME_UNKNOWN,
+        "The response of the key's owner broke off. The write may or may not have been stored:"
+            + " read the key before you try again.",
+        cause);
+  }
+
+  KittenException failure() {
     String range = fields.get(HttpHeader.CONTENT_RANGE);
-    if (code == ErrorCode.RANGE_NOT_SATISFIABLE
+    if (status == ErrorCode.RANGE_NOT_SATISFIABLE.status()
         && range != null
         && range.matches("bytes \\*/[0-9]{1,18}")) {
       return new UnsatisfiableRangeException(
           Long.parseLong(range.substring(range.indexOf('/') + 1)));
+    }
+    ProblemDocument problem = ProblemDocument.parse(body);
+    return failure(
+        status,
+        problem.reason(),
+        problem.equals(ProblemDocument.EMPTY)
+            ? "The owner of the key answered with " + status + "."
+            : problem.detail(),
+        Optional.ofNullable(fields.get(HttpHeader.ETAG)));
+  }
+
+  /**
+   * The failure that an owner has reported.
+   *
+   * @param reason null if it gave none
+   * @param etag that a condition has met
+   */
+  static KittenException failure(int status, String reason, String detail, Optional<String> etag) {
+    ErrorCode code = ErrorCode.ofAnswer(status, reason);
+    if (code == ErrorCode.PRECONDITION_FAILED) {
+      return new PreconditionFailedException(etag, detail);
     }
     if (code == ErrorCode.BAD_GATEWAY) {
       // That would promise that nothing was stored.

@@ -14,8 +14,17 @@ interface PageSource {
   /** The name of a group in messages, such as the address of its worker. */
   String name(int group);
 
-  /** Asks the leader of a group for its keys after a key. Failures complete the future. */
-  CompletableFuture<ListingPage> page(int group, Optional<Key> after);
+  /**
+   * Asks the leader of a group for its keys after a key. Failures complete the future.
+   *
+   * @param wanted the most keys that are of use
+   */
+  CompletableFuture<ListingPage> page(int group, Optional<Key> after, int wanted);
+
+  /** The slot that a listed key belongs to. */
+  default int slotOf(Key listed) {
+    return listed.slot();
+  }
 
   /** Updates the map, after pages that do not fit together. */
   void refresh();

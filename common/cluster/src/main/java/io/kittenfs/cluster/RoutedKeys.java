@@ -7,8 +7,10 @@ import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
@@ -143,6 +145,20 @@ public final class RoutedKeys implements ClusterKeys {
   public boolean tag(Key key, String tags) {
     return write(
         store -> store.tag(key, tags), KvRequests.tag(key, tags), OwnerResponse::hasChanged);
+  }
+
+  @Override
+  public List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
+    beforeWaiting.run();
+    RoutedKeys onAnyThread = new RoutedKeys(client, requestId, () -> {});
+    return client.manyKeys(onAnyThread, onAnyThread::runAtOwnerOfFirst).run(calls);
+  }
+
+  private List<KeyOutcome> runAtOwnerOfFirst(List<KeyCall> calls) {
+    return call(
+        store -> store.runAll(calls),
+        KvRequests.runAll(calls),
+        response -> KeyCallsJson.readOutcomes(response, calls.size()));
   }
 
   @Override

@@ -76,9 +76,9 @@ public final class ServingCheck {
     Map<Integer, CompletableFuture<?>> asked = new TreeMap<>();
     maps.groups().stream()
         .filter(group -> Group.soloWithId(group).isEmpty())
-        .forEach(group -> asked.put(group, source.page(group, Optional.empty())));
+        .forEach(group -> asked.put(group, source.page(group, Optional.empty(), 1)));
     if (asked.isEmpty()) {
-      return likelyOwners().stream().anyMatch(it -> answers(source.page(it, Optional.empty())))
+      return likelyOwners().stream().anyMatch(it -> answers(source.page(it, Optional.empty(), 1)))
           ? Optional.empty()
           : Optional.of("This node reaches no worker that has keys.");
     }

@@ -1,13 +1,29 @@
 package io.kittenfs.keys;
 
+import com.google.common.collect.Streams;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The keys of the cluster, linearizable, wherever they are stored. Safe for use by many threads.
  */
 public interface ClusterKeys extends KeyOperations {
+
+  /** How many keys of a long list go into one {@link #runAll}. */
+  int KEYS_PER_STEP = 1_000;
+
+  /** As {@link #head}, for many keys at once. */
+  default Map<Key, KeyOutcome> headAll(List<Key> keys) {
+    List<KeyCall> calls = keys.stream().distinct().map(KeyCall::head).toList();
+    Map<Key, KeyOutcome> outcomes = new HashMap<>();
+    Streams.forEachPair(calls.stream().map(KeyCall::key), runAll(calls).stream(), outcomes::put);
+    return outcomes;
+  }
+
   /**
    * Lists keys in order.
    *

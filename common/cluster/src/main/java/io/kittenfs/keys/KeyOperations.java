@@ -91,6 +91,16 @@ public interface KeyOperations {
   boolean tag(Key key, String tags);
 
   /**
+   * Runs many calls, which share syncs and requests to other nodes. It is no transaction: each call
+   * has its own outcome, as if it had run by itself.
+   *
+   * @return an outcome for each call, in the same order
+   */
+  default List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
+    return calls.stream().map(call -> KeyOutcome.attempt(() -> call.runOn(this))).toList();
+  }
+
+  /**
    * As {@link #get}, without blocking.
    *
    * @return completes with true once the receiver has the result, or with false if the caller must

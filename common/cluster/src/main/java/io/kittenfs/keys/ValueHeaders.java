@@ -64,17 +64,27 @@ public final class ValueHeaders {
   public static void write(
       ValueInfo value, Optional<ByteRange.Part> range, BiConsumer<String, String> header) {
     range.ifPresent(part -> header.accept("Content-Range", part.contentRange(value.size())));
+    writeStored(value, header);
+    header.accept("Accept-Ranges", "bytes");
+    header.accept("X-Content-Type-Options", "nosniff");
+    header.accept("Content-Security-Policy", SANDBOX);
+    header.accept(
+        "Content-Length", Long.toString(range.isPresent() ? range.get().length() : value.size()));
+  }
+
+  /** Writes only the fields that {@link #info} reads. */
+  public static void describe(ValueInfo value, BiConsumer<String, String> header) {
+    writeStored(value, header);
+    header.accept("Content-Length", Long.toString(value.size()));
+  }
+
+  private static void writeStored(ValueInfo value, BiConsumer<String, String> header) {
     write(value.validators(), header);
     value
         .fields()
         .values()
         .forEach((name, text) -> header.accept(name, NO_BYTE.replaceFrom(text, '?')));
     value.digest().ifPresent(digest -> header.accept(DIGEST, Metadata.reprDigestOf(digest)));
-    header.accept("Accept-Ranges", "bytes");
-    header.accept("X-Content-Type-Options", "nosniff");
-    header.accept("Content-Security-Policy", SANDBOX);
-    header.accept(
-        "Content-Length", Long.toString(range.isPresent() ? range.get().length() : value.size()));
   }
 
   /**

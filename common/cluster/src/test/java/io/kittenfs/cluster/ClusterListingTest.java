@@ -88,7 +88,7 @@ class ClusterListingTest {
     }
 
     @Override
-    public CompletableFuture<ListingPage> page(int worker, Optional<Key> after) {
+    public CompletableFuture<ListingPage> page(int worker, Optional<Key> after, int wanted) {
       if (random.nextInt(3) == 0) {
         moveSomething();
       }
@@ -170,7 +170,8 @@ class ClusterListingTest {
 
   /** A list that gives up soon. */
   private static ClusterListing listing(MovingSlots source) {
-    return new ClusterListing(source, Optional.empty(), timeout(Duration.ofMillis(100)));
+    return new ClusterListing(
+        source, Optional.empty(), Integer.MAX_VALUE, timeout(Duration.ofMillis(100)));
   }
 
   private static RetryPolicy timeout(Duration length) {
@@ -178,7 +179,10 @@ class ClusterListingTest {
   }
 
   private static void check(MovingSlots source, Optional<Key> after, List<String> expected) {
-    assertThat(listed(new ClusterListing(source, after, timeout(ClusterClient.TIMEOUT))))
+    assertThat(
+            listed(
+                new ClusterListing(
+                    source, after, Integer.MAX_VALUE, timeout(ClusterClient.TIMEOUT))))
         .isEqualTo(expected);
   }
 

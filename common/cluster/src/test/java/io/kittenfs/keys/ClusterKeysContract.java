@@ -10,6 +10,8 @@ import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.fixture.Choices;
+import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
@@ -20,14 +22,18 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.UploadName;
 import io.kittenfs.wire.ValuePart;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.eclipse.jetty.io.Content;
@@ -240,6 +246,98 @@ public abstract class ClusterKeysContract {
     keys().join(key, TEXT, List.of(part, part), 6);
     assertFails(ErrorCode.UNAVAILABLE, () -> keys().join(key, TEXT, List.of(part), 3));
     assertThat(read()).contains("tomtom");
+  }
+
+  /** The same random calls in two folders. */
+  @Test
+  void callsHaveTheSameOutcomesTogetherAsOneByOne() {
+    Seeds.each(
+        10,
+        choices -> {
+          String start = folder + choices.nextLong();
+          List<Function<String, KeyCall>> calls = choices.list(1, 80, () -> randomCall(choices));
+          List<KeyOutcome> together =
+              keys().runAll(calls.stream().map(call -> call.apply(start + "/together/")).toList());
+          List<KeyOutcome> alone =
+              calls.stream()
+                  .map(
+                      call -> KeyOutcome.attempt(() -> call.apply(start + "/alone/").runOn(keys())))
+                  .toList();
+          assertThat(together.stream().map(ClusterKeysContract::withoutVersion))
+              .containsExactlyElementsOf(
+                  alone.stream().map(ClusterKeysContract::withoutVersion).toList());
+        });
+  }
+
+  private static Function<String, KeyCall> randomCall(Choices choices) {
+    String name = choices.of("a", "b", "c", "d", "\"é\u0000");
+    Precondition condition =
+        choices.of(
+            new Precondition.None(),
+            new Precondition.None(),
+            new Precondition.None(),
+            new Precondition.Present(),
+            IF_OTHER.condition());
+    ChangeOptions change =
+        new ChangeOptions(
+            condition,
+            choices.nextInt(4) == 0 ? Optional.of(new IdempotencyKey("once")) : Optional.empty(),
+            choices.nextInt(4) == 0);
+    ChangeOptions plain = ChangeOptions.NONE.when(choices.of(condition, new Precondition.Absent()));
+    byte[] value = choices.bytes(choices.of(0, 3, 3, 70_000));
+    Optional<Duration> ttl =
+        choices.of(Optional.empty(), Optional.empty(), Optional.of(Duration.ofHours(1)));
+    int maxBytes = choices.of(0, 3, 100_000);
+    List<Function<Key, KeyCall>> kinds =
+        List.of(
+            key -> new KeyCall.Read(key, maxBytes),
+            key -> new KeyCall.Put(key, change, TEXT.fields(), ttl, value),
+            key -> new KeyCall.Put(key, plain, TEXT.fields(), ttl, value),
+            key -> new KeyCall.Delete(key, change, false),
+            key -> new KeyCall.Delete(key, ChangeOptions.NONE.when(condition), true),
+            key -> new KeyCall.Undo(key, plain),
+            KeyCall.ForgetHeld::new);
+    assertThat(kinds.stream().map(kind -> kind.apply(Key.of(name)).getClass()).distinct())
+        .hasSameSizeAs(KeyCall.class.getPermittedSubclasses());
+    Function<Key, KeyCall> kind = kinds.get(choices.nextInt(kinds.size()));
+    return start -> kind.apply(Key.of(start + name));
+  }
+
+  private static List<?> withoutVersion(KeyOutcome outcome) {
+    if (outcome instanceof KeyOutcome.Found found) {
+      ValueInfo info = found.info();
+      return List.of(
+          info.digest(),
+          info.fields(),
+          info.expires().isPresent(),
+          found.bytes().map(Arrays::hashCode));
+    }
+    if (outcome instanceof KeyOutcome.Failed failed) {
+      return List.of(
+          failed.failure().code(),
+          failed.failure() instanceof PreconditionFailedException unmet
+              && unmet.currentEtag().isPresent());
+    }
+    return List.of(outcome instanceof KeyOutcome.Written written ? written.isNew() : outcome);
+  }
+
+  @Test
+  void uploadsAreListedByTheirTargets() {
+    List<UploadName> uploads = new ArrayList<>();
+    for (String target : List.of("a", "a", "b/1", "b/2", "c")) {
+      UploadName name =
+          UploadName.of(folder + target, UUID.randomUUID().toString().replace("-", ""));
+      put(name.description(), TEXT, folder + target);
+      uploads.add(name);
+    }
+    keys().delete(uploads.get(0).description(), ChangeOptions.NONE, false);
+    await()
+        .ignoreException(NoIndexException.class)
+        .untilAsserted(
+            () ->
+                assertThat(names(new ListScope(folder, "/").ofUploads(), Optional.empty()))
+                    .containsExactly(
+                        "a\0" + uploads.get(1).id(), "b/", "c\0" + uploads.get(4).id()));
   }
 
   @Test

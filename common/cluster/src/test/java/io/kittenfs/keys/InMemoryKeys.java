@@ -12,12 +12,14 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.UploadName;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ValuePart;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,6 +45,7 @@ public final class InMemoryKeys implements ClusterKeys {
   private final NavigableMap<Key, Entry> kept = new TreeMap<>();
   private final Map<Key, Remembered> results = new HashMap<>();
   private long version;
+  private boolean isIndexed = true;
 
   private record Entry(Metadata metadata, byte[] bytes) {}
 
@@ -267,12 +270,12 @@ public final class InMemoryKeys implements ClusterKeys {
   @Override
   public synchronized KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
     NavigableMap<Key, ListedKey> listed = new TreeMap<>();
-    (scope.deleted() ? kept : live)
+    (scope.kind() == ListScope.Kind.UPLOADS ? uploads() : scope.deleted() ? kept : live)
         .forEach(
             (key, entry) -> {
               if (key.text().startsWith(scope.prefix())
                   && (scope.kind() == ListScope.Kind.KEPT
-                      || find(key).isEmpty() == scope.deleted())) {
+                      || find(scope.storedAs(key)).isEmpty() == scope.deleted())) {
                 ListedKey line =
                     scope
                         .beginning(key)
@@ -288,5 +291,28 @@ public final class InMemoryKeys implements ClusterKeys {
     Queue<ListedKey> rest =
         new ArrayDeque<>(after.map(key -> listed.tailMap(key, false)).orElse(listed).values());
     return () -> Optional.ofNullable(rest.poll());
+  }
+
+  /** Whether lists of uploads work, as they do once all groups have that index. */
+  public synchronized void setIndexed(boolean now) {
+    isIndexed = now;
+  }
+
+  private Map<Key, Entry> uploads() {
+    if (!isIndexed) {
+      throw new NoIndexException(new KittenException(ErrorCode.CONFLICT, "There is no index."));
+    }
+    Map<Key, Entry> byName = new HashMap<>();
+    live.forEach(
+        (key, entry) ->
+            UploadName.idIn(key)
+                .map(
+                    id ->
+                        UploadName.of(new String(entry.bytes(), StandardCharsets.UTF_8), id).key())
+                .ifPresent(
+                    name ->
+                        byName.put(
+                            name, new Entry(entry.metadata().withKey(name), entry.bytes()))));
+    return byName;
   }
 }

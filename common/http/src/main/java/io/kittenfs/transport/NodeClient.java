@@ -112,7 +112,8 @@ public final class NodeClient implements Closeable {
       int limit,
       long bytes,
       Duration deadline) {
-    RequestTarget url = RequestTarget.of("/local/kv").with("prefix", scope.prefix());
+    String route = scope.kind() == ListScope.Kind.UPLOADS ? KvProtocol.UPLOADS : KvProtocol.VALUES;
+    RequestTarget url = RequestTarget.of(route).with("prefix", scope.prefix());
     if (!scope.delimiter().isEmpty()) {
       url.with("delimiter", scope.delimiter());
     }

@@ -1,0 +1,70 @@
+package io.kittenfs.model;
+
+import com.google.common.base.CharMatcher;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The name of an unfinished upload in the index by target: the target, a mark, and the id. Names
+ * are keys, so lists of them merge like any other.
+ *
+ * <p>A target is cut if it is too long for that, or has a character that sorts like a mark. Those
+ * that are cut alike lie together, at the right place, but in the order of their ids.
+ *
+ * @param head the target, or its start
+ */
+public record UploadName(String head, boolean isCut, String id) {
+
+  private static final char WHOLE = 0;
+  private static final char CUT = 1;
+
+  /** A head ends with the character that reaches this size, which leaves room for the rest. */
+  private static final int HEAD_BYTES = 1_000;
+
+  private static final Pattern DESCRIPTION =
+      Pattern.compile(Pattern.quote(PartKey.PREFIX) + "[0-9a-f]{32}");
+
+  /** The name of an upload. With an id that none has, it is a place between two names. */
+  public static UploadName of(String target, String id) {
+    int end = 0;
+    int bytes = 0;
+    while (end < target.length() && bytes < HEAD_BYTES && target.charAt(end) > CUT) {
+      int next = target.offsetByCodePoints(end, 1);
+      bytes += target.substring(end, next).getBytes(StandardCharsets.UTF_8).length;
+      end = next;
+    }
+    return new UploadName(target.substring(0, end), end < target.length(), id);
+  }
+
+  /** The inverse of {@link #key}. */
+  public static UploadName parse(Key name) {
+    String text = name.text();
+    int mark = endOfHead(text);
+    return new UploadName(
+        text.substring(0, mark), text.charAt(mark) == CUT, text.substring(mark + 1));
+  }
+
+  /** The length of the head in a name, or in the start of one. */
+  static int endOfHead(String name) {
+    int mark = CharMatcher.inRange(WHOLE, CUT).indexIn(name);
+    return mark < 0 ? name.length() : mark;
+  }
+
+  /** The id of the upload that a key describes, if it does. Its value is the target. */
+  public static Optional<String> idIn(Key key) {
+    return key.text().startsWith(PartKey.PREFIX) && DESCRIPTION.matcher(key.text()).matches()
+        ? Optional.of(key.text().substring(PartKey.PREFIX.length()))
+        : Optional.empty();
+  }
+
+  /** This name in a list. */
+  public Key key() {
+    return Key.of(head + (isCut ? CUT : WHOLE) + id);
+  }
+
+  /** The key that describes the upload. */
+  public Key description() {
+    return Key.of(PartKey.PREFIX + id);
+  }
+}

@@ -1,0 +1,263 @@
+package io.kittenfs.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.base.Preconditions;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpStatus;
+
+/** The JSON in which {@link KeyCall}s go to another node, and their outcomes come back. */
+public final class KeyCallsJson {
+
+  /** The longest request, in bytes. JSON takes up to six for each one of a key. */
+  public static final int MAX_BYTES = 4 << 20;
+
+  private KeyCallsJson() {}
+
+  enum Kind {
+    READ,
+    PUT,
+    DELETE,
+    DELETE_FOREVER,
+    UNDO,
+    FORGET_HELD
+  }
+
+  enum Condition {
+    NONE,
+    ABSENT,
+    PRESENT,
+    MATCHES
+  }
+
+  /** A call. What its kind does not have is null. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Call(Kind kind, String key, Integer maxBytes, Change change, Content content) {}
+
+  /** {@link ChangeOptions}. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Change(
+      Condition condition,
+      List<String> etags,
+      String idempotencyKey,
+      String fingerprint,
+      boolean holds) {}
+
+  /** What a put stores. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Content(Map<String, String> fields, Long ttlMs, byte[] value) {}
+
+  /**
+   * An outcome, with the status that the same call has by itself.
+   *
+   * @param etag of the value that was written, or that a condition has met
+   * @param fields the header fields of a value that was read
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Outcome(
+      int status,
+      String reason,
+      String detail,
+      String etag,
+      Map<String, String> fields,
+      byte[] value) {}
+
+  /** About how many bytes of a call or its outcome depend on the client. */
+  static int bytesOf(KeyCall call) {
+    Call json = json(call);
+    int bytes = call.key().utf8().length + Objects.requireNonNullElse(json.maxBytes(), 0);
+    if (json.change() != null && json.change().etags() != null) {
+      bytes += json.change().etags().stream().mapToInt(String::length).sum();
+    }
+    return call instanceof KeyCall.Put put
+        ? bytes + put.fields().size() + put.value().length
+        : bytes;
+  }
+
+  static byte[] writeCalls(List<KeyCall> calls) {
+    return WireJson.write(calls.stream().map(KeyCallsJson::json).toList());
+  }
+
+  private static Call json(KeyCall call) {
+    String key = call.key().text();
+    if (call instanceof KeyCall.Read read) {
+      return new Call(Kind.READ, key, read.maxBytes(), null, null);
+    }
+    if (call instanceof KeyCall.Put put) {
+      Long ttlMs = put.ttl().map(Duration::toMillis).orElse(null);
+      Content content = new Content(put.fields().values(), ttlMs, put.value());
+      return new Call(Kind.PUT, key, null, json(put.change()), content);
+    }
+    if (call instanceof KeyCall.Delete delete) {
+      Kind kind = delete.forever() ? Kind.DELETE_FOREVER : Kind.DELETE;
+      return new Call(kind, key, null, json(delete.change()), null);
+    }
+    return call instanceof KeyCall.Undo undo
+        ? new Call(Kind.UNDO, key, null, json(undo.change()), null)
+        : new Call(Kind.FORGET_HELD, key, null, null, null);
+  }
+
+  private static Change json(ChangeOptions options) {
+    Condition condition = Condition.NONE;
+    List<String> etags = null;
+    if (options.condition() instanceof Precondition.Matches matches) {
+      condition = Condition.MATCHES;
+      etags = matches.etags();
+    } else if (options.condition() instanceof Precondition.Absent) {
+      condition = Condition.ABSENT;
+    } else if (options.condition() instanceof Precondition.Present) {
+      condition = Condition.PRESENT;
+    }
+    return new Change(
+        condition,
+        etags,
+        options.idempotencyKey().map(IdempotencyKey::text).orElse(null),
+        options.idempotencyKey().flatMap(IdempotencyKey::fingerprint).orElse(null),
+        options.holds());
+  }
+
+  /**
+   * Reads the calls of a request.
+   *
+   * @throws KittenException INVALID_REQUEST when it is malformed
+   */
+  public static List<KeyCall> readCalls(byte[] body) {
+    try {
+      return Stream.of(WireJson.read(body, Call[].class)).map(KeyCallsJson::call).toList();
+    } catch (IOException | RuntimeException e) {
+      throw new KittenException(
+          ErrorCode.INVALID_REQUEST, "Only nodes use this route. See POST /kv:batch.", e);
+    }
+  }
+
+  private static KeyCall call(Call json) {
+    Key key = Key.of(json.key());
+    return switch (json.kind()) {
+      case READ -> new KeyCall.Read(key, Math.min(json.maxBytes(), ManyKeys.MAX_CALL_BYTES));
+      case PUT ->
+          new KeyCall.Put(
+              key,
+              options(json.change()),
+              new RepresentationFields(json.content().fields()),
+              Optional.ofNullable(json.content().ttlMs()).map(Duration::ofMillis),
+              Objects.requireNonNull(json.content().value()));
+      case DELETE -> new KeyCall.Delete(key, options(json.change()), false);
+      case DELETE_FOREVER -> new KeyCall.Delete(key, options(json.change()), true);
+      case UNDO -> new KeyCall.Undo(key, options(json.change()));
+      case FORGET_HELD -> new KeyCall.ForgetHeld(key);
+    };
+  }
+
+  private static ChangeOptions options(Change json) {
+    return new ChangeOptions(
+        switch (json.condition()) {
+          case NONE -> new Precondition.None();
+          case ABSENT -> new Precondition.Absent();
+          case PRESENT -> new Precondition.Present();
+          case MATCHES -> new Precondition.Matches(json.etags());
+        },
+        Optional.ofNullable(json.idempotencyKey())
+            .map(text -> new IdempotencyKey(text, Optional.ofNullable(json.fingerprint()))),
+        json.holds());
+  }
+
+  /** The body of the response. */
+  public static byte[] writeOutcomes(List<KeyOutcome> outcomes) {
+    return WireJson.write(outcomes.stream().map(KeyCallsJson::json).toList());
+  }
+
+  private static Outcome json(KeyOutcome outcome) {
+    if (outcome instanceof KeyOutcome.Failed failed) {
+      KittenException failure = failed.failure();
+      return new Outcome(
+          failure.code().status(),
+          failure.code().reason().orElse(null),
+          failure.getMessage(),
+          failure instanceof PreconditionFailedException unmet
+              ? unmet.currentEtag().orElse(null)
+              : null,
+          null,
+          null);
+    }
+    if (outcome instanceof KeyOutcome.Found found) {
+      Map<String, String> fields = new LinkedHashMap<>();
+      ValueHeaders.describe(found.info(), fields::put);
+      return new Outcome(HttpStatus.OK_200, null, null, null, fields, found.bytes().orElse(null));
+    }
+    if (outcome instanceof KeyOutcome.Written written) {
+      int status = written.isNew() ? HttpStatus.CREATED_201 : HttpStatus.OK_200;
+      return new Outcome(status, null, null, written.etag(), null, null);
+    }
+    int status =
+        outcome instanceof KeyOutcome.Removed
+            ? HttpStatus.NO_CONTENT_204
+            : HttpStatus.NOT_FOUND_404;
+    return new Outcome(status, null, null, null, null, null);
+  }
+
+  /** Reads the outcomes of this many calls, and closes the response. */
+  static List<KeyOutcome> readOutcomes(NodeStream response, int count) {
+    if (isUnknownRoute(response.status())) {
+      response.close();
+      return Collections.nCopies(
+          count,
+          new KeyOutcome.Failed(
+              new KittenException(
+                  ErrorCode.UNAVAILABLE, "An earlier release takes each by itself.")));
+    }
+    if (!HttpStatus.isSuccess(response.status())) {
+      throw OwnerResponse.read(response).failure();
+    }
+    try (response) {
+      Outcome[] outcomes = WireJson.read(response.body().readAllBytes(), Outcome[].class);
+      Preconditions.checkArgument(outcomes.length == count, "%s outcomes", outcomes.length);
+      return Stream.of(outcomes).map(KeyCallsJson::outcome).toList();
+    } catch (IOException | IllegalArgumentException e) {
+      throw OwnerResponse.brokenOff(e);
+    }
+  }
+
+  /** Whether a node of an earlier release has answered, which has done nothing. */
+  static boolean isUnknownRoute(int status) {
+    return status == HttpStatus.NOT_FOUND_404;
+  }
+
+  private static KeyOutcome outcome(Outcome json) {
+    if (json.fields() != null) {
+      HttpFields.Mutable fields = HttpFields.build();
+      json.fields().forEach(fields::put);
+      return new KeyOutcome.Found(ValueHeaders.info(fields), Optional.ofNullable(json.value()));
+    }
+    return switch (json.status()) {
+      case HttpStatus.OK_200 -> new KeyOutcome.Written(false, json.etag());
+      case HttpStatus.CREATED_201 -> new KeyOutcome.Written(true, json.etag());
+      case HttpStatus.NO_CONTENT_204 -> new KeyOutcome.Removed();
+      case HttpStatus.NOT_FOUND_404 -> new KeyOutcome.Missing();
+      default ->
+          new KeyOutcome.Failed(
+              OwnerResponse.failure(
+                  json.status(), json.reason(), json.detail(), Optional.ofNullable(json.etag())));
+    };
+  }
+}

@@ -1,0 +1,166 @@
+package io.kittenfs.cluster;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Key;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.ThreadShare;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Runs the calls of one {@link KeyOperations#runAll}. The leader of each group gets its calls in
+ * one request, and all groups work at once. Calls for the same key run in order.
+ *
+ * <p>A call that a leader refuses for the moment, as when its slot has just moved, is sent once
+ * more with the others that are left. After that it runs by itself, as large values always do.
+ */
+final class ManyKeys {
+
+  private static final int ROUNDS = 2;
+
+  /** How many threads one request may use. */
+  private static final int PARALLELISM = 16;
+
+  /** The most bytes of keys and values in a request to a leader, or in its answer. */
+  private static final int MAX_PART_BYTES = 512 << 10;
+
+  /** The most bytes of one call that goes with others, so that its value needs no file. */
+  static final int MAX_CALL_BYTES = ReplayableBody.SMALL_BYTES;
+
+  private final KeyOperations singly;
+  private final Leaders leaders;
+  private final MapCache maps;
+  private final Scheduler scheduler;
+  private final Executor threads;
+
+  /** Runs calls where the key of the first one is. */
+  @FunctionalInterface
+  interface Leaders {
+
+    /** Returns their outcomes, or throws the failure that all of them have. */
+    List<KeyOutcome> run(List<KeyCall> calls);
+  }
+
+  /** A call and, once it is known, what became of it. */
+  private static final class Task {
+
+    private final KeyCall call;
+    private final int bytes;
+    private KeyOutcome outcome;
+
+    Task(KeyCall call) {
+      this.call = call;
+      this.bytes = KeyCallsJson.bytesOf(call);
+    }
+  }
+
+  ManyKeys(
+      KeyOperations singly, Leaders leaders, MapCache maps, Scheduler scheduler, Executor threads) {
+    this.singly = singly;
+    this.leaders = leaders;
+    this.maps = maps;
+    this.scheduler = scheduler;
+    this.threads = new ThreadShare(threads, PARALLELISM);
+  }
+
+  List<KeyOutcome> run(List<? extends KeyCall> calls) {
+    List<Task> tasks = calls.stream().map(Task::new).toList();
+    // The first call of each key, then the second one of those that have two, and so on.
+    Multiset<Key> seen = HashMultiset.create();
+    Map<Integer, List<Task>> waves = new TreeMap<>();
+    for (Task task : tasks) {
+      waves.computeIfAbsent(seen.add(task.call.key(), 1), first -> new ArrayList<>()).add(task);
+    }
+    waves.values().forEach(this::runWave);
+    return tasks.stream().map(task -> task.outcome).toList();
+  }
+
+  private void runWave(List<Task> wave) {
+    for (int round = 0; round < ROUNDS; round++) {
+      Map<Integer, List<Task>> byGroup = new TreeMap<>();
+      for (Task task : wave) {
+        if (task.outcome == null && task.bytes <= MAX_CALL_BYTES) {
+          byGroup
+              .computeIfAbsent(maps.group(task.call.key().slot()), first -> new ArrayList<>())
+              .add(task);
+        }
+      }
+      atOnce(List.copyOf(byGroup.values()), this::runInParts);
+    }
+    atOnce(
+        wave.stream().filter(task -> task.outcome == null).toList(),
+        task -> task.outcome = KeyOutcome.attempt(() -> task.call.runOn(singly)));
+  }
+
+  private void runInParts(List<Task> ofGroup) {
+    int start = 0;
+    long bytes = 0;
+    for (int end = 0; end < ofGroup.size(); end++) {
+      bytes += ofGroup.get(end).bytes;
+      if (bytes > MAX_PART_BYTES || end - start == ClusterKeys.KEYS_PER_STEP) {
+        runPart(ofGroup.subList(start, end));
+        start = end;
+        bytes = ofGroup.get(end).bytes;
+      }
+    }
+    runPart(ofGroup.subList(start, ofGroup.size()));
+  }
+
+  private void runPart(List<Task> part) {
+    try {
+      List<KeyOutcome> outcomes = leaders.run(part.stream().map(task -> task.call).toList());
+      for (int i = 0; i < part.size(); i++) {
+        part.get(i).outcome = isTemporary(outcomes.get(i)) ? null : outcomes.get(i);
+      }
+    } catch (KittenException e) {
+      for (Task task : part) {
+        // A read whose answer is lost can be repeated.
+        boolean isLostRead =
+            task.call instanceof KeyCall.Read && e.code() == ErrorCode.OUTCOME_UNKNOWN;
+        task.outcome = isLostRead ? null : new KeyOutcome.Failed(e);
+      }
+    }
+  }
+
+  /** Whether nothing has happened, and another attempt may succeed. */
+  private static boolean isTemporary(KeyOutcome outcome) {
+    return outcome instanceof KeyOutcome.Failed failed
+        && switch (failed.failure().code()) {
+          case NOT_OWNER, NOT_LEADER, SLOT_FROZEN, UNAVAILABLE -> true;
+          default -> false;
+        };
+  }
+
+  /** Runs the work for each element, and waits for all. */
+  private <T> void atOnce(List<T> elements, Consumer<T> work) {
+    if (elements.size() <= 1) {
+      elements.forEach(work);
+      return;
+    }
+    try {
+      scheduler.join(
+          CompletableFuture.allOf(
+              elements.stream()
+                  .map(each -> CompletableFuture.runAsync(() -> work.accept(each), threads))
+                  .toArray(CompletableFuture<?>[]::new)));
+    } catch (CompletionException e) {
+      Throwables.throwIfUnchecked(e.getCause());
+      throw e;
+    }
+  }
+}

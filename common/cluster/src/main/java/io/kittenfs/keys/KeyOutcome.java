@@ -1,0 +1,82 @@
+package io.kittenfs.keys;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What became of a {@link KeyCall}. Immutable; bytes must not be changed. */
+public sealed interface KeyOutcome {
+
+  /** There was nothing to read, delete or bring back. */
+  record Missing() implements KeyOutcome {}
+
+  /** A value was deleted. */
+  record Removed() implements KeyOutcome {}
+
+  /**
+   * A value was stored, or brought back.
+   *
+   * @param isNew whether a put has created the key
+   */
+  record Written(boolean isNew, String etag) implements KeyOutcome {}
+
+  /**
+   * A value was read.
+   *
+   * @param bytes empty if it has more than the call takes
+   */
+  record Found(ValueInfo info, Optional<byte[]> bytes) implements KeyOutcome {}
+
+  /** The call has failed, as it would have by itself. */
+  record Failed(KittenException failure) implements KeyOutcome {}
+
+  /** That of a put or an undo. */
+  static KeyOutcome of(Optional<WriteResult> result) {
+    return result.<KeyOutcome>map(it -> new Written(it.isNew(), it.etag())).orElseGet(Missing::new);
+  }
+
+  /** That of a deletion. */
+  static KeyOutcome ofRemoval(boolean wasThere) {
+    return wasThere ? new Removed() : new Missing();
+  }
+
+  /** Runs a call, and turns its failure into an outcome. */
+  static KeyOutcome attempt(Supplier<KeyOutcome> call) {
+    try {
+      return call.get();
+    } catch (KittenException e) {
+      return new Failed(e);
+    }
+  }
+
+  /** This outcome, unless it is a failure, which is thrown. */
+  @CanIgnoreReturnValue
+  default KeyOutcome orThrow() {
+    if (this instanceof Failed failed) {
+      throw failed.failure();
+    }
+    return this;
+  }
+
+  /**
+   * Whether a write has changed its key. One whose condition does not hold has not; any other
+   * failure is thrown.
+   */
+  default boolean hasChanged() {
+    boolean isUnmet =
+        this instanceof Failed failed && failed.failure() instanceof PreconditionFailedException;
+    return !isUnmet && !(orThrow() instanceof Missing);
+  }
+
+  /** What is known of the value that a read has found. A failure is thrown. */
+  default Optional<ValueInfo> foundInfo() {
+    return found().map(Found::info);
+  }
+
+  /** What a read has found. A failure is thrown. */
+  default Optional<Found> found() {
+    return orThrow() instanceof Found found ? Optional.of(found) : Optional.empty();
+  }
+}

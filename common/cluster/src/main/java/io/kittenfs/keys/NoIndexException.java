@@ -1,0 +1,18 @@
+package io.kittenfs.keys;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+
+/**
+ * A list of uploads cannot be made yet: a group is still building that index, or runs an earlier
+ * release. Its code ends the list at once, since no other member could answer.
+ */
+public final class NoIndexException extends KittenException {
+
+  private static final long serialVersionUID = 1L;
+
+  /** For the refusal of a group. */
+  public NoIndexException(KittenException refusal) {
+    super(ErrorCode.INTERNAL, refusal.getMessage(), refusal);
+  }
+}
