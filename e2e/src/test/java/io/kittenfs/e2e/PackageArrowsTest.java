@@ -62,6 +62,7 @@ class PackageArrowsTest {
             "leveldb",
             "tasks",
             "wire",
+            "store.database",
             "model",
             "error")
         .from(
@@ -76,6 +77,7 @@ class PackageArrowsTest {
             "leveldb",
             "files",
             "tasks",
+            "wire",
             "model",
             "error")
         .from(
@@ -441,9 +443,10 @@ class PackageArrowsTest {
             "app.client",
             "files",
             "wire",
+            "app.home",
             "model",
             "error")
-        .from("app.cp", "client", "client.internal", "app.client", "model", "error")
+        .from("app.cp", "client", "client.internal", "app.client", "keys", "model", "error")
         .from(
             "app.mirror",
             "client",

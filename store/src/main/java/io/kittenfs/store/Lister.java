@@ -1,14 +1,17 @@
 package io.kittenfs.store;
 
+import com.google.common.base.Suppliers;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.UnsignedBytes;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -35,34 +39,44 @@ final class Lister {
   private static final Comparator<byte[]> ORDER = UnsignedBytes.lexicographicalComparator();
 
   /**
+   * @param hash of the key that has the record
    * @param isPrefix whether it stands for all keys that begin with it
    */
-  private record Name(Key key, int slot, int generation, boolean isPrefix) {}
+  private record Name(Key key, KeyHash hash, int slot, int generation, boolean isPrefix) {}
 
   private static final Comparator<Name> PLACE =
-      Comparator.comparing(name -> name.key().hash().bytes(), ORDER);
+      Comparator.comparing(name -> name.hash().bytes(), ORDER);
 
   private final Cursor cursor;
   private final StoreView view;
   private final SlotStates states;
   private final ExpiryTime time;
   private final long bytes;
+  private final Supplier<Boolean> hasIndexes;
   private long keyBytes;
 
   /**
    * @param bytes the maximum size of all keys on a page, which may therefore have fewer keys than
    *     its limit
    */
-  Lister(Cursor cursor, int slots, long nowMillis, long bytes) {
+  Lister(Cursor cursor, SlotStates states, long nowMillis, long bytes) {
     this.bytes = bytes;
     this.cursor = cursor;
     this.view = new StoreView(cursor::get);
-    this.states = SlotStates.read(cursor, slots);
+    this.states = states;
     this.time = view.time(nowMillis);
+    this.hasIndexes = Suppliers.memoize(() -> view.indexes() == IndexState.COMPLETE);
   }
 
-  /** Lists deleted keys if the scope asks for them. */
+  /**
+   * Lists what the scope asks for.
+   *
+   * @throws KittenException CONFLICT for uploads, until their index is complete
+   */
   Listing list(ListScope scope, Optional<Key> after, int limit) {
+    if (scope.kind() == ListScope.Kind.UPLOADS && !hasIndexes.get()) {
+      throw new KittenException(ErrorCode.CONFLICT, "The index of uploads is not complete yet.");
+    }
     List<Name> names = names(scope, after, limit);
     boolean more = isTooLong(names, limit);
     List<Name> page = more ? names.subList(0, names.size() - 1) : names;
@@ -111,12 +125,13 @@ final class Lister {
             && record(name, states.get(name.slot()).generation()).isPresent();
     return isHidden
         ? null
-        : record(name, name.generation()).map(StoredRecord::metadata).orElse(null);
+        : record(name, name.generation())
+            .map(found -> found.metadata().withKey(name.key()))
+            .orElse(null);
   }
 
   private Optional<StoredRecord> record(Name name, int generation) {
-    return view.record(name.slot(), generation, name.key().hash())
-        .filter(record -> !time.isOver(record));
+    return view.record(name.slot(), generation, name.hash()).filter(record -> !time.isOver(record));
   }
 
   private boolean isTooLong(List<Name> names, int limit) {
@@ -136,7 +151,7 @@ final class Lister {
       Layer kept = entry.isIn(Layer.HELD.in(shown)) ? Layer.HELD : Layer.KEPT;
       int generation = scope.deleted() ? kept.in(shown) : shown;
       if (states.shows(entry.slot(), shown) && entry.isIn(generation)) {
-        Name name = new Name(key, entry.slot(), generation, false);
+        Name name = new Name(key, scope.storedAs(key).hash(), entry.slot(), generation, false);
         Optional<Key> beginning = scope.beginning(key);
         if (beginning.isEmpty()) {
           add(names, name);
@@ -144,7 +159,7 @@ final class Lister {
           // The lookup moved this cursor.
           cursor.seek(behindOne(scope, key));
         } else {
-          add(names, new Name(beginning.get(), entry.slot(), generation, true));
+          add(names, new Name(beginning.get(), name.hash(), entry.slot(), generation, true));
           cursor.seek(behindAllWith(scope, beginning.get()));
         }
       }
@@ -158,23 +173,29 @@ final class Lister {
   }
 
   /** The place after a key that was listed, or after all keys with its common beginning. */
-  private static byte[] behind(ListScope scope, Key key) {
+  private byte[] behind(ListScope scope, Key key) {
     return scope
         .beginning(key)
         .map(beginning -> behindAllWith(scope, beginning))
         .orElseGet(() -> behindOne(scope, key));
   }
 
-  private static byte[] behindOne(ListScope scope, Key key) {
+  private byte[] behindOne(ListScope scope, Key key) {
     return name(scope, Bytes.concat(key.utf8(), new byte[] {0}));
   }
 
   /** UTF-8 never contains the byte 0xff. */
-  private static byte[] behindAllWith(ListScope scope, Key beginning) {
+  private byte[] behindAllWith(ListScope scope, Key beginning) {
     return name(scope, Bytes.concat(beginning.utf8(), new byte[] {(byte) 0xff}));
   }
 
-  private static byte[] name(ListScope scope, byte[] utf8) {
-    return scope.deleted() ? RowKeys.keptName(utf8) : RowKeys.name(utf8);
+  private byte[] name(ListScope scope, byte[] utf8) {
+    return switch (scope.kind()) {
+      case PRESENT -> RowKeys.name(utf8);
+      case KEPT -> RowKeys.keptName(utf8);
+      // The larger index has all deleted keys, too.
+      case DELETED -> hasIndexes.get() ? RowKeys.deletedName(utf8) : RowKeys.keptName(utf8);
+      case UPLOADS -> RowKeys.uploadName(utf8);
+    };
   }
 }

@@ -47,34 +47,58 @@ final class SafeWrites {
   }
 
   /**
-   * Makes a change if it is safe.
+   * Prepares a change, which fails with CONFLICT unless it is safe.
    *
    * @param expires whether it stores a value that expires
-   * @param change submits a {@link HoldingCommand} with the condition that it gets
-   * @throws KittenException FORBIDDEN for a key of an upload, CONFLICT for an unsafe change
+   * @param records for the first attempt
+   * @param change prepares a {@link HoldingCommand} with the condition that it gets
+   * @throws KittenException FORBIDDEN for a key of an upload
    */
-  <R> R run(Key key, Precondition condition, boolean expires, Function<Precondition, R> change) {
+  <R> PreparedWrite<R> prepare(
+      Key key,
+      Precondition condition,
+      boolean expires,
+      StoreReader.Records records,
+      Function<Precondition, PreparedWrite<R>> change) {
     if (InternalKeys.isOfUpload(key)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write changes no keys of S3 uploads, below .s3/. Nothing was changed.");
     }
-    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      Optional<Metadata> present = reader.record(key.hash()).map(StoredRecord::metadata);
-      Optional<KittenException> refusal = refusal(present, former(key.hash()), expires);
-      boolean isAllowed = refusal.isEmpty() && condition.holds(present);
-      try {
-        // Even if it is refused: a repeated request gets its first result.
-        return change.apply(isAllowed ? unchanged(present) : NEVER);
-      } catch (PreconditionFailedException e) {
-        condition.require(present);
-        if (refusal.isPresent()) {
-          throw refusal.get();
-        }
-      }
+    return attempt(new Request<>(key.hash(), condition, expires, change), records, 1);
+  }
+
+  private record Request<R>(
+      KeyHash hash,
+      Precondition condition,
+      boolean expires,
+      Function<Precondition, PreparedWrite<R>> change) {}
+
+  private <R> PreparedWrite<R> attempt(
+      Request<R> request, StoreReader.Records records, int number) {
+    if (number > MAX_ATTEMPTS) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "Others keep changing this key. Nothing was changed; try again.");
     }
-    throw new KittenException(
-        ErrorCode.UNAVAILABLE, "Others keep changing this key. Nothing was changed; try again.");
+    Optional<Metadata> present = records.of(request.hash()).map(StoredRecord::metadata);
+    Optional<KittenException> refusal = refusal(present, former(request.hash()), request.expires());
+    boolean isAllowed = refusal.isEmpty() && request.condition().holds(present);
+    // Even if it is refused: a repeated request gets its first result.
+    return request
+        .change()
+        .apply(isAllowed ? unchanged(present) : NEVER)
+        .then(
+            result -> {
+              try {
+                return result.get();
+              } catch (PreconditionFailedException e) {
+                request.condition().require(present);
+                if (refusal.isPresent()) {
+                  throw refusal.get();
+                }
+                return attempt(request, reader::record, number + 1).run();
+              }
+            });
   }
 
   private static Precondition unchanged(Optional<Metadata> present) {

@@ -4,13 +4,11 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +17,7 @@ import java.util.function.Supplier;
  */
 public final class StaleView {
   private final StoreReader reader;
-  private final Function<KeyHash, Optional<StoredRecord>> records;
+  private final StoreReader.Records records;
   private final Supplier<Duration> age;
   private final Duration limit;
 
@@ -29,10 +27,7 @@ public final class StaleView {
    * @param limit the maximum age that the caller accepts
    */
   StaleView(
-      StoreReader reader,
-      Function<KeyHash, Optional<StoredRecord>> records,
-      Supplier<Duration> age,
-      Duration limit) {
+      StoreReader reader, StoreReader.Records records, Supplier<Duration> age, Duration limit) {
     this.reader = reader;
     this.records = records;
     this.age = age;
@@ -55,7 +50,7 @@ public final class StaleView {
    * @throws NotOwnerException when the key's slot is not here
    */
   public Optional<Metadata> metadata(Key key) {
-    return records.apply(key.hash()).map(StoredRecord::metadata);
+    return records.of(key.hash()).map(StoredRecord::metadata);
   }
 
   /**

@@ -46,7 +46,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -142,7 +144,7 @@ public final class Store implements Closeable {
    *     after this refusal may the same value be put again; otherwise {@link #discard} it
    */
   public Stored put(Key key, PutRequest request) {
-    Stored stored = parts.writer.put(key, request);
+    Stored stored = parts.writer.put(key, request, parts.reader::record).run();
     parts.uploads.stored(key);
     return stored;
   }
@@ -157,6 +159,23 @@ public final class Store implements Closeable {
   public Optional<StagedValue> join(List<ValuePart> values, LongConsumer checkSize)
       throws IOException {
     return new PartJoiner(parts.reader, parts.values, parts.uploads).join(values, checkSize);
+  }
+
+  /**
+   * Reads many keys and prepares their writes, after asking the other copies once.
+   *
+   * @param first the first of the keys
+   * @param preparing may run twice, so it must not submit the writes
+   * @throws NotOwnerException when the slot of the first key is not here
+   */
+  public <T> T prepare(Key first, Function<StoreBatch, T> preparing) {
+    StoreBatch batch = new StoreBatch(parts.reader, parts.writer, parts.uploads);
+    return parts.reader.readWith(first.hash(), () -> preparing.apply(batch));
+  }
+
+  /** Runs what submits prepared writes, so that they share their syncs. It must not wait. */
+  public <T> T submitTogether(Supplier<T> submitting) {
+    return parts.submitter.submitTogether(submitting);
   }
 
   /** Removes a staged value that will not be put. */
@@ -262,7 +281,7 @@ public final class Store implements Closeable {
   /** The same for a request that gets the same result when it is repeated. */
   public Optional<Metadata> delete(
       Key key, Precondition condition, boolean forever, Optional<IdempotencyKey> once) {
-    return parts.writer.delete(key, condition, forever, once);
+    return parts.writer.delete(key, condition, forever, once, parts.reader::record).run();
   }
 
   /**
@@ -272,12 +291,13 @@ public final class Store implements Closeable {
    */
   public Optional<Metadata> deleteAndHold(
       Key key, Precondition condition, Optional<IdempotencyKey> once) {
-    return parts.writer.deleteAndHold(key, condition, once);
+    return parts.writer.deleteAndHold(key, condition, once, parts.reader::record).run();
   }
 
   /** Removes the held value of a key, and returns whether there was one. */
   public boolean forgetHeld(Key key) {
-    return parts.writer.forgetHeld(key);
+    parts.submitter.awaitReadable();
+    return parts.writer.forgetHeld(key).run();
   }
 
   /**
@@ -300,7 +320,7 @@ public final class Store implements Closeable {
 
   /** The same for a request that gets the same result when it is repeated. */
   public Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
-    return parts.writer.undo(key, condition, once);
+    return parts.writer.undo(key, condition, once).run();
   }
 
   /**

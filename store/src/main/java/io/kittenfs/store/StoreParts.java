@@ -24,12 +24,14 @@ import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.database.ExportPins;
 import io.kittenfs.store.database.PinnedCursor;
+import io.kittenfs.store.database.SavedDeadBytes;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.database.WatchedMachine;
 import io.kittenfs.store.feed.Horizons;
 import io.kittenfs.store.feed.RecentChanges;
 import io.kittenfs.store.feed.StoreFeed;
+import io.kittenfs.store.maintenance.IndexBuilder;
 import io.kittenfs.store.maintenance.Janitor;
 import io.kittenfs.store.maintenance.LiveMoves;
 import io.kittenfs.store.maintenance.Reclaimer;
@@ -151,7 +153,8 @@ final class StoreParts implements Closeable {
     Horizons horizons = new Horizons(log, view, options, clock);
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
-    this.janitor = new Janitor(slotReader, options, log, pins, moves, horizons, clock);
+    IndexBuilder indexes = new IndexBuilder(database, log, options.commonFormat(), space);
+    this.janitor = new Janitor(slotReader, options, log, pins, moves, horizons, indexes, clock);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
         new StoreReserve(database, log, janitor, reaper, reclaimer, peers, space, upkeep);
@@ -189,6 +192,7 @@ final class StoreParts implements Closeable {
     files.open();
     StoreDatabases databases = new StoreDatabases(directory, engine);
     Database database = databases.openLive();
+    boolean knowsDeadBytes = new SavedDeadBytes(databases, database).load();
     StoreParts parts;
     try {
       parts =
@@ -208,7 +212,7 @@ final class StoreParts implements Closeable {
     parts.reaper.start();
     parts.keeper.start();
     parts.verification.start();
-    parts.reclaimer.start();
+    parts.reclaimer.start(knowsDeadBytes);
     parts.reserve.start();
     return parts;
   }
@@ -273,7 +277,9 @@ final class StoreParts implements Closeable {
   /** Waits for running calls, then closes all parts. Idempotent. */
   @Override
   public void close() throws IOException {
+    Closeable deadBytes = new SavedDeadBytes(databases, database)::save;
     try (database;
+        deadBytes;
         log;
         reaper;
         keeper;

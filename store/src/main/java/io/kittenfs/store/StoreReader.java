@@ -14,6 +14,7 @@ import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.database.Damage;
+import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
@@ -22,7 +23,7 @@ import io.kittenfs.store.runtime.StoreClock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads keys directly from the database, after the log has confirmed that no newer value was
@@ -30,6 +31,12 @@ import java.util.function.Function;
  */
 final class StoreReader {
   private static final int READ_ATTEMPTS = 16;
+
+  /** A way to find the record of a key. */
+  @FunctionalInterface
+  interface Records {
+    Optional<StoredRecord> of(KeyHash hash);
+  }
 
   private final int slots;
   private final Database database;
@@ -39,6 +46,7 @@ final class StoreReader {
   private final StoreClock clock;
   private final Damage damage;
   private final QuickReads quick;
+  private final SlotStatesCache slotStates;
 
   /**
    * @param slots the number of slots among which the keys are divided
@@ -59,6 +67,7 @@ final class StoreReader {
     this.log = log;
     this.clock = clock;
     this.damage = damage;
+    this.slotStates = new SlotStatesCache(slots);
     this.quick = new QuickReads(clock.steady());
   }
 
@@ -71,11 +80,11 @@ final class StoreReader {
    * Opens the value of the record that is found. If its file is gone, the record is looked up
    * again.
    */
-  Optional<OpenValue> get(KeyHash hash, Function<KeyHash, Optional<StoredRecord>> records) {
+  Optional<OpenValue> get(KeyHash hash, Records records) {
     IOException failure = null;
     Optional<StoredRecord> record = Optional.empty();
     for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
-      record = records.apply(hash);
+      record = records.of(hash);
       if (record.isEmpty()) {
         return Optional.empty();
       }
@@ -139,6 +148,20 @@ final class StoreReader {
    */
   Optional<StoredRecord> record(KeyHash hash) {
     return damage.watch(() -> log.read(() -> present(hash)));
+  }
+
+  /** The same for a caller that is within {@link CommandLog#read} already. */
+  Optional<StoredRecord> recordWithinRead(KeyHash hash) {
+    return damage.watch(() -> present(hash));
+  }
+
+  /** As {@link CommandLog#read}, if the slot of this key is here. */
+  <T> T readWith(KeyHash hash, Supplier<T> reading) {
+    return log.read(
+        () -> {
+          view.owned(hash.slot(slots));
+          return reading.get();
+        });
   }
 
   private Optional<StoredRecord> present(KeyHash hash) {
@@ -211,7 +234,7 @@ final class StoreReader {
         () -> {
           long now = clock.millisForExpiry();
           try (Cursor cursor = database.cursor()) {
-            return new Lister(cursor, slots, now, bytes).list(scope, after, limit);
+            return new Lister(cursor, slotStates.of(cursor), now, bytes).list(scope, after, limit);
           }
         });
   }

@@ -9,6 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
@@ -98,16 +99,25 @@ final class StoreWriter {
   }
 
   /** As {@link Store#put}. */
-  Stored put(Key key, PutRequest request) {
+  PreparedWrite<Stored> put(Key key, PutRequest request, StoreReader.Records records) {
     StagedValue value = request.value();
+    return cleaningUp(value, () -> prepare(key, request, records))
+        .then(
+            result -> {
+              Stored stored = cleaningUp(value, result);
+              if (stored.isRepeated()) {
+                values.discard(value);
+              } else {
+                values.handOver(value);
+              }
+              return stored;
+            });
+  }
+
+  /** Runs a step of a put, and ends the staging of its value if it fails. */
+  private <T> T cleaningUp(StagedValue value, Supplier<T> step) {
     try {
-      Stored stored = submit(key, request);
-      if (stored.isRepeated()) {
-        values.discard(value);
-      } else {
-        values.handOver(value);
-      }
-      return stored;
+      return step.get();
     } catch (SlotFrozenException e) {
       // The value may be put again.
       throw e;
@@ -122,7 +132,7 @@ final class StoreWriter {
     }
   }
 
-  private Stored submit(Key key, PutRequest request) {
+  private PreparedWrite<Stored> prepare(Key key, PutRequest request, StoreReader.Records records) {
     StagedValue value = request.value();
     submitter.requireWritable();
     values.checkSpace();
@@ -131,20 +141,36 @@ final class StoreWriter {
     values.checkFresh(value);
     // The time to live begins with the command, not before the value was replicated.
     long now = submitter.nowMillis();
-    try {
-      if (!request.holds() || !SafeWrites.protects(key)) {
-        return submitter.submit(command(key, request, request.condition(), false, now));
-      }
-      return safeWrites.run(
-          key,
-          request.condition(),
-          request.ttl().isPresent() || request.times().expires().isPresent(),
-          condition -> submitter.submit(command(key, request, condition, true, now)));
-    } catch (PreconditionFailedException e) {
-      values.discard(value);
-      reader.expire(key.hash(), now);
-      throw e;
-    }
+    PreparedWrite<Stored> put =
+        !request.holds() || !SafeWrites.protects(key)
+            ? prepared(command(key, request, request.condition(), false, now))
+            : safeWrites.prepare(
+                key,
+                request.condition(),
+                request.ttl().isPresent() || request.times().expires().isPresent(),
+                records,
+                condition -> prepared(command(key, request, condition, true, now)));
+    return expiringIfUnmet(put, key.hash(), now);
+  }
+
+  private <R> PreparedWrite<R> prepared(StoreCommand<R> command) {
+    return () -> {
+      CompletableFuture<R> result = submitter.begin(command);
+      return () -> CommandLog.await(submitter.scheduler(), result);
+    };
+  }
+
+  /** Removes the value of the key if the condition failed because it has expired. */
+  private <R> PreparedWrite<R> expiringIfUnmet(PreparedWrite<R> write, KeyHash hash, long now) {
+    return write.then(
+        result -> {
+          try {
+            return result.get();
+          } catch (PreconditionFailedException e) {
+            reader.expire(hash, now);
+            throw e;
+          }
+        });
   }
 
   /** As {@link Store#tryPut}. */
@@ -239,10 +265,10 @@ final class StoreWriter {
   /**
    * Keeping a small value writes it once more, and deletions must not fill the rest of a full disk.
    */
-  private boolean hasRoomToKeep(KeyHash hash) {
+  private boolean hasRoomToKeep(KeyHash hash, StoreReader.Records records) {
     boolean othersHaveRoom = !values.areOtherCopiesFull();
     return (othersHaveRoom && !space.isFull())
-        || reader.record(hash).flatMap(StoredRecord::blob).isPresent()
+        || records.of(hash).flatMap(StoredRecord::blob).isPresent()
         || (othersHaveRoom && reclaimer.makesRoomToKeep());
   }
 
@@ -253,61 +279,73 @@ final class StoreWriter {
   }
 
   /** As {@link Store#delete}. */
-  Optional<Metadata> delete(
-      Key key, Precondition condition, boolean forever, Optional<IdempotencyKey> once) {
+  PreparedWrite<Optional<Metadata>> delete(
+      Key key,
+      Precondition condition,
+      boolean forever,
+      Optional<IdempotencyKey> once,
+      StoreReader.Records records) {
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
     int slot = hash.slot(slots);
     Change change = new Change(hash, now, once, List.of("delete", condition, forever));
     if (forever) {
-      return submit(change, new DeleteCommand(slot, hash, condition, now));
+      return prepare(change, new DeleteCommand(slot, hash, condition, now));
     }
-    if (keeps() && (held(hash).isPresent() || hasRoomToKeep(hash))) {
-      return submit(change, new KeepingCommand<>(new DeleteCommand(slot, hash, condition, now)));
+    if (keeps() && (held(hash).isPresent() || hasRoomToKeep(hash, records))) {
+      return prepare(change, new KeepingCommand<>(new DeleteCommand(slot, hash, condition, now)));
     }
     // For a key without a value, this command would delete and report the value that is kept.
-    try {
-      return submit(change, new DeleteCommand(slot, hash, condition.andPresent(), now));
-    } catch (PreconditionFailedException e) {
-      if (e.currentEtag().isEmpty() && condition.holds(Optional.empty())) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return prepare(change, new DeleteCommand(slot, hash, condition.andPresent(), now))
+        .then(
+            result -> {
+              try {
+                return result.get();
+              } catch (PreconditionFailedException e) {
+                if (e.currentEtag().isEmpty() && condition.holds(Optional.empty())) {
+                  return Optional.empty();
+                }
+                throw e;
+              }
+            });
   }
 
   /** As {@link Store#deleteAndHold}. */
-  Optional<Metadata> deleteAndHold(Key key, Precondition condition, Optional<IdempotencyKey> once) {
+  PreparedWrite<Optional<Metadata>> deleteAndHold(
+      Key key, Precondition condition, Optional<IdempotencyKey> once, StoreReader.Records records) {
     if (!SafeWrites.protects(key)) {
-      return delete(key, condition, false, once);
+      return delete(key, condition, false, once, records);
     }
     KeyHash hash = key.hash();
-    if (reader.record(hash).filter(record -> record.blob().isEmpty()).isPresent()) {
+    if (records.of(hash).filter(record -> record.blob().isEmpty()).isPresent()) {
       // Holding a small value writes it once more.
       values.checkSpace();
     }
     long now = submitter.nowMillis();
     Change change = new Change(hash, now, once, List.of("delete", condition, false));
-    return safeWrites.run(
+    return safeWrites.prepare(
         key,
         condition,
         false,
+        records,
         narrowed ->
-            submit(change, holding(new DeleteCommand(hash.slot(slots), hash, narrowed, now))));
+            prepare(change, holding(new DeleteCommand(hash.slot(slots), hash, narrowed, now))));
   }
 
-  /** As {@link Store#forgetHeld}. */
-  boolean forgetHeld(Key key) {
+  /** As {@link Store#forgetHeld}, once the log allows reads. */
+  PreparedWrite<Boolean> forgetHeld(Key key) {
     KeyHash hash = key.hash();
-    submitter.awaitReadable();
     view.writable(hash.slot(slots));
     if (held(hash).isEmpty()) {
-      return false;
+      return PreparedWrite.done(false);
     }
-    submitter.submit(
-        new ForgetCommand(hash.slot(slots), Layer.HELD, List.of(hash), Long.MAX_VALUE));
-    submitter.wakeJanitor();
-    return true;
+    return prepared(new ForgetCommand(hash.slot(slots), Layer.HELD, List.of(hash), Long.MAX_VALUE))
+        .then(
+            result -> {
+              Void unused = result.get();
+              submitter.wakeJanitor();
+              return true;
+            });
   }
 
   /** As {@link Store#tag}. */
@@ -324,7 +362,8 @@ final class StoreWriter {
   }
 
   /** As {@link Store#undo}. */
-  Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
+  PreparedWrite<Optional<Metadata>> undo(
+      Key key, Precondition condition, Optional<IdempotencyKey> once) {
     KeyHash hash = key.hash();
     if (held(hash).isPresent()) {
       // A stolen token can fill the disk; restoring a held value must still work.
@@ -335,7 +374,7 @@ final class StoreWriter {
       values.checkOtherCopies();
     }
     long now = submitter.nowMillis();
-    return submit(
+    return prepare(
         new Change(hash, now, once, List.of("undo", condition)),
         new UndoCommand(hash.slot(slots), hash, condition, now));
   }
@@ -347,14 +386,9 @@ final class StoreWriter {
    */
   private record Change(KeyHash hash, long now, Optional<IdempotencyKey> once, List<?> content) {}
 
-  /** Submits a change, and removes the value if the condition failed because it has expired. */
-  private Optional<Metadata> submit(Change change, StoreCommand<Optional<Metadata>> command) {
-    try {
-      return submitter.submit(remembered(change, command));
-    } catch (PreconditionFailedException e) {
-      reader.expire(change.hash(), change.now());
-      throw e;
-    }
+  private PreparedWrite<Optional<Metadata>> prepare(
+      Change change, StoreCommand<Optional<Metadata>> command) {
+    return expiringIfUnmet(prepared(remembered(change, command)), change.hash(), change.now());
   }
 
   private StoreCommand<Optional<Metadata>> remembered(
@@ -380,9 +414,10 @@ final class StoreWriter {
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
     Optional<Metadata> touched =
-        submit(
-            new Change(hash, now, once, List.of("touch", condition, ttl)),
-            new TouchCommand(hash.slot(slots), hash, condition, ttl, now));
+        prepare(
+                new Change(hash, now, once, List.of("touch", condition, ttl)),
+                new TouchCommand(hash.slot(slots), hash, condition, ttl, now))
+            .run();
     if (touched.isEmpty()) {
       reader.expire(hash, now);
     }

@@ -25,6 +25,7 @@ import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.IncomingRecord;
+import io.kittenfs.store.command.IndexCommand;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
@@ -144,6 +145,9 @@ public final class RandomCommands {
         SweepCommand.Changes.class,
         () -> new SweepCommand.Changes(anyInt(), anyLong(), many(() -> choices.bytes(51))));
     add(SweepCommand.Blobs.class, () -> new SweepCommand.Blobs(many(this::blobId)));
+    add(IndexCommand.Begin.class, IndexCommand.Begin::new);
+    add(IndexCommand.Add.class, () -> new IndexCommand.Add(many(this::key), many(this::key)));
+    add(IndexCommand.End.class, IndexCommand.End::new);
     add(CheckpointCommand.class, () -> new CheckpointCommand(anyLong(), flag()));
   }
 

@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.cluster.KeyCallsJson;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.SlotRoute;
 import io.kittenfs.error.ErrorCode;
@@ -16,6 +17,8 @@ import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.NamedIds;
@@ -23,6 +26,7 @@ import io.kittenfs.kv.ReadConsistency;
 import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.store.keys.StoreAccess;
@@ -32,6 +36,7 @@ import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -92,6 +97,8 @@ final class PeerRoutes {
         .getKey(
             KvProtocol.HELD_VALUES,
             answering((exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
+        .post(KvProtocol.MANY_VALUES, exchange -> answer(exchange, this::runAll), "key")
+        .get(KvProtocol.UPLOADS, exchange -> answer(exchange, this::listUploads))
         .getKey("/local/explain", answering(this::explain))
         .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
         .getLater("/local/hints", this::hints)
@@ -114,12 +121,16 @@ final class PeerRoutes {
       if (exchange.committed()) {
         throw e;
       }
-      // Failed disks and missing majorities are logged elsewhere.
-      if (e.code() == ErrorCode.INTERNAL) {
-        LOGGER.error("{} {} failed", exchange.method(), exchange.rawPath(), e);
-      }
+      logDefect(exchange, e);
       exchange.reset();
       problem(e).write(exchange);
+    }
+  }
+
+  /** Failed disks and missing majorities are logged elsewhere. */
+  private static void logDefect(Exchange exchange, KittenException failure) {
+    if (failure.code() == ErrorCode.INTERNAL) {
+      LOGGER.error("{} {} failed", exchange.method(), exchange.rawPath(), failure);
     }
   }
 
@@ -205,8 +216,31 @@ final class PeerRoutes {
     }
   }
 
+  private void runAll(Exchange exchange) throws IOException {
+    List<KeyCall> calls =
+        KeyCallsJson.readCalls(
+            JsonBodies.body(exchange, KeyCallsJson.MAX_BYTES, "These are too many calls."));
+    List<KeyOutcome> outcomes =
+        calls.isEmpty() ? List.of() : keys.keys(calls.get(0).key().slot()).runAll(calls);
+    for (KeyOutcome outcome : outcomes) {
+      if (outcome instanceof KeyOutcome.Failed failed) {
+        logDefect(exchange, failed.failure());
+      }
+    }
+    Json.writeBytes(exchange, 200, KeyCallsJson.writeOutcomes(outcomes));
+  }
+
   private void list(Exchange exchange) throws IOException {
     ListQuery query = ListQuery.of(exchange);
+    list(exchange, query, query.scope());
+  }
+
+  private void listUploads(Exchange exchange) throws IOException {
+    ListQuery query = ListQuery.of(exchange);
+    list(exchange, query, query.scope().ofUploads());
+  }
+
+  private void list(Exchange exchange, ListQuery query, ListScope scope) throws IOException {
     int limit = Math.min(MAX_PAGE, query.limit(MAX_PAGE));
     long bytes = pageBytes(exchange);
     StoreAccess copy = keys.replicas().ofGroup(NamedIds.group(exchange));
@@ -217,7 +251,7 @@ final class PeerRoutes {
                     Json.write(
                         exchange,
                         200,
-                        KeysOfWorker.page(store, query.scope(), query.after(), limit, bytes))));
+                        KeysOfWorker.page(store, scope, query.after(), limit, bytes))));
   }
 
   private static long pageBytes(Exchange exchange) {

@@ -45,7 +45,10 @@ public final class StoreCodec implements CommandCodec {
   /** The last version in directories of format 3. */
   private static final byte WITHOUT_FEED = 6;
 
-  private static final byte NEWEST_VERSION = 7;
+  /** The last version in directories of format 4. */
+  private static final byte WITHOUT_INDEXES = 7;
+
+  private static final byte NEWEST_VERSION = 8;
   private static final int HEADER_BYTES = 2;
 
   private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
@@ -100,8 +103,11 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_FEED, 51, SaveRegistryCommand.class),
           format(WITHOUT_FEED, 52, HoldingCommand.class),
           format(WITHOUT_FEED, 53, TagCommand.class),
-          format(NEWEST_VERSION, 54, HorizonCommand.class),
-          format(NEWEST_VERSION, 55, MoveInCommand.OwnWatched.class));
+          format(WITHOUT_INDEXES, 54, HorizonCommand.class),
+          format(WITHOUT_INDEXES, 55, MoveInCommand.OwnWatched.class),
+          format(NEWEST_VERSION, 56, IndexCommand.Begin.class),
+          format(NEWEST_VERSION, 57, IndexCommand.Add.class),
+          format(NEWEST_VERSION, 58, IndexCommand.End.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

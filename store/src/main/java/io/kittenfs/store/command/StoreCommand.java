@@ -47,6 +47,9 @@ public sealed interface StoreCommand<R> extends Command<R>
         SweepCommand.Generation,
         SweepCommand.Changes,
         SweepCommand.Blobs,
+        IndexCommand.Begin,
+        IndexCommand.Add,
+        IndexCommand.End,
         CheckpointCommand {
 
   /** Changes the store and returns the result, or throws a {@link io.kittenfs.error.Refusal}. */

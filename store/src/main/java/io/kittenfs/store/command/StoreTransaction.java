@@ -11,6 +11,7 @@ import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
+import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.LastVersion;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.Mark;
@@ -18,6 +19,7 @@ import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.StoreTotals;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Instant;
@@ -77,6 +79,19 @@ final class StoreTransaction {
 
   void putFormat(byte[] format) {
     txn.put(RowKeys.format(), format);
+  }
+
+  ListIndexes indexes() {
+    return new ListIndexes(txn, view);
+  }
+
+  void putIndexes(IndexState state) {
+    txn.put(RowKeys.indexes(), state.encode());
+  }
+
+  /** Whether the store has no record at all. */
+  boolean isEmpty() {
+    return StoreTotals.of(txn.residentRows()).all().keys() == 0;
   }
 
   /** Marks the store as dissolved, permanently. */
@@ -176,6 +191,7 @@ final class StoreTransaction {
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(counters.plus(after)));
+    indexes().changed(slot, generation, before, Optional.of(after));
   }
 
   /** Replaces a record of the generation with one that has the same value. */
@@ -186,6 +202,7 @@ final class StoreTransaction {
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(state.counters().minus(before).plus(after)));
+    indexes().changed(slot, generation, Optional.of(before), Optional.of(after));
   }
 
   /** Removes a record that the generation holds. */
@@ -195,6 +212,7 @@ final class StoreTransaction {
     removeName(record.metadata().key(), generation);
     forget(slot, generation, hash, record);
     putGeneration(slot, generation, state.with(state.counters().minus(record)));
+    indexes().changed(slot, generation, Optional.of(record), Optional.empty());
   }
 
   /**

@@ -100,6 +100,11 @@ public final class StoreDatabases {
     return store.resolve(liveName()).resolve("DAMAGED");
   }
 
+  /** The file of {@link SavedDeadBytes}. */
+  Path deadBytesFile() throws IOException {
+    return store.resolve(liveName()).resolve("DEAD-BYTES");
+  }
+
   private Database open(Path directory) throws IOException {
     return Database.open(directory, engine, RowKeys.residentFamilies());
   }

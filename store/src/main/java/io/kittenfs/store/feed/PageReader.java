@@ -7,6 +7,7 @@ import io.kittenfs.leveldb.Database;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.SlotStates;
 import io.kittenfs.store.record.StoreView;
@@ -30,6 +31,7 @@ final class PageReader {
   private static final int MAX_WALKS = 4;
 
   private final Database database;
+  private final SlotStatesCache slotStates;
   private final RecentChanges recent;
   private final FeedRequest request;
   private final FeedPosition[] positions;
@@ -37,7 +39,9 @@ final class PageReader {
   private final BitSet served = new BitSet();
   private final long newest;
 
-  PageReader(Database database, RecentChanges recent, FeedRequest request) {
+  PageReader(
+      Database database, SlotStatesCache slotStates, RecentChanges recent, FeedRequest request) {
+    this.slotStates = slotStates;
     this.database = database;
     this.recent = recent;
     this.request = request;
@@ -164,7 +168,7 @@ final class PageReader {
   private List<ListedKey> walk(BitSet slots, String after) {
     ChangedKeys changes = new ChangedKeys(request.limit());
     try (Cursor cursor = database.cursor()) {
-      SlotStates then = SlotStates.read(cursor, SlotTable.SLOTS);
+      SlotStates then = slotStates.of(cursor);
       slots.stream().forEach(slot -> requireUnchanged(slot, then.get(slot)));
       StoreView view = new StoreView(cursor::get);
       Optional<Key> last =

@@ -1,8 +1,10 @@
 package io.kittenfs.store.feed;
 
+import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
@@ -19,6 +21,7 @@ public final class StoreFeed {
   private final RecentChanges recent;
   private final Horizons horizons;
   private final boolean isOnlyCopy;
+  private final SlotStatesCache slotStates = new SlotStatesCache(SlotTable.SLOTS);
 
   public StoreFeed(Database database, RecentChanges recent, Horizons horizons, boolean isOnlyCopy) {
     this.database = database;
@@ -43,7 +46,7 @@ public final class StoreFeed {
       horizons.begin();
     }
     horizons.accountForRecovery();
-    FeedPage page = log.read(() -> new PageReader(database, recent, request).read());
+    FeedPage page = log.read(() -> new PageReader(database, slotStates, recent, request).read());
     if (isOnlyCopy && request.durable() && !page.cursor().equals(request.cursor())) {
       // Without --fsync=always, a loss of power could take back what a consumer has seen.
       log.makeDurable();

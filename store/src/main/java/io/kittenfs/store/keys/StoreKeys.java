@@ -5,7 +5,9 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
@@ -101,7 +103,7 @@ public final class StoreKeys implements KeyOperations {
     return Value.withoutContent(info);
   }
 
-  private static Value open(OpenValue found, ReadOptions options) {
+  static Value open(OpenValue found, ReadOptions options) {
     try {
       ValueInfo info = ValueInfo.of(found.metadata());
       Optional<ByteRange.Part> range = options.select(info);
@@ -210,8 +212,7 @@ public final class StoreKeys implements KeyOperations {
         });
   }
 
-  private static PutRequest request(
-      StagedValue value, RepresentationFields fields, PutOptions options) {
+  static PutRequest request(StagedValue value, RepresentationFields fields, PutOptions options) {
     ChangeOptions change = options.change();
     return new PutRequest(
         value,
@@ -223,7 +224,7 @@ public final class StoreKeys implements KeyOperations {
         change.holds());
   }
 
-  private static WriteResult result(Stored stored) {
+  static WriteResult result(Stored stored) {
     return WriteResult.of(stored.metadata(), stored.created());
   }
 
@@ -255,6 +256,12 @@ public final class StoreKeys implements KeyOperations {
   @Override
   public boolean tag(Key key, String tags) {
     return change(store -> store.tag(key, tags)).isPresent();
+  }
+
+  /** The keys must differ. Throws if this store does not answer for the first one. */
+  @Override
+  public List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
+    return calls.isEmpty() ? List.of() : call(store -> new StoreCalls(store, bodies).runAll(calls));
   }
 
   private Optional<WriteResult> change(Function<Store, Optional<Metadata>> change) {

@@ -65,6 +65,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final SlotReader slots;
   private final StoreClock clock;
   private final Horizons horizons;
+  private final IndexBuilder indexes;
 
   /** Values that were deleted up to this time must go early, in milliseconds. */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
@@ -103,6 +104,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       ExportPins pins,
       LiveMoves moves,
       Horizons horizons,
+      IndexBuilder indexes,
       StoreClock clock) {
     this.database = slots.database();
     this.options = options;
@@ -112,6 +114,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.slots = slots;
     this.clock = clock;
     this.horizons = horizons;
+    this.indexes = indexes;
     this.reportedAt = clock.steady().getAsLong() - REPORT_PAUSE.toNanos();
     this.changing = new Mutex(clock.scheduler());
   }
@@ -127,6 +130,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
     submit(new FormatCommand(options.slots(), options.owned()));
     horizons.accountForRecovery();
+    indexes.restart();
     abortImports();
     endDeadMoves();
     Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
@@ -225,6 +229,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       removeWhatNobodySees(now);
     }
     report();
+    indexes.run(this::isClosed);
     return false;
   }
 
@@ -266,7 +271,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   }
 
   private SlotSweep sweep() {
-    return new SlotSweep(database, log, this::isClosed);
+    return new SlotSweep(database, log, clock.scheduler(), this::isClosed);
   }
 
   private void removeWhatNobodySees(long now) {

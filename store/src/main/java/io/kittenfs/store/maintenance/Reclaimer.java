@@ -116,13 +116,21 @@ public final class Reclaimer implements AutoCloseable {
     this.tablesCheckedAt = waitingSince;
   }
 
-  /** Of the rows from before the opening, all may be dead that the counters do not explain. */
-  public void start() {
+  /**
+   * Starts the work.
+   *
+   * @param knowsDeadBytes whether the counts are those of the last stop. Otherwise all rows from
+   *     before the opening may be dead that the counters do not explain
+   */
+  public void start(boolean knowsDeadBytes) {
+    database.deadRuns().watch(RowKeys.nameFamilies());
     try {
-      for (byte family : RowKeys.diskFamilies()) {
-        dead.add(family, compactor.tableBytes(KeyRange.ofFamily(family)));
+      if (!knowsDeadBytes) {
+        for (byte family : RowKeys.diskFamilies()) {
+          dead.add(family, compactor.tableBytes(KeyRange.ofFamily(family)));
+        }
+        dead.add(RECORDS, -StoreTotals.of(database.residentRows()).minRecordBytes());
       }
-      dead.add(RECORDS, -StoreTotals.of(database.residentRows()).minRecordBytes());
       measureTables();
     } catch (KittenException e) {
       fail(e);
@@ -292,12 +300,19 @@ public final class Reclaimer implements AutoCloseable {
     isAwaited = false;
     List<Byte> due = familiesDueWith(room).toList();
     if (due.isEmpty()) {
-      waitingSince = now;
       isStalled = false;
       hasWarned = false;
+    }
+    if (due.isEmpty() && !database.deadRuns().hasNews()) {
+      waitingSince = now;
     } else if (!yields || now - waitingSince >= MAX_DELAY.toNanos()) {
       // Half the share, so that what a pass leaves does not make the next one due.
       due.forEach(family -> passes.add(compactor.pass(family, dueShare(family, room) / 2)));
+      if (due.isEmpty()) {
+        // They take little space, but slow down the lists that end before them.
+        database.deadRuns().take().forEach(run -> passes.add(compactor.pass(run)));
+        waitingSince = now;
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.kittenfs.store.maintenance;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -24,20 +25,22 @@ import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreTotals;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.tasks.Scheduler;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -56,9 +59,17 @@ final class SlotSweep {
   private final Database database;
   private final StoreView view;
   private final CommandLog log;
+  private final Scheduler scheduler;
   private final BooleanSupplier closed;
 
-  SlotSweep(Database database, CommandLog log, BooleanSupplier closed) {
+  /** The command that removes what some keys of one part name; empty if none is needed. */
+  @FunctionalInterface
+  private interface Removal {
+    Optional<Command<?>> of(List<byte[]> batch);
+  }
+
+  SlotSweep(Database database, CommandLog log, Scheduler scheduler, BooleanSupplier closed) {
+    this.scheduler = scheduler;
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
@@ -72,11 +83,11 @@ final class SlotSweep {
         RowKeys.expiries(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
-        batch -> expire(batch, now));
+        batch -> Optional.of(expiry(batch, now)));
   }
 
-  private void expire(List<byte[]> batch, long now) {
-    submit(batch, some -> new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now));
+  private static Command<?> expiry(List<byte[]> some, long now) {
+    return new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now);
   }
 
   /**
@@ -95,10 +106,8 @@ final class SlotSweep {
           batch -> {
             List<byte[]> over =
                 batch.stream().filter(key -> record(key).filter(time::isOver).isPresent()).toList();
-            if (!over.isEmpty()) {
-              expire(over, now);
-              removed.addAndGet(over.size());
-            }
+            removed.addAndGet(over.size());
+            return over.isEmpty() ? Optional.empty() : Optional.of(expiry(over, now));
           });
     }
     return removed.get();
@@ -111,7 +120,7 @@ final class SlotSweep {
         key -> RowKeys.changes(RowKeys.slotOf(key), RowKeys.moveOf(key)),
         this::isOver,
         batch ->
-            log.submitAndWait(
+            Optional.of(
                 new SweepCommand.Changes(
                     RowKeys.slotOf(batch.get(0)), RowKeys.moveOf(batch.get(0)), batch)));
   }
@@ -126,12 +135,9 @@ final class SlotSweep {
         RowKeys.timesOfOthers(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= upToMillis && isWritable(key, layer),
-        batch ->
-            submit(
-                batch,
-                some ->
-                    new ForgetCommand(
-                        RowKeys.slotOf(some.get(0)), layer, hashes(some), upToMillis)));
+        some ->
+            Optional.of(
+                new ForgetCommand(RowKeys.slotOf(some.get(0)), layer, hashes(some), upToMillis)));
   }
 
   /** Removes the marks that are too old, and the oldest ones of slots that have too many. */
@@ -146,15 +152,13 @@ final class SlotSweep {
                 && (excess.computeIfAbsent(RowKeys.slotOf(key), this::excessMarks).getAndDecrement()
                         > 0
                     || RowKeys.timeOf(key) <= upTo),
-        batch ->
-            submit(
-                batch,
-                some ->
-                    new ForgetCommand(
-                        RowKeys.slotOf(some.get(0)),
-                        Layer.MARKS,
-                        hashes(some),
-                        RowKeys.timeOf(Iterables.getLast(some)))));
+        some ->
+            Optional.of(
+                new ForgetCommand(
+                    RowKeys.slotOf(some.get(0)),
+                    Layer.MARKS,
+                    hashes(some),
+                    RowKeys.timeOf(Iterables.getLast(some)))));
   }
 
   private AtomicLong excessMarks(int slot) {
@@ -178,7 +182,7 @@ final class SlotSweep {
           }
           return false;
         },
-        none -> {});
+        none -> Optional.empty());
     OptionalLong cutoff = OptionalLong.empty();
     try (Cursor cursor = database.cursor()) {
       long freed = 0;
@@ -227,18 +231,29 @@ final class SlotSweep {
         && layer.in(state.generation()) == RowKeys.generationOf(timeKey);
   }
 
-  private void submit(List<byte[]> batch, Function<List<byte[]>, Command<?>> command) {
-    try {
-      log.submitAndWait(command.apply(batch));
-    } catch (NotOwnerException e) {
-      // Its new owner does the same.
-    } catch (KittenException e) {
-      if (e.code() != ErrorCode.INTERNAL) {
-        throw e;
-      }
-      // One of the records cannot be read and stays, but the others must still go.
-      if (batch.size() > 1) {
-        batch.forEach(one -> submit(List.of(one), command));
+  /** Submits the commands of all batches before it waits, so that they share their syncs. */
+  private void submit(List<List<byte[]>> batches, Removal removal) {
+    List<CompletableFuture<?>> results = new ArrayList<>();
+    for (List<byte[]> batch : batches) {
+      Optional<Command<?>> command = removal.of(batch);
+      results.add(
+          command.isPresent()
+              ? log.submit(command.get())
+              : CompletableFuture.completedFuture(null));
+    }
+    for (int i = 0; i < batches.size(); i++) {
+      try {
+        CommandLog.await(scheduler, results.get(i));
+      } catch (NotOwnerException e) {
+        // Its new owner does the same.
+      } catch (KittenException e) {
+        if (e.code() != ErrorCode.INTERNAL) {
+          throw e;
+        }
+        // One of the records cannot be read and stays, but the others must still go.
+        if (batches.get(i).size() > 1) {
+          submit(Lists.partition(batches.get(i), 1), removal);
+        }
       }
     }
   }
@@ -258,26 +273,27 @@ final class SlotSweep {
    */
   @CanIgnoreReturnValue
   private long sweep(
-      byte[] family,
-      UnaryOperator<byte[]> partOf,
-      Predicate<byte[]> isDue,
-      Consumer<List<byte[]>> remove) {
+      byte[] family, UnaryOperator<byte[]> partOf, Predicate<byte[]> isDue, Removal removal) {
     long due = 0;
     byte[] from = family;
     while (from != null && !closed.getAsBoolean()) {
-      List<byte[]> batch = new ArrayList<>();
-      from = fill(batch, family, from, partOf, isDue);
-      if (!batch.isEmpty()) {
-        remove.accept(batch);
-        due += batch.size();
+      List<byte[]> step = new ArrayList<>();
+      from = fill(step, family, from, partOf, isDue);
+      Map<ByteBuffer, List<byte[]>> byPart = new LinkedHashMap<>();
+      for (byte[] key : step) {
+        byPart
+            .computeIfAbsent(ByteBuffer.wrap(partOf.apply(key)), first -> new ArrayList<>())
+            .add(key);
       }
+      submit(List.copyOf(byPart.values()), removal);
+      due += step.size();
     }
     return due;
   }
 
-  /** Fills a batch; returns the key at which the next one starts, or null after the last one. */
+  /** Fills a step; returns the key at which the next one starts, or null after the last one. */
   private byte[] fill(
-      List<byte[]> batch,
+      List<byte[]> step,
       byte[] family,
       byte[] from,
       UnaryOperator<byte[]> partOf,
@@ -288,12 +304,11 @@ final class SlotSweep {
       while (cursor.nextWithin(family)) {
         byte[] key = cursor.key();
         byte[] part = partOf.apply(key);
-        if (batch.size() == RowWalk.STEP
-            || (!batch.isEmpty() && !Arrays.equals(part, partOf.apply(batch.get(0))))) {
+        if (step.size() == RowWalk.STEP) {
           return key;
         }
         if (isDue.test(key)) {
-          batch.add(key);
+          step.add(key);
         } else {
           cursor.seek(after(part));
         }

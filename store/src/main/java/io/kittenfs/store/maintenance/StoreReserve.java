@@ -12,6 +12,7 @@ import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreTotals;
 import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -27,6 +28,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
 
   private final Database database;
   private final CommandLog log;
+  private final Scheduler scheduler;
   private final Janitor janitor;
   private final BlobReaper reaper;
   private final Reclaimer reclaimer;
@@ -46,6 +48,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
       Upkeep upkeep) {
     this.database = database;
     this.log = log;
+    this.scheduler = upkeep.scheduler();
     this.janitor = janitor;
     this.reaper = reaper;
     this.reclaimer = reclaimer;
@@ -119,7 +122,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
 
   @Override
   public OptionalLong cutoffFor(long bytes) {
-    SlotSweep sweep = new SlotSweep(database, log, task::isClosed);
+    SlotSweep sweep = new SlotSweep(database, log, scheduler, task::isClosed);
     return orElse(OptionalLong.empty(), () -> sweep.cutoffFor(bytes));
   }
 

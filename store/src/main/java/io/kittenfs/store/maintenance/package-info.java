@@ -9,11 +9,13 @@
  * <ul>
  *   <li><b>Counting.</b> Writes count the bytes that they make dead, for each family of rows
  *       ({@code DeadBytes}). So the index of names is cleaned, and lists are fast again, even if it
- *       is a small part of the database. Nothing of this is stored: at a start, all that the
- *       counters of the slots do not explain may be dead.
+ *       is a small part of the database. A clean stop saves the counts ({@code SavedDeadBytes}).
+ *       After a crash, all that the counters of the slots do not explain may be dead.
  *   <li><b>When</b> ({@code Reclaimer}). Keys are hashes, so a pass may rewrite the whole family.
  *       It is due when a sixth is dead, or a quarter of the room that is left, but at least 1 %.
- *       Under load it waits a minute and then works a tenth of the time, unless room is short.
+ *       Under load it waits a minute and then works a tenth of the time, unless room is short. A
+ *       run of some thousand dead names is compacted by itself ({@code DeadRuns}), because each
+ *       list that ends before it has to read it.
  *   <li><b>How</b> ({@code CompactionPass}). In ranges of at most 16 MiB, because the Java engine
  *       needs room for a whole range. A range is read first, and compacted only if its tables are
  *       larger than its live rows need. So a count that is too high costs no write.

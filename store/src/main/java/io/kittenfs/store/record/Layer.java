@@ -42,6 +42,11 @@ public enum Layer {
     return generation | bit;
   }
 
+  /** The inverse of {@link #in}. */
+  public static int valuesOf(int generation) {
+    return generation & ~of(generation).bit;
+  }
+
   /** The layer that has a generation with this number. */
   public static Layer of(int generation) {
     for (Layer layer : values()) {

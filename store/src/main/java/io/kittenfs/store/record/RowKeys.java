@@ -16,6 +16,9 @@ import java.util.Arrays;
  * r slot(2) generation(4) hash(32)   record
  * n key                              name index: slot(2), then each generation(4) that holds the key
  * k key                              the same for keys whose deleted or replaced value is kept
+ * o key                              the part of k whose keys have no present value, or one that
+ *                                    expires
+ * u name                             the same as n for unfinished uploads, by their UploadName
  * t key                              the same for keys with a mark
  * e slot(2) generation(4) expires(8) hash(32)   a record that expires
  * x slot(2) generation(4) written(8) hash(32)   a record of another layer
@@ -44,7 +47,12 @@ public final class RowKeys {
 
   /** The first key bytes of all other rows. The records come first. */
   public static byte[] diskFamilies() {
-    return new byte[] {'r', 'n', 'k', 't', 'e', 'x', 'c', 'b', 'd'};
+    return new byte[] {'r', 'n', 'k', 'o', 'u', 't', 'e', 'x', 'c', 'b', 'd'};
+  }
+
+  /** The first key bytes of the rows that lists walk through. */
+  public static byte[] nameFamilies() {
+    return new byte[] {'n', 'k', 'o', 'u', 't'};
   }
 
   /** The key of the last version that the store has given or taken over, 8 bytes. */
@@ -68,7 +76,7 @@ public final class RowKeys {
   }
 
   /** The prefix of the states of all slots. */
-  static byte[] slots() {
+  public static byte[] slots() {
     return family('s');
   }
 
@@ -234,6 +242,21 @@ public final class RowKeys {
   /** The same in the index of kept values. */
   public static byte[] keptName(byte[] utf8) {
     return prefixed('k', utf8);
+  }
+
+  /** The same in the index of deleted keys. */
+  public static byte[] deletedName(byte[] utf8) {
+    return prefixed('o', utf8);
+  }
+
+  /** The same in the index of uploads. */
+  public static byte[] uploadName(byte[] utf8) {
+    return prefixed('u', utf8);
+  }
+
+  /** The key of the {@link IndexState}. */
+  public static byte[] indexes() {
+    return "mindexes".getBytes(StandardCharsets.US_ASCII);
   }
 
   /** The same in the index of marks. */

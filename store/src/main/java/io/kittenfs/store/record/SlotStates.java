@@ -1,13 +1,16 @@
 package io.kittenfs.store.record;
 
+import com.google.common.base.Suppliers;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.SlotRange;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The states of all slots, as of one moment. Immutable. */
 public final class SlotStates {
   private final SlotState[] states;
+  private final Supplier<List<SlotRange>> owned = Suppliers.memoize(this::findOwned);
 
   private SlotStates(SlotState[] states) {
     this.states = states;
@@ -52,6 +55,10 @@ public final class SlotStates {
 
   /** The owned slots; neighbours with the same epoch form one range. */
   public List<SlotRange> owned() {
+    return owned.get();
+  }
+
+  private List<SlotRange> findOwned() {
     return SlotRange.joined(
         IntStream.range(0, states.length)
             .filter(slot -> states[slot].role().isOwner())

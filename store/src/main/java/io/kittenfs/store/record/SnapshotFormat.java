@@ -16,13 +16,14 @@ import java.util.Optional;
  * of rows and their digest, so that an incomplete or changed stream is detected.
  *
  * <pre>
- * "KITSNAP1"
+ * "KITSNAP1", or "KITSNAP2" with indexes that earlier releases would not keep up to date
  * then per row, by rising key: length of the key(4) key length of the value(4) value
  * then: -1(4) rows(8) SHA-256 of all lengths, keys and values(32)
  * </pre>
  */
 public final class SnapshotFormat {
   private static final long MAGIC = 0x4b4954534e415031L;
+  private static final long MAGIC_WITH_INDEXES = MAGIC + 1;
   private static final int END = -1;
 
   /** Far above the size of any row: a user's key has at most 1 KiB, a value in a record 64 KiB. */
@@ -52,9 +53,9 @@ public final class SnapshotFormat {
      * @param stream buffered
      * @throws IOException when the receiver fails
      */
-    public Writer(OutputStream stream) throws IOException {
+    public Writer(OutputStream stream, IndexState indexes) throws IOException {
       out = new DataOutputStream(stream);
-      out.writeLong(MAGIC);
+      out.writeLong(indexes == IndexState.NONE ? MAGIC : MAGIC_WITH_INDEXES);
     }
 
     /**
@@ -98,7 +99,8 @@ public final class SnapshotFormat {
      */
     public Reader(InputStream stream) throws IOException {
       in = new DataInputStream(stream);
-      if (in.readLong() != MAGIC) {
+      long magic = in.readLong();
+      if (magic != MAGIC && magic != MAGIC_WITH_INDEXES) {
         throw TransferFormat.otherFormat();
       }
     }

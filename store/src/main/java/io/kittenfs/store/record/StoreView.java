@@ -96,6 +96,11 @@ public final class StoreView {
     return read(RowKeys.recoveries(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
 
+  /** How far this store is with its newer indexes. */
+  public IndexState indexes() {
+    return read(RowKeys.indexes(), IndexState::decode);
+  }
+
   /** Whether this store refuses all slots. */
   public boolean isDissolved() {
     return read(RowKeys.dissolved(), Objects::nonNull);

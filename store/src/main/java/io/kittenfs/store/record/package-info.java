@@ -27,7 +27,15 @@
  * command that saves the registry, held values, and the fields for tags and the MD5 of parts. Those
  * move with their slots, so a store with one copy waits for the format, too. Format 4 adds trailers
  * and joined blobs, which never leave their worker, and the marks and horizons of the feed, which
- * wait for all.
+ * wait for all. Format 5 adds the two indexes below.
+ *
+ * <h2>Indexes</h2>
+ *
+ * <p>Records lie by hash, so each kind of list has an index of names, in which a page reads only
+ * what it returns. Those of deleted keys and of uploads follow from the records ({@code
+ * ListIndexes}), so moves and backups need not carry them. Commands turn them on and build them
+ * ({@code IndexCommand}), so all copies have the same {@code IndexState}. A snapshot with them has
+ * a format that earlier releases refuse.
  *
  * <h2>Hashes</h2>
  *

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Submits the commands of a store's parts to its log, with the time of its clock, and wakes the
@@ -41,6 +42,11 @@ public final class Submitter {
   /** As {@link CommandLog#submit}. */
   public <R> CompletableFuture<R> begin(Command<R> command) {
     return log.submit(command);
+  }
+
+  /** As {@link CommandLog#submitTogether}. */
+  public <T> T submitTogether(Supplier<T> submitting) {
+    return log.submitTogether(submitting);
   }
 
   /**

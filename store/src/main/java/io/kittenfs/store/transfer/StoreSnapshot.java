@@ -4,6 +4,7 @@ import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.database.PinnedCursor;
 import io.kittenfs.store.record.SnapshotFormat;
+import io.kittenfs.store.record.StoreView;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -38,7 +39,9 @@ public final class StoreSnapshot implements Closeable {
    * @throws IOException when the receiver fails; the stream then has no end mark
    */
   public void writeRows(OutputStream stream) throws IOException {
-    SnapshotFormat.Writer out = new SnapshotFormat.Writer(new BufferedOutputStream(stream));
+    SnapshotFormat.Writer out =
+        new SnapshotFormat.Writer(
+            new BufferedOutputStream(stream), new StoreView(cursor::get).indexes());
     cursor.seek(new byte[0]);
     while (cursor.next()) {
       out.write(cursor.key(), cursor.value());

@@ -159,6 +159,9 @@ final class SampleCommands {
     all.put("TagCommand", new TagCommand(513, hash, PURR, now));
     all.put("HorizonCommand", new HorizonCommand(1, 513, true, 2, now));
     all.put("MoveInCommand.OwnWatched", new MoveInCommand.OwnWatched(513, 3, 4, 5, 6));
+    all.put("IndexCommand.Begin", new IndexCommand.Begin());
+    all.put("IndexCommand.Add", new IndexCommand.Add(List.of(key), List.of(Key.of("other"))));
+    all.put("IndexCommand.End", new IndexCommand.End());
     return all;
   }
 

@@ -38,11 +38,11 @@ record Identity(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
   /**
-   * Rises whenever earlier releases would misread something in the directory. Formats 2 to 4 only
+   * Rises whenever earlier releases would misread something in the directory. Formats 2 to 5 only
    * add fields, commands and kinds of files, so a start migrates by writing the number, before any
    * store opens.
    */
-  static final int FORMAT_VERSION = 4;
+  static final int FORMAT_VERSION = 5;
 
   /** Checks what is read. */
   Identity {

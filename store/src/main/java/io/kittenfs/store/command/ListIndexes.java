@@ -1,0 +1,125 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.log.Transaction;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.UploadName;
+import io.kittenfs.store.record.IndexState;
+import io.kittenfs.store.record.InlineValue;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.NameEntry;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Keeps the indexes of deleted keys and of uploads in step with the records, within one command.
+ * Each step may be repeated, and need not find the row that it removes, so the same steps build the
+ * indexes of an existing store.
+ *
+ * <p>A key counts as deleted unless it has a value that never expires: no command marks the moment
+ * at which a value expires.
+ */
+record ListIndexes(Transaction txn, StoreView view) {
+
+  private static final List<Layer> FORMER = List.of(Layer.KEPT, Layer.HELD);
+
+  /** Follows a change of a record, after its name has been indexed. */
+  void changed(
+      int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
+    if (view.indexes() == IndexState.NONE) {
+      return;
+    }
+    Key key = before.or(() -> after).orElseThrow().metadata().key();
+    Layer layer = Layer.of(generation);
+    if (layer == Layer.VALUES) {
+      before.flatMap(ListIndexes::uploadRow).ifPresent(row -> set(row, slot, generation, false));
+      after.flatMap(ListIndexes::uploadRow).ifPresent(row -> set(row, slot, generation, true));
+      if (lasts(before) != lasts(after)) {
+        setDeleted(slot, generation, key, !lasts(after));
+      }
+    } else if (FORMER.contains(layer) && before.isPresent() != after.isPresent()) {
+      boolean isDeleted = after.isPresent() && isDeleted(slot, generation, key);
+      set(RowKeys.deletedName(key.utf8()), slot, generation, isDeleted);
+    }
+  }
+
+  /** Adds what is missing for a key that may have a former value. */
+  void addFormer(Key key) {
+    forEachGeneration(
+        RowKeys.keptName(key.utf8()),
+        (slot, generation) ->
+            set(
+                RowKeys.deletedName(key.utf8()),
+                slot,
+                generation,
+                isDeleted(slot, generation, key)));
+  }
+
+  /** Adds what is missing for a key that may describe an upload. */
+  void addUpload(Key key) {
+    forEachGeneration(
+        RowKeys.name(key.utf8()),
+        (slot, generation) ->
+            view.record(slot, generation, key.hash())
+                .flatMap(ListIndexes::uploadRow)
+                .ifPresent(row -> set(row, slot, generation, true)));
+  }
+
+  private void forEachGeneration(byte[] name, BiConsumer<Integer, Integer> slotAndGeneration) {
+    view.name(name)
+        .ifPresent(
+            entry ->
+                Arrays.stream(entry.generations())
+                    .forEach(generation -> slotAndGeneration.accept(entry.slot(), generation)));
+  }
+
+  private boolean isDeleted(int slot, int ofFormer, Key key) {
+    return !lasts(view.record(slot, Layer.valuesOf(ofFormer), key.hash()));
+  }
+
+  private static boolean lasts(Optional<StoredRecord> present) {
+    return present.filter(record -> record.metadata().expires().isEmpty()).isPresent();
+  }
+
+  private void setDeleted(int slot, int ofValues, Key key, boolean isDeleted) {
+    for (Layer layer : FORMER) {
+      int generation = layer.in(ofValues);
+      // The counters are in memory, and spare most new keys a read of the disk.
+      if (view.generation(slot, generation).counters().keys() > 0
+          && view.name(RowKeys.keptName(key.utf8()))
+              .filter(it -> it.isIn(generation))
+              .isPresent()) {
+        set(RowKeys.deletedName(key.utf8()), slot, generation, isDeleted);
+      }
+    }
+  }
+
+  private static Optional<byte[]> uploadRow(StoredRecord record) {
+    Optional<String> id = UploadName.idIn(record.metadata().key());
+    if (id.isEmpty() || !(record.value() instanceof InlineValue value)) {
+      return Optional.empty();
+    }
+    String target =
+        new String(value.array(), value.offset(), value.length(), StandardCharsets.UTF_8);
+    return Optional.of(RowKeys.uploadName(UploadName.of(target, id.get()).key().utf8()));
+  }
+
+  /** Adds a generation to a row, or takes it out. */
+  private void set(byte[] row, int slot, int generation, boolean isIn) {
+    NameEntry entry = view.name(row).orElseGet(() -> new NameEntry(slot, new int[0]));
+    if (entry.isIn(generation) == isIn) {
+      return;
+    }
+    NameEntry changed = isIn ? entry.with(generation) : entry.without(generation);
+    if (changed.generations().length == 0) {
+      txn.delete(row);
+    } else {
+      txn.put(row, changed.encode());
+    }
+  }
+}

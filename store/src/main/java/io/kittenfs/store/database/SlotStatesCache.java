@@ -1,0 +1,39 @@
+package io.kittenfs.store.database;
+
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.SlotStates;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The states of all slots as a cursor sees them. They are read only after one has changed, so a
+ * list does not pay for a thousand rows. Thread-safe.
+ */
+public final class SlotStatesCache {
+
+  private final int slots;
+  private volatile Optional<Cached> last = Optional.empty();
+
+  private record Cached(long version, SlotStates states) {}
+
+  /** For a store with this many slots. */
+  public SlotStatesCache(int slots) {
+    this.slots = slots;
+  }
+
+  /** As {@link SlotStates#read}. */
+  public SlotStates of(Cursor cursor) {
+    OptionalLong version = cursor.versionOf(RowKeys.slots()[0]);
+    Optional<Cached> known = last.filter(it -> version.equals(OptionalLong.of(it.version())));
+    if (known.isPresent()) {
+      return known.get().states();
+    }
+    SlotStates states = SlotStates.read(cursor, slots);
+    // The format, which is set once, decides the state of a slot without a row.
+    if (version.isPresent() && cursor.get(RowKeys.format()) != null) {
+      last = Optional.of(new Cached(version.getAsLong(), states));
+    }
+    return states;
+  }
+}

@@ -1,0 +1,105 @@
+package io.kittenfs.store.keys;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.PreparedWrite;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.StoreBatch;
+import io.kittenfs.store.blob.ValueWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Runs calls for different keys of one store. All writes are prepared before the first is
+ * submitted, and submitted before the first is awaited, so that they share syncs and log entries.
+ */
+record StoreCalls(Store store, BodyRules bodies) {
+
+  /** As {@link KeyOperations#runAll}; throws if this store does not answer for the first key. */
+  List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
+    List<PreparedWrite<KeyOutcome>> prepared =
+        store.prepare(
+            calls.get(0).key(),
+            batch -> calls.stream().map(call -> tryToPrepare(batch, call)).toList());
+    List<Supplier<KeyOutcome>> submitted =
+        store.submitTogether(() -> prepared.stream().map(StoreCalls::tryToSubmit).toList());
+    return submitted.stream().map(KeyOutcome::attempt).toList();
+  }
+
+  /** The refusal of one write must not be taken for that of all: others are in the log by then. */
+  private static Supplier<KeyOutcome> tryToSubmit(PreparedWrite<KeyOutcome> write) {
+    try {
+      return write.submit();
+    } catch (KittenException e) {
+      return () -> new KeyOutcome.Failed(e);
+    }
+  }
+
+  private PreparedWrite<KeyOutcome> tryToPrepare(StoreBatch batch, KeyCall call) {
+    try {
+      return prepare(batch, call);
+    } catch (KittenException e) {
+      return PreparedWrite.done(new KeyOutcome.Failed(e));
+    } catch (IOException e) {
+      return PreparedWrite.done(
+          new KeyOutcome.Failed(
+              new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e)));
+    }
+  }
+
+  private PreparedWrite<KeyOutcome> prepare(StoreBatch batch, KeyCall call) throws IOException {
+    if (call instanceof KeyCall.Read read) {
+      return PreparedWrite.done(read.outcomeOf(open(batch, read)));
+    }
+    if (call instanceof KeyCall.Put put) {
+      return put(batch, put);
+    }
+    if (call instanceof KeyCall.Delete delete) {
+      return delete(batch, delete).then(result -> KeyOutcome.ofRemoval(result.get().isPresent()));
+    }
+    if (call instanceof KeyCall.Undo undo) {
+      return batch
+          .undo(undo.key(), undo.change().condition(), undo.change().idempotencyKey())
+          .then(result -> KeyOutcome.of(result.get().map(value -> WriteResult.of(value, false))));
+    }
+    return batch.forgetHeld(call.key()).then(result -> KeyOutcome.ofRemoval(result.get()));
+  }
+
+  private static Optional<Value> open(StoreBatch batch, KeyCall.Read read) {
+    return read.maxBytes() == 0
+        ? batch.metadata(read.key()).map(ValueInfo::of).map(Value::withoutContent)
+        : batch.get(read.key()).map(found -> StoreKeys.open(found, ReadOptions.NONE));
+  }
+
+  private PreparedWrite<KeyOutcome> put(StoreBatch batch, KeyCall.Put put) throws IOException {
+    PutOptions options = put.options();
+    try (ValueWriter writer = store.newValue()) {
+      RepresentationFields fields =
+          bodies.write(put.key(), options, ReplayableBody.of(put.value()), writer);
+      return batch
+          .put(put.key(), StoreKeys.request(writer.finish(), fields, options))
+          .then(result -> KeyOutcome.of(Optional.of(StoreKeys.result(result.get()))));
+    }
+  }
+
+  private static PreparedWrite<Optional<Metadata>> delete(StoreBatch batch, KeyCall.Delete call) {
+    ChangeOptions change = call.change();
+    return change.holds()
+        ? batch.deleteAndHold(call.key(), change.condition(), change.idempotencyKey())
+        : batch.delete(call.key(), change.condition(), call.forever(), change.idempotencyKey());
+  }
+}

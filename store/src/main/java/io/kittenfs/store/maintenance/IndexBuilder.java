@@ -1,0 +1,123 @@
+package io.kittenfs.store.maintenance;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.UploadName;
+import io.kittenfs.store.command.IndexCommand;
+import io.kittenfs.store.database.RowWalk;
+import io.kittenfs.store.record.IndexState;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.WorkerFormat;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds the indexes that a store of an earlier release lacks, once all workers can read them. The
+ * janitor of the leader runs it, a few steps at a time. A new leader begins anew. Not thread-safe.
+ */
+public final class IndexBuilder {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(IndexBuilder.class);
+
+  /** So that the janitor's other work, and the writes of clients, get their turns. */
+  private static final int STEPS_PER_RUN = 20;
+
+  private final Database database;
+  private final StoreView view;
+  private final CommandLog log;
+  private final IntSupplier commonFormat;
+  private final SpaceGuard space;
+
+  /** The names that are still to be read. */
+  private final Deque<RowWalk> walks = new ArrayDeque<>();
+
+  private boolean hasFailed;
+
+  public IndexBuilder(
+      Database database, CommandLog log, IntSupplier commonFormat, SpaceGuard space) {
+    this.database = database;
+    this.view = new StoreView(database::get);
+    this.log = log;
+    this.commonFormat = commonFormat;
+    this.space = space;
+  }
+
+  /** Call this when the log begins to lead. */
+  void restart() {
+    hasFailed = false;
+    walks.clear();
+    walks.add(new RowWalk(database, RowKeys.keptNames()));
+    walks.add(new RowWalk(database, RowKeys.name(PartKey.PREFIX.getBytes(StandardCharsets.UTF_8))));
+    begin();
+  }
+
+  private void begin() {
+    if (view.indexes() == IndexState.NONE
+        && commonFormat.getAsInt() >= WorkerFormat.INDEXES
+        && !space.isFull()) {
+      log.submitAndWait(new IndexCommand.Begin());
+    }
+  }
+
+  /** Does some of the work that is left. */
+  void run(BooleanSupplier closed) {
+    begin();
+    for (int step = 0; step < STEPS_PER_RUN && !hasFailed; step++) {
+      if (view.indexes() != IndexState.BUILDING || closed.getAsBoolean() || space.isFull()) {
+        return;
+      }
+      if (walks.isEmpty()) {
+        log.submitAndWait(new IndexCommand.End());
+      } else {
+        tryStep();
+      }
+    }
+  }
+
+  private void tryStep() {
+    try {
+      step();
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.INTERNAL) {
+        throw e;
+      }
+      hasFailed = true;
+      LOGGER.error("A row cannot be read, so lists of deleted keys and of uploads stay slow", e);
+    }
+  }
+
+  /** A step that fails is repeated by the next run. */
+  private void step() {
+    RowWalk walk = walks.element().copy();
+    List<Key> former = new ArrayList<>();
+    List<Key> uploads = new ArrayList<>();
+    walk.step(
+        cursor -> {
+          Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
+          if (cursor.key()[0] == RowKeys.keptNames()[0]) {
+            former.add(key);
+          } else if (UploadName.idIn(key).isPresent()) {
+            uploads.add(key);
+          }
+          return true;
+        });
+    log.submitAndWait(new IndexCommand.Add(former, uploads));
+    walks.remove();
+    if (!walk.hasEnded()) {
+      walks.addFirst(walk);
+    }
+  }
+}

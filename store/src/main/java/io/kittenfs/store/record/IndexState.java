@@ -1,0 +1,27 @@
+package io.kittenfs.store.record;
+
+/**
+ * How far a store is with the indexes of deleted keys and of uploads, which stores of earlier
+ * releases lack. Commands change it, so it is the same in all copies.
+ */
+public enum IndexState {
+  /** There are none. */
+  NONE,
+  /** Each change keeps them up to date, but older keys may be missing. */
+  BUILDING,
+  /** Lists can use them. */
+  COMPLETE;
+
+  /** The row of a state other than {@link #NONE}. */
+  public byte[] encode() {
+    return new byte[] {(byte) (this == COMPLETE ? 2 : 1)};
+  }
+
+  static IndexState decode(byte[] row) {
+    if (row == null) {
+      return NONE;
+    }
+    Formats.check(row[0], (byte) 1, (byte) 2);
+    return row[0] == 2 ? COMPLETE : BUILDING;
+  }
+}
