@@ -15,7 +15,9 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
+import io.kittenfs.s3.operations.BucketList;
 import io.kittenfs.s3.operations.Buckets;
+import io.kittenfs.s3.operations.Deletions;
 import io.kittenfs.s3.operations.Descriptions;
 import io.kittenfs.s3.operations.Downloads;
 import io.kittenfs.s3.operations.Listings;
@@ -34,6 +36,7 @@ import io.kittenfs.s3.rules.Expirations;
 import io.kittenfs.s3.signature.Signatures;
 import io.kittenfs.s3.uploads.FormUploads;
 import io.kittenfs.s3.uploads.MultipartUploads;
+import io.kittenfs.s3.uploads.UploadList;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -53,9 +56,12 @@ public final class S3Routes {
   private final Signatures signatures;
   private final Downloads downloads;
   private final ObjectRoutes objects;
+  private final Deletions deletions;
   private final Buckets buckets;
+  private final BucketList bucketList;
   private final Listings listings;
   private final MultipartUploads uploads;
+  private final UploadList uploadList;
   private final FormUploads forms;
   private final Descriptions descriptions;
   private final Bulkhead forwarding;
@@ -80,6 +86,9 @@ public final class S3Routes {
     this.downloads = new Downloads(keys, buckets, settings, new Expirations(control));
     this.objects = new ObjectRoutes(keys, objectNames, control, clock, scheduler);
 
+    this.deletions = new Deletions(keys, objectNames, control, scheduler);
+    this.bucketList = new BucketList(keys, settings);
+    this.uploadList = new UploadList(keys);
     this.listings = new Listings(keys);
     this.uploads = new MultipartUploads(keys, objects, random, clock, scheduler, limits.cleanup());
     this.forms = new FormUploads(objects, objectNames, buckets, signatures, control, clock);
@@ -225,7 +234,7 @@ public final class S3Routes {
     Unsupported.refuse(exchange, parameters, operation, target);
     String upload = parameters.text("uploadId");
     switch (operation) {
-      case LIST_BUCKETS -> buckets.list(exchange, signer);
+      case LIST_BUCKETS -> bucketList.list(exchange, signer);
       case HEAD_BUCKET -> exchange.status(200);
       case CREATE_BUCKET -> buckets.create(exchange, signer, target);
       case DELETE_BUCKET -> buckets.delete(exchange, signer, target);
@@ -235,15 +244,15 @@ public final class S3Routes {
       case POLICY -> rules.policy(exchange, signer, target);
       case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
       case LIST_OBJECTS, LIST_VERSIONS -> listings.objects(exchange, target);
-      case LIST_UPLOADS -> uploads.listAll(exchange, target);
-      case DELETE_OBJECTS -> objects.deleteListed(exchange, signer, target);
+      case LIST_UPLOADS -> uploadList.list(exchange, target);
+      case DELETE_OBJECTS -> deletions.deleteListed(exchange, signer, target);
       case ACL -> descriptions.acl(exchange, signer, target);
       case GET_ATTRIBUTES -> descriptions.attributes(exchange, target);
       case TAGS -> objects.tags(exchange, signer, target.key());
       case GET_OBJECT -> downloads.get(exchange, target);
       case PUT_OBJECT -> objects.put(exchange, signer, target.key());
       case COPY_OBJECT -> objects.copy(exchange, signer, target);
-      case DELETE_OBJECT -> objects.delete(exchange, signer, target);
+      case DELETE_OBJECT -> deletions.delete(exchange, signer, target);
       case BEGIN_UPLOAD -> uploads.begin(exchange, signer, target);
       case PUT_PART -> uploads.put(exchange, signer, target, upload);
       case LIST_PARTS -> uploads.list(exchange, target, upload);

@@ -10,7 +10,6 @@ import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.LoopbackSettings;
-import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.InMemoryKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.AccessToken;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** A real server with the routes of S3, on keys in memory. Runs for all tests of a class. */
 public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   private final InstantSource clock = InstantSource.system();
-  private final ClusterKeys keys = new InMemoryKeys(clock);
+  private final InMemoryKeys keys = new InMemoryKeys(clock);
   private final Optional<ClusterSecret> secret;
   private volatile List<AccessToken> tokens = List.of();
   private final AtomicReference<PrefixRules> rules = new AtomicReference<>(PrefixRules.NONE);
@@ -105,7 +104,7 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
     return new RawClient(service.port());
   }
 
-  ClusterKeys keys() {
+  public InMemoryKeys keys() {
     return keys;
   }
 

@@ -7,12 +7,10 @@ import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
-import io.kittenfs.model.BucketName;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -25,25 +23,16 @@ import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import io.kittenfs.s3.rules.BucketRules;
-import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
- * Creates, lists and deletes buckets. One exists while it has objects, while the settings name it,
- * and from its creation to its deletion, for which there is a key {@code .s3/buckets/NAME}. Safe
- * for use by many threads.
+ * Creates and deletes buckets. One exists while it has objects, while the settings name it, and
+ * from its creation to its deletion, for which there is a key {@code .s3/buckets/NAME}. Safe for
+ * use by many threads.
  */
 public final class Buckets {
   private static final String PLACE = InternalKeys.BUCKETS;
-  private static final int MAX_BUCKETS = 10_000;
-
-  /** That of a bucket that nobody created. Clients need one. */
-  private static final Instant NO_DATE = Instant.EPOCH;
 
   private final ClusterKeys keys;
   private final S3Settings settings;
@@ -172,60 +161,5 @@ public final class Buckets {
         new ChangeOptions(new Precondition.None(), Optional.empty(), signer.holds());
     keys.forRequest(exchange.requestId()).delete(key(bucket), change, !signer.holds());
     exchange.status(204);
-  }
-
-  /**
-   * Lists all buckets.
-   *
-   * @param signer may use these only
-   */
-  public void list(Exchange exchange, Signer signer) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
-    int most = parameters.number("max-buckets", MAX_BUCKETS, 1, MAX_BUCKETS);
-    String after = parameters.text("continuation-token");
-    Xml answer = Xml.of("ListAllMyBucketsResult");
-    Listings.addOwner(answer).begin("Buckets");
-    String last = "";
-    int count = 0;
-    for (Map.Entry<String, Instant> bucket : dates().tailMap(after, false).entrySet()) {
-      String name = bucket.getKey();
-      if (name.startsWith(parameters.text("prefix"))
-          && signer.token().map(token -> Permissions.isVisible(token, name + "/")).orElse(true)) {
-        if (count++ == most) {
-          break;
-        }
-        last = name;
-        answer
-            .begin("Bucket")
-            .add("Name", name)
-            .add("CreationDate", bucket.getValue())
-            .end("Bucket");
-      }
-    }
-    answer.end("Buckets");
-    if (count > most) {
-      answer.add("ContinuationToken", last);
-    }
-    answer.write(exchange, 200);
-  }
-
-  /** The creation dates of all buckets, by name. */
-  private NavigableMap<String, Instant> dates() throws IOException {
-    NavigableMap<String, Instant> dates = new TreeMap<>();
-    settings.buckets().forEach(name -> dates.put(name, NO_DATE));
-    KeyListing used = keys.list(new ListScope("", "/"), Optional.empty(), MAX_BUCKETS);
-    for (Optional<ListedKey> entry = used.next(); entry.isPresent(); entry = used.next()) {
-      String text = entry.get().key().text();
-      String name = text.substring(0, text.length() - 1);
-      if (entry.get().isPrefix() && BucketName.isValid(name)) {
-        dates.put(name, NO_DATE);
-      }
-    }
-    KeyListing created = keys.list(ListScope.of(PLACE), Optional.empty(), MAX_BUCKETS);
-    for (Optional<ListedKey> entry = created.next(); entry.isPresent(); entry = created.next()) {
-      dates.put(
-          entry.get().key().text().substring(PLACE.length()), entry.get().entry().modifiedAt());
-    }
-    return dates;
   }
 }

@@ -6,6 +6,7 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -71,15 +73,19 @@ public final class Listings {
             limit + 1);
     List<String> prefixes = new ArrayList<>();
     Xml answer = Xml.of(ofVersions ? "ListVersionsResult" : "ListBucketResult");
-    Optional<ListedKey> entry = limit == 0 ? Optional.empty() : listing.next();
+    List<ListedKey> page = new ArrayList<>();
+    Optional<ListedKey> following = limit == 0 ? Optional.empty() : listing.next();
+    for (; following.isPresent() && page.size() < limit; following = listing.next()) {
+      page.add(following.get());
+    }
+    Map<Key, KeyOutcome> headers = wantsMetadata(parameters) ? headersOf(page) : Map.of();
     String last = "";
-    int count = 0;
-    for (; entry.isPresent() && count < limit; count++) {
-      last = entry.get().key().text().substring(bucket.text().length());
-      if (entry.get().isPrefix()) {
+    for (ListedKey entry : page) {
+      last = entry.key().text().substring(bucket.text().length());
+      if (entry.isPrefix()) {
         prefixes.add(last);
       } else {
-        ListingEntry object = entry.get().entry();
+        ListingEntry object = entry.entry();
         answer
             .begin(element)
             .add("Key", encoding.apply(last))
@@ -93,12 +99,11 @@ public final class Listings {
         if (ofVersions) {
           answer.add("VersionId", "null").add("IsLatest", true);
         }
-        if (wantsMetadata(parameters)) {
-          keys.head(entry.get().key()).ifPresent(value -> addMetadata(answer, value));
+        if (headers.containsKey(entry.key())) {
+          headers.get(entry.key()).foundInfo().ifPresent(value -> addMetadata(answer, value));
         }
         answer.end(element);
       }
-      entry = listing.next();
     }
     for (String beginning : prefixes) {
       answer.begin("CommonPrefixes").add("Prefix", encoding.apply(beginning)).end("CommonPrefixes");
@@ -107,7 +112,7 @@ public final class Listings {
         .add("Name", bucket.bucket())
         .add("Prefix", encoding.apply(prefix))
         .add("MaxKeys", most)
-        .add("IsTruncated", entry.isPresent());
+        .add("IsTruncated", following.isPresent());
     if (!delimiter.isEmpty()) {
       answer.add("Delimiter", encoding.apply(delimiter));
     }
@@ -115,21 +120,25 @@ public final class Listings {
       answer.add("EncodingType", "url");
     }
     if (isSecond) {
-      answer.add("KeyCount", count);
+      answer.add("KeyCount", page.size());
       parameters.get(TOKEN).ifPresent(it -> answer.add("ContinuationToken", it));
       parameters.get(START).ifPresent(it -> answer.add("StartAfter", encoding.apply(it)));
     } else {
       answer.add(marker, encoding.apply(after.orElse("")));
     }
-    if (entry.isPresent() && isSecond) {
+    if (following.isPresent() && isSecond) {
       answer.add("NextContinuationToken", encode(last));
-    } else if (entry.isPresent()) {
+    } else if (following.isPresent()) {
       answer.add("Next" + marker, encoding.apply(last));
       if (ofVersions) {
         answer.add("NextVersionIdMarker", "null");
       }
     }
     answer.write(exchange, 200);
+  }
+
+  private Map<Key, KeyOutcome> headersOf(List<ListedKey> page) {
+    return keys.headAll(page.stream().filter(it -> !it.isPrefix()).map(ListedKey::key).toList());
   }
 
   /** Whether a list asks for an extension of MinIO, which reads each object's headers. */

@@ -3,8 +3,15 @@ package io.kittenfs.s3.operations;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Key;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Finds the object that a client means. MinIO drops the slashes at the start of a key; AWS keeps
@@ -18,7 +25,22 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
 
   /** An object that is stored with such slashes keeps its name. Check permissions on the result. */
   public Target resolve(Target target) {
-    if (!isAmbiguous(target) || keys.head(target.key()).isPresent()) {
+    return resolve(target, keys::head);
+  }
+
+  /** The same for each of these, after asking the cluster once. */
+  Function<Target, Target> resolveAll(List<Target> targets) {
+    Map<Key, KeyOutcome> found =
+        keys.headAll(
+            targets.stream()
+                .filter(target -> isAmbiguous(target) && Key.fits(target.text()))
+                .map(Target::key)
+                .toList());
+    return target -> resolve(target, key -> found.get(key).foundInfo());
+  }
+
+  private Target resolve(Target target, Function<Key, Optional<ValueInfo>> stored) {
+    if (!isAmbiguous(target) || stored.apply(target.key()).isPresent()) {
       return target;
     }
     String rest = CharMatcher.is('/').trimLeadingFrom(target.object());

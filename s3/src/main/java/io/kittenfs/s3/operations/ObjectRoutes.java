@@ -2,19 +2,14 @@ package io.kittenfs.s3.operations;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
-import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.request.Conditions;
-import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
 import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.PutOptions;
-import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
@@ -29,21 +24,15 @@ import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
-import io.kittenfs.s3.protocol.XmlBody;
 import io.kittenfs.s3.rules.Expirations;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/** Stores, copies, tags and deletes objects. Safe for use by many threads. */
+/** Stores, copies and tags objects. Safe for use by many threads. */
 public final class ObjectRoutes {
-  private static final int MAX_DELETED = 1_000;
   static final String SOURCE = "x-amz-copy-source";
 
   private final ClusterKeys keys;
@@ -196,106 +185,5 @@ public final class ObjectRoutes {
       throw e.code() == ErrorCode.INVALID_REQUEST ? Tags.tooLarge() : e;
     }
     exchange.status(isPut ? 200 : 204);
-  }
-
-  /** DELETE, also of an object that does not exist. */
-  public void delete(Exchange exchange, Signer signer, Target target) {
-    delete(
-        exchange,
-        signer,
-        target.key(),
-        ObjectFields.conditions(exchange),
-        exchange.header("x-amz-if-match-size"),
-        exchange.header("x-amz-if-match-last-modified-time"));
-    exchange.status(204);
-  }
-
-  /** Deletes an object if it has this size and this Last-Modified, or does not exist. */
-  private void delete(
-      Exchange exchange,
-      Signer signer,
-      Key key,
-      RequestHeaders conditions,
-      Optional<String> size,
-      Optional<String> modified) {
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
-    ChangeOptions change =
-        new ChangeOptions(
-            Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange), signer.holds());
-    if (size.isPresent() || modified.isPresent()) {
-      Optional<ValueInfo> found =
-          cluster.head(
-              key,
-              EntityTags.of(conditions, "If-Match")
-                  .map(ReadOptions.NONE::matching)
-                  .orElse(ReadOptions.NONE));
-      if (found.isEmpty()) {
-        return;
-      }
-      ValueInfo value = found.get();
-      if (size.filter(it -> !it.equals(Long.toString(value.size()))).isPresent()
-          || modified.filter(it -> !it.equals(Conditions.httpDate(value.modified()))).isPresent()) {
-        throw new S3Error(412, "PreconditionFailed", "The object has another size or time.");
-      }
-      change =
-          new ChangeOptions(Precondition.matching(value.etag()), Optional.empty(), signer.holds());
-    }
-    try {
-      cluster.delete(key, change, false);
-    } catch (PreconditionFailedException e) {
-      if (e.currentEtag().isPresent()) {
-        throw e;
-      }
-    }
-  }
-
-  /** Deletes the objects that the body lists. */
-  public void deleteListed(Exchange exchange, Signer signer, Target bucket) throws IOException {
-    byte[] document = CheckedBody.document(exchange, signer);
-    boolean isQuiet = XmlBody.isTrue(document, "Quiet");
-    List<Map<String, String>> wanted =
-        XmlBody.read(
-            document,
-            "Object",
-            List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
-            MAX_DELETED);
-    KeepAliveResponse slow = new KeepAliveResponse(exchange, scheduler);
-    Xml answer = Xml.of("DeleteResult");
-    for (Map<String, String> object : wanted) {
-      String key = object.get("Key");
-      Optional<S3Error> refusal = tryDelete(exchange, signer, bucket.withObject(key), object);
-      if (refusal.isPresent()) {
-        answer
-            .begin("Error")
-            .add("Key", key)
-            .add("Code", refusal.get().code())
-            .add("Message", refusal.get().getMessage())
-            .end("Error");
-      } else if (!isQuiet) {
-        answer.begin("Deleted").add("Key", key).end("Deleted");
-      }
-      slow.keepAlive();
-    }
-    slow.end(answer);
-  }
-
-  private Optional<S3Error> tryDelete(
-      Exchange exchange, Signer signer, Target named, Map<String, String> object) {
-    try {
-      Unsupported.refuseVersion(object.getOrDefault("VersionId", ""));
-      Target target = names.resolve(named);
-      signer.token().ifPresent(token -> control.require(token, "DELETE", target.text()));
-      List<String> etags = Stream.ofNullable(object.get("ETag")).toList();
-      delete(
-          exchange,
-          signer,
-          target.key(),
-          ObjectFields.conditions(name -> name.equals("If-Match") ? etags : List.of()),
-          Optional.ofNullable(object.get("Size")),
-          Optional.ofNullable(object.get("LastModifiedTime")));
-      return Optional.empty();
-    } catch (S3Error | KittenException e) {
-      return Optional.of(S3Error.ofEither(e));
-    }
   }
 }

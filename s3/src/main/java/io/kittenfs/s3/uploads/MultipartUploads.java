@@ -13,7 +13,9 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
 import io.kittenfs.keys.CopySteps;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReplayableBody;
@@ -238,11 +240,11 @@ public final class MultipartUploads {
       String etag =
           answer.await(
               () -> {
-                sums.putAll(
-                    ObjectChecksum.verifyListed(
-                        wanted, parts.stream().map(Part::entry).toList(), partChecksums, type));
+                List<ListingEntry> entries = parts.stream().map(Part::entry).toList();
+                PartChecksums.Saved saved = partChecksums.of(entries);
+                sums.putAll(ObjectChecksum.verifyListed(wanted, entries, saved, type));
                 for (ObjectChecksum checksum : checksums) {
-                  checksum.verify(parts.stream().map(Part::entry).toList(), partChecksums);
+                  checksum.verify(entries, saved);
                 }
                 String stored =
                     ObjectFields.etag(join(cluster, parts, bytes, target.key(), options));
@@ -360,7 +362,7 @@ public final class MultipartUploads {
 
   private void tryDelete(String id, List<Key> left) {
     try {
-      left.forEach(key -> keys.delete(key, ChangeOptions.NONE, true));
+      deleteAll(left);
     } catch (KittenException e) {
       LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());
     }
@@ -368,10 +370,13 @@ public final class MultipartUploads {
 
   /** The upload itself goes last, so that an abort can be repeated after a failure. */
   private void delete(String id, List<Part> parts) {
-    for (Part part : parts) {
-      keys.delete(part.key(), ChangeOptions.NONE, true);
-    }
+    deleteAll(parts.stream().map(Part::key).toList());
     keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
+  }
+
+  private void deleteAll(List<Key> all) {
+    keys.runAll(all.stream().map(key -> new KeyCall.Delete(key, ChangeOptions.NONE, true)).toList())
+        .forEach(KeyOutcome::orThrow);
   }
 
   /** The text of a key that describes an upload; empty if there is no such key. */
@@ -386,9 +391,20 @@ public final class MultipartUploads {
   }
 
   private List<Part> parts(String id) throws IOException {
+    return parts(id, 0, Integer.MAX_VALUE);
+  }
+
+  /** At most this many parts after the one with a number. */
+  private List<Part> parts(String id, int after, int count) throws IOException {
+    String folder = PLACE + id + "/";
+    Key start = new PartKey(folder, Math.min(after, MAX_PARTS)).end();
+    KeyListing listing = keys.list(ListScope.of(folder), Optional.of(start), count);
     List<Part> parts = new ArrayList<>();
-    KeyListing listing = keys.list(ListScope.of(PLACE + id + "/"), Optional.empty(), MAX_PARTS);
-    for (Optional<ListedKey> part = listing.next(); part.isPresent(); part = listing.next()) {
+    while (parts.size() < count) {
+      Optional<ListedKey> part = listing.next();
+      if (part.isEmpty()) {
+        break;
+      }
       if (PartKey.of(part.get().key()).isPresent()) {
         parts.add(new Part(part.get().key(), part.get().entry()));
       }
@@ -402,7 +418,7 @@ public final class MultipartUploads {
     Parameters parameters = Parameters.of(exchange);
     int after = parameters.number("part-number-marker", 0, 0, Integer.MAX_VALUE);
     int limit = parameters.number("max-parts", MAX_PARTS, 0, Integer.MAX_VALUE);
-    List<Part> rest = parts(id).stream().filter(part -> part.number() > after).toList();
+    List<Part> rest = parts(id, after, Math.min(limit, MAX_PARTS) + 1);
     List<Part> page = rest.subList(0, Math.min(limit, rest.size()));
     Xml answer =
         UploadPages.addOwners(Xml.of("ListPartsResult"))
@@ -413,6 +429,7 @@ public final class MultipartUploads {
             .add("NextPartNumberMarker", page.isEmpty() ? after : Iterables.getLast(page).number())
             .add("MaxParts", limit)
             .add("IsTruncated", rest.size() > limit);
+    PartChecksums.Saved checksums = partChecksums.of(page.stream().map(Part::entry).toList());
     for (Part part : page) {
       answer
           .begin("Part")
@@ -420,7 +437,7 @@ public final class MultipartUploads {
           .add("LastModified", part.entry().modifiedAt())
           .add("ETag", part.etag())
           .add("Size", part.entry().size());
-      partChecksums
+      checksums
           .saved(part.entry())
           .forEach(
               (algorithm, sum) ->
@@ -430,26 +447,5 @@ public final class MultipartUploads {
       answer.end("Part");
     }
     answer.write(exchange, 200);
-  }
-
-  /** Lists the uploads of a bucket that have not ended. */
-  public void listAll(Exchange exchange, Target bucket) throws IOException {
-    List<UploadPages.Upload> all = new ArrayList<>();
-    String start = bucket.text() + Parameters.of(exchange).text("prefix");
-    KeyListing listing = keys.list(new ListScope(PLACE, "/"), Optional.empty(), MAX_PARTS);
-    for (Optional<ListedKey> entry = listing.next(); entry.isPresent(); entry = listing.next()) {
-      if (entry.get().isPrefix()) {
-        continue;
-      }
-      String text = text(entry.get().key()).orElse("");
-      if (text.startsWith(start) && !text.equals(bucket.text())) {
-        all.add(
-            new UploadPages.Upload(
-                Key.of(text.substring(bucket.text().length())),
-                entry.get().key().text().substring(PLACE.length()),
-                entry.get().entry().modifiedAt()));
-      }
-    }
-    UploadPages.page(bucket, Parameters.of(exchange), all).write(exchange, 200);
   }
 }

@@ -37,7 +37,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
   static Map<String, String> verifyListed(
       List<Map<String, String>> listed,
       List<ListingEntry> parts,
-      PartChecksums checksums,
+      PartChecksums.Saved checksums,
       String type)
       throws IOException {
     Map<String, String> ofWhole = new TreeMap<>();
@@ -112,7 +112,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
    *
    * @throws S3Error when they have another checksum
    */
-  void verify(List<ListingEntry> parts, PartChecksums checksums) throws IOException {
+  void verify(List<ListingEntry> parts, PartChecksums.Saved checksums) throws IOException {
     List<byte[]> sums = new ArrayList<>();
     for (ListingEntry part : parts) {
       sums.add(checksums.of(part, algorithm));

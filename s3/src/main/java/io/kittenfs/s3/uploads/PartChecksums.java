@@ -1,11 +1,13 @@
 package io.kittenfs.s3.uploads;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
 import com.google.common.hash.HashCode;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.model.Key;
 import io.kittenfs.s3.body.Checksum;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,42 +55,65 @@ final class PartChecksums {
     return algorithm + "-" + etag.replace("\"", "") + "=";
   }
 
-  /** The checksum of one part. */
-  byte[] of(ListingEntry part, String algorithm) throws IOException {
-    HashCode saved = saved(part).get(algorithm);
-    return saved == null ? read(List.of(part), algorithm) : saved.asBytes();
+  /** The checksums of these parts. */
+  Saved of(List<ListingEntry> parts) {
+    return new Saved(parts);
   }
 
-  /** Those that came with a part, by algorithm. */
-  Map<String, HashCode> saved(ListingEntry part) {
-    String tags = keys.head(Key.of(part.key())).flatMap(value -> value.fields().tags()).orElse("");
-    Map<String, HashCode> sums = new TreeMap<>();
-    for (String tag : Splitter.on('&').split(tags)) {
-      List<String> halves = Splitter.on(tag("", part.etag())).splitToList(tag);
-      if (halves.size() == 2 && halves.get(0).matches("[a-z0-9]+")) {
-        sums.put(halves.get(0), HashCode.fromString(halves.get(1)));
-      }
+  /** Reads those that were saved for all parts together, when the first is needed. */
+  final class Saved {
+
+    private final Supplier<Map<Key, KeyOutcome>> heads;
+
+    private Saved(List<ListingEntry> parts) {
+      this.heads =
+          Suppliers.memoize(
+              () -> keys.headAll(parts.stream().map(part -> Key.of(part.key())).toList()));
     }
-    return sums;
-  }
 
-  /** Computes the checksum of the bytes of these parts. */
-  byte[] read(List<ListingEntry> parts, String algorithm) throws IOException {
-    Checksum sum = Checksum.of(algorithm);
-    CopiedValues bytes = new CopiedValues(keys);
-    parts.forEach(part -> bytes.add(Key.of(part.key()), part.etag(), part.size()));
-    bytes.writeTo(
-        new OutputStream() {
-          @Override
-          public void write(int value) {
-            write(new byte[] {(byte) value}, 0, 1);
-          }
+    /** The checksum of one part. */
+    byte[] of(ListingEntry part, String algorithm) throws IOException {
+      HashCode saved = saved(part).get(algorithm);
+      return saved == null ? read(List.of(part), algorithm) : saved.asBytes();
+    }
 
-          @Override
-          public void write(byte[] piece, int offset, int length) {
-            sum.sink().update(piece, offset, length);
-          }
-        });
-    return sum.result().get();
+    /** Those that came with a part, by algorithm. */
+    Map<String, HashCode> saved(ListingEntry part) {
+      String tags =
+          heads
+              .get()
+              .get(Key.of(part.key()))
+              .foundInfo()
+              .flatMap(value -> value.fields().tags())
+              .orElse("");
+      Map<String, HashCode> sums = new TreeMap<>();
+      for (String tag : Splitter.on('&').split(tags)) {
+        List<String> halves = Splitter.on(tag("", part.etag())).splitToList(tag);
+        if (halves.size() == 2 && halves.get(0).matches("[a-z0-9]+")) {
+          sums.put(halves.get(0), HashCode.fromString(halves.get(1)));
+        }
+      }
+      return sums;
+    }
+
+    /** Computes the checksum of the bytes of these parts. */
+    byte[] read(List<ListingEntry> parts, String algorithm) throws IOException {
+      Checksum sum = Checksum.of(algorithm);
+      CopiedValues bytes = new CopiedValues(keys);
+      parts.forEach(part -> bytes.add(Key.of(part.key()), part.etag(), part.size()));
+      bytes.writeTo(
+          new OutputStream() {
+            @Override
+            public void write(int value) {
+              write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] piece, int offset, int length) {
+              sum.sink().update(piece, offset, length);
+            }
+          });
+      return sum.result().get();
+    }
   }
 }

@@ -9,6 +9,8 @@ import io.kittenfs.s3.protocol.Xml;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Writes pages of the list of unfinished uploads. */
 final class UploadPages {
@@ -22,23 +24,15 @@ final class UploadPages {
   /**
    * The page that a request asks for. Uploads of one key are ordered by id, so a marker outlives
    * its upload.
+   *
+   * @param all {@linkplain #asListed as listed}, in any order: at least those of the page and one
+   *     more
    */
-  static Xml page(Target bucket, Parameters parameters, List<Upload> all) {
-    int limit =
-        Math.min(MAX_UPLOADS, parameters.number("max-uploads", MAX_UPLOADS, 1, Integer.MAX_VALUE));
-    ListScope scope = new ListScope(parameters.text("prefix"), parameters.text("delimiter"));
+  static Xml page(Target bucket, Parameters parameters, Set<Upload> all) {
+    int limit = limit(parameters);
+    ListScope scope = scope(parameters);
     List<Upload> rest =
-        all.stream()
-            .map(
-                upload ->
-                    scope
-                        .beginning(upload.key())
-                        .map(folder -> new Upload(folder, "", Instant.EPOCH))
-                        .orElse(upload))
-            .distinct()
-            .filter(upload -> isAfterMarker(upload, parameters))
-            .sorted(Comparator.comparing(Upload::key).thenComparing(Upload::id))
-            .toList();
+        all.stream().sorted(Comparator.comparing(Upload::key).thenComparing(Upload::id)).toList();
     List<Upload> page = rest.subList(0, Math.min(limit, rest.size()));
     Xml answer =
         Xml.of("ListMultipartUploadsResult")
@@ -73,6 +67,29 @@ final class UploadPages {
                     .add("Prefix", folder.key().text())
                     .end("CommonPrefixes"));
     return answer;
+  }
+
+  static int limit(Parameters parameters) {
+    return Math.min(
+        MAX_UPLOADS, parameters.number("max-uploads", MAX_UPLOADS, 1, Integer.MAX_VALUE));
+  }
+
+  private static ListScope scope(Parameters parameters) {
+    return new ListScope(parameters.text("prefix"), parameters.text("delimiter"));
+  }
+
+  /** An upload, or the folder that stands for it; empty if the request does not ask for it. */
+  static Optional<Upload> asListed(Upload upload, Parameters parameters) {
+    ListScope scope = scope(parameters);
+    return Optional.of(upload)
+        .filter(it -> it.key().text().startsWith(scope.prefix()))
+        .map(
+            it ->
+                scope
+                    .beginning(it.key())
+                    .map(folder -> new Upload(folder, "", Instant.EPOCH))
+                    .orElse(it))
+        .filter(it -> isAfterMarker(it, parameters));
   }
 
   /** Adds what some clients require of each upload. */

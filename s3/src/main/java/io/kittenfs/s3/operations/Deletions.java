@@ -1,0 +1,234 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.collect.Streams;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.RequestHeaders;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.KeepAliveResponse;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Deletes objects, one or many. One that does not exist is no error. Safe for use by many threads.
+ */
+public final class Deletions {
+
+  private static final int MAX_DELETED = 1_000;
+
+  private final ClusterKeys keys;
+  private final ObjectNames names;
+  private final AccessControl control;
+  private final Scheduler scheduler;
+
+  /**
+   * An object to delete.
+   *
+   * @param size the one that it must have
+   * @param modified the Last-Modified that it must have
+   */
+  private record Wanted(
+      Key key, ChangeOptions change, Optional<String> size, Optional<String> modified) {
+
+    /** Whether it has conditions that the owner of the key cannot check. */
+    boolean needsRead() {
+      return size.isPresent() || modified.isPresent();
+    }
+  }
+
+  public Deletions(
+      ClusterKeys keys, ObjectNames names, AccessControl control, Scheduler scheduler) {
+    this.keys = keys;
+    this.names = names;
+    this.control = control;
+    this.scheduler = scheduler;
+  }
+
+  /** DELETE. */
+  public void delete(Exchange exchange, Signer signer, Target target) {
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    Wanted wanted =
+        new Wanted(
+            target.key(),
+            change(exchange, signer, ObjectFields.conditions(exchange)),
+            exchange.header("x-amz-if-match-size"),
+            exchange.header("x-amz-if-match-last-modified-time"));
+    Optional<KeyCall> call = call(wanted, () -> cluster.head(wanted.key()));
+    call.ifPresent(it -> requireGone(KeyOutcome.attempt(() -> it.runOn(cluster))));
+    exchange.status(204);
+  }
+
+  private static ChangeOptions change(Exchange exchange, Signer signer, RequestHeaders conditions) {
+    return new ChangeOptions(
+        Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange), signer.holds());
+  }
+
+  /**
+   * The call that deletes an object; empty if it is known not to exist.
+   *
+   * @param present asked only if the object {@linkplain Wanted#needsRead needs a read}
+   */
+  private static Optional<KeyCall> call(Wanted wanted, Supplier<Optional<ValueInfo>> present) {
+    if (!wanted.needsRead()) {
+      return Optional.of(new KeyCall.Delete(wanted.key(), wanted.change(), false));
+    }
+    return present.get().map(value -> callFor(wanted, value));
+  }
+
+  private static KeyCall callFor(Wanted wanted, ValueInfo value) {
+    if (wanted.change().condition() instanceof Precondition.Matches matches
+        && matches.etags().stream().noneMatch(value::isTagged)) {
+      throw new PreconditionFailedException(Optional.of(value.etag()));
+    }
+    String modified = Conditions.httpDate(value.modified());
+    if (wanted.size().filter(it -> !it.equals(Long.toString(value.size()))).isPresent()
+        || wanted.modified().filter(it -> !it.equals(modified)).isPresent()) {
+      throw new S3Error(412, "PreconditionFailed", "The object has another size or time.");
+    }
+    ChangeOptions asRead =
+        new ChangeOptions(
+            Precondition.matching(value.etag()), Optional.empty(), wanted.change().holds());
+    return new KeyCall.Delete(wanted.key(), asRead, false);
+  }
+
+  private static void requireGone(KeyOutcome outcome) {
+    try {
+      outcome.orThrow();
+    } catch (PreconditionFailedException e) {
+      if (e.currentEtag().isPresent()) {
+        throw e;
+      }
+    }
+  }
+
+  /** Deletes the objects that the body lists. */
+  public void deleteListed(Exchange exchange, Signer signer, Target bucket) throws IOException {
+    byte[] document = CheckedBody.document(exchange, signer);
+    boolean isQuiet = XmlBody.isTrue(document, "Quiet");
+    List<Listed> objects =
+        XmlBody.read(
+                document,
+                "Object",
+                List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
+                MAX_DELETED)
+            .stream()
+            .map(elements -> new Listed(bucket.withObject(elements.get("Key")), elements))
+            .toList();
+    KeepAliveResponse slow = new KeepAliveResponse(exchange, scheduler);
+    Xml answer =
+        slow.await(
+            () -> {
+              deleteAll(exchange, signer, objects);
+              return result(objects, isQuiet);
+            });
+    slow.end(answer);
+  }
+
+  /** An element of the list, on its way. After a refusal, its further steps are skipped. */
+  private static final class Listed {
+
+    private final Target named;
+    private final Map<String, String> elements;
+    private Wanted wanted;
+    private Optional<KeyCall> call = Optional.empty();
+    private Optional<S3Error> refusal = Optional.empty();
+
+    Listed(Target named, Map<String, String> elements) {
+      this.named = named;
+      this.elements = elements;
+    }
+
+    void attempt(Runnable step) {
+      try {
+        if (refusal.isEmpty()) {
+          step.run();
+        }
+      } catch (S3Error | KittenException e) {
+        refusal = Optional.of(S3Error.ofEither(e));
+      }
+    }
+  }
+
+  private void deleteAll(Exchange exchange, Signer signer, List<Listed> objects) {
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    Function<Target, Target> resolved =
+        names.resolveAll(objects.stream().map(object -> object.named).toList());
+    for (Listed object : objects) {
+      object.attempt(() -> object.wanted = admit(exchange, signer, object, resolved));
+    }
+    Map<Key, KeyOutcome> present =
+        cluster.headAll(
+            objects.stream()
+                .filter(object -> object.refusal.isEmpty() && object.wanted.needsRead())
+                .map(object -> object.wanted.key())
+                .toList());
+    for (Listed object : objects) {
+      object.attempt(
+          () ->
+              object.call =
+                  call(object.wanted, () -> present.get(object.wanted.key()).foundInfo()));
+    }
+    List<Listed> deleted = objects.stream().filter(object -> object.call.isPresent()).toList();
+    List<KeyOutcome> outcomes =
+        cluster.runAll(deleted.stream().map(object -> object.call.orElseThrow()).toList());
+    Streams.forEachPair(
+        deleted.stream(),
+        outcomes.stream(),
+        (object, outcome) -> object.attempt(() -> requireGone(outcome)));
+  }
+
+  private Wanted admit(
+      Exchange exchange, Signer signer, Listed object, Function<Target, Target> resolved) {
+    Unsupported.refuseVersion(object.elements.getOrDefault("VersionId", ""));
+    Target target = resolved.apply(object.named);
+    signer.token().ifPresent(token -> control.require(token, "DELETE", target.text()));
+    List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
+    return new Wanted(
+        target.key(),
+        change(
+            exchange,
+            signer,
+            ObjectFields.conditions(name -> name.equals("If-Match") ? etags : List.of())),
+        Optional.ofNullable(object.elements.get("Size")),
+        Optional.ofNullable(object.elements.get("LastModifiedTime")));
+  }
+
+  private static Xml result(List<Listed> objects, boolean isQuiet) {
+    Xml answer = Xml.of("DeleteResult");
+    for (Listed object : objects) {
+      String key = object.elements.get("Key");
+      if (object.refusal.isPresent()) {
+        answer
+            .begin("Error")
+            .add("Key", key)
+            .add("Code", object.refusal.get().code())
+            .add("Message", object.refusal.get().getMessage())
+            .end("Error");
+      } else if (!isQuiet) {
+        answer.begin("Deleted").add("Key", key).end("Deleted");
+      }
+    }
+    return answer;
+  }
+}

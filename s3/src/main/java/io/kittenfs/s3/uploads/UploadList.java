@@ -1,0 +1,165 @@
+package io.kittenfs.s3.uploads;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.NoIndexException;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.UploadName;
+import io.kittenfs.s3.operations.UploadIds;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.uploads.UploadPages.Upload;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lists the uploads of a bucket that have not ended, from the index of {@link UploadName}s. Safe
+ * for use by many threads.
+ */
+public final class UploadList {
+
+  /** Follows all ids. */
+  private static final String LAST_ID = "~";
+
+  private final ClusterKeys keys;
+
+  public UploadList(ClusterKeys keys) {
+    this.keys = keys;
+  }
+
+  public void list(Exchange exchange, Target bucket) throws IOException {
+    Parameters parameters = Parameters.of(exchange);
+    Set<Upload> found;
+    try {
+      found = new Search(bucket, parameters).inIndex();
+    } catch (NoIndexException e) {
+      found = new Search(bucket, parameters).amongAll();
+    }
+    UploadPages.page(bucket, parameters, found).write(exchange, 200);
+  }
+
+  /** The search for the uploads of one page. */
+  private final class Search {
+
+    private final String bucket;
+    private final Parameters parameters;
+    private final Set<Upload> found = new HashSet<>();
+
+    /** Uploads whose targets must still be read, with the times at which they began. */
+    private final Map<Key, Instant> unread = new LinkedHashMap<>();
+
+    Search(Target bucket, Parameters parameters) {
+      this.bucket = bucket.text();
+      this.parameters = parameters;
+    }
+
+    Set<Upload> inIndex() throws IOException {
+      int needed = UploadPages.limit(parameters) + 1;
+      UploadName start = UploadName.of(bucket + parameters.text("prefix"), "");
+      String delimiter = start.isCut() ? "" : parameters.text("delimiter");
+      KeyListing listing =
+          keys.list(new ListScope(start.head(), delimiter).ofUploads(), marker(), needed);
+      // Uploads whose names are cut alike are in no order, so all of them are needed.
+      String cutHead = "";
+      while (found.size() < needed || !cutHead.isEmpty()) {
+        Optional<ListedKey> next = listing.next();
+        if (next.isEmpty()) {
+          break;
+        }
+        String before = cutHead;
+        cutHead = add(next.get());
+        if (!before.isEmpty() && !before.equals(cutHead)) {
+          readTargets();
+          cutHead = found.size() < needed ? cutHead : "";
+        }
+      }
+      readTargets();
+      return found;
+    }
+
+    /** A place that is not behind any upload of the page. */
+    private Optional<Key> marker() {
+      String key = parameters.text("key-marker");
+      String id = parameters.text("upload-id-marker");
+      if (key.isEmpty()) {
+        return Optional.empty();
+      }
+      UploadName first = UploadName.of(bucket + key, "");
+      boolean isExact = !first.isCut() && (id.isEmpty() || UploadIds.isValid(id));
+      return Optional.of(
+          (isExact ? UploadName.of(bucket + key, id.isEmpty() ? LAST_ID : id) : first).key());
+    }
+
+    /** Returns the head of its name if that is cut, and otherwise empty text. */
+    private String add(ListedKey listed) throws IOException {
+      if (listed.isPrefix()) {
+        add(listed.key().text(), "", Instant.EPOCH);
+        return "";
+      }
+      UploadName name = UploadName.parse(listed.key());
+      if (name.isCut()) {
+        readLater(name.description(), listed.entry().modifiedAt());
+        return name.head();
+      }
+      add(name.head(), name.id(), listed.entry().modifiedAt());
+      return "";
+    }
+
+    private void add(String target, String id, Instant initiated) {
+      if (target.startsWith(bucket) && !target.equals(bucket) && Key.fits(target)) {
+        Upload upload = new Upload(Key.of(target.substring(bucket.length())), id, initiated);
+        UploadPages.asListed(upload, parameters).ifPresent(found::add);
+      }
+    }
+
+    /** Until all groups have the index. */
+    Set<Upload> amongAll() throws IOException {
+      KeyListing listing =
+          keys.list(new ListScope(PartKey.PREFIX, "/"), Optional.empty(), Integer.MAX_VALUE);
+      for (Optional<ListedKey> next = listing.next(); next.isPresent(); next = listing.next()) {
+        if (UploadName.idIn(next.get().key()).isPresent()) {
+          readLater(next.get().key(), next.get().entry().modifiedAt());
+        }
+      }
+      readTargets();
+      return found;
+    }
+
+    private void readLater(Key description, Instant initiated) {
+      unread.put(description, initiated);
+      if (unread.size() == ClusterKeys.KEYS_PER_STEP) {
+        readTargets();
+      }
+    }
+
+    private void readTargets() {
+      List<KeyCall.Read> reads =
+          unread.keySet().stream().map(key -> new KeyCall.Read(key, Key.MAX_BYTES)).toList();
+      List<KeyOutcome> outcomes = keys.runAll(reads);
+      for (int i = 0; i < reads.size(); i++) {
+        Key description = reads.get(i).key();
+        Optional<byte[]> target = outcomes.get(i).found().flatMap(KeyOutcome.Found::bytes);
+        if (target.isPresent()) {
+          add(
+              new String(target.get(), StandardCharsets.UTF_8),
+              UploadName.idIn(description).orElseThrow(),
+              unread.get(description));
+        }
+      }
+      unread.clear();
+    }
+  }
+}
