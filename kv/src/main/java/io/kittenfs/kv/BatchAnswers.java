@@ -3,17 +3,8 @@ package io.kittenfs.kv;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.RequestHeaders;
-import io.kittenfs.http.request.Conditions;
-import io.kittenfs.keys.ChangeOptions;
-import io.kittenfs.keys.KeyOperations;
-import io.kittenfs.keys.PutOptions;
-import io.kittenfs.keys.ReadOptions;
-import io.kittenfs.keys.ReplayableBody;
-import io.kittenfs.keys.Value;
-import io.kittenfs.keys.WriteResult;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.WireJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -21,25 +12,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Runs single lines of a batch, and makes the lines of its response. */
+/** Makes the lines of the response to a batch. */
 final class BatchAnswers {
   private BatchAnswers() {}
 
   /**
-   * Runs a line.
+   * The answer to a line that has run.
    *
    * @throws KittenException as the same request by itself would fail
    */
-  static byte[] run(KeyOperations keys, BatchLine line, ChangeOptions change) {
-    RequestHeaders headers = name -> Stream.ofNullable(line.headers().get(name)).toList();
-    return WireJson.write(
-        switch (line.method()) {
-          case "GET" -> get(keys, line.key());
-          case "PUT" -> put(keys, line, change.when(Conditions.ofPut(headers)));
-          default -> delete(keys, line.key(), change.when(Conditions.ofChange(headers)));
-        });
+  static byte[] of(BatchLine line, KeyOutcome outcome) {
+    if (outcome.orThrow() instanceof KeyOutcome.Missing) {
+      throw line.isUndo() ? KvResponses.nothingKept() : KvResponses.missing();
+    }
+    if (outcome instanceof KeyOutcome.Found found) {
+      return WireJson.write(of(line.key(), found));
+    }
+    if (outcome instanceof KeyOutcome.Written written) {
+      Map<String, Object> answer = answer(line.key(), written.isNew() ? 201 : 200);
+      answer.put("etag", written.etag());
+      return WireJson.write(answer);
+    }
+    return WireJson.write(answer(line.key(), 204));
   }
 
   /** The answer to a line that failed. */
@@ -50,39 +45,19 @@ final class BatchAnswers {
     return WireJson.write(answer);
   }
 
-  private static Map<String, Object> get(KeyOperations keys, Key key) {
-    try (Value value = keys.get(key, ReadOptions.NONE).orElseThrow(KvResponses::missing)) {
-      if (value.length() > BatchLine.VALUE_BYTES) {
-        throw new KittenException(
-            ErrorCode.VALUE_TOO_LARGE,
-            "The value has more than "
-                + BatchLine.VALUE_BYTES
-                + " bytes, too many for a batch. Read it with GET /kv/KEY.");
-      }
-      Map<String, Object> answer = answer(key, 200);
-      answer.put("etag", value.info().etag());
-      value.info().fields().contentType().ifPresent(type -> answer.put("content_type", type));
-      addValue(answer, value.read(BatchLine.VALUE_BYTES));
-      return answer;
+  private static Map<String, Object> of(Key key, KeyOutcome.Found value) {
+    if (value.bytes().isEmpty()) {
+      throw new KittenException(
+          ErrorCode.VALUE_TOO_LARGE,
+          "The value has more than "
+              + BatchLine.VALUE_BYTES
+              + " bytes, too many for a batch. Read it with GET /kv/KEY.");
     }
-  }
-
-  private static Map<String, Object> put(KeyOperations keys, BatchLine line, ChangeOptions change) {
-    PutOptions options =
-        PutOptions.of(new RepresentationFields(line.headers()))
-            .with(change)
-            .withTtl(TimeToLive.of(line.ttl()));
-    WriteResult result = keys.put(line.key(), options, ReplayableBody.of(line.body()));
-    Map<String, Object> answer = answer(line.key(), KvResponses.status(result));
-    answer.put("etag", result.etag());
+    Map<String, Object> answer = answer(key, 200);
+    answer.put("etag", value.info().etag());
+    value.info().fields().contentType().ifPresent(type -> answer.put("content_type", type));
+    addValue(answer, value.bytes().get());
     return answer;
-  }
-
-  private static Map<String, Object> delete(KeyOperations keys, Key key, ChangeOptions change) {
-    if (!keys.delete(key, change, false)) {
-      throw KvResponses.missing();
-    }
-    return answer(key, 204);
   }
 
   private static Map<String, Object> answer(Key key, int status) {

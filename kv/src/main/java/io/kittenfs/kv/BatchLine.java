@@ -12,8 +12,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Utf8;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.RequestHeaders;
+import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,19 +32,26 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One parsed line of a batch, such as {@code {"put": "mood", "value": "happy", "ttl": "10m"}}.
  * Immutable; the bytes must not be changed.
  *
- * @param method GET, PUT or DELETE
+ * @param method that of the same request by itself: GET, PUT, DELETE, or POST for an undo
  * @param key the key
  * @param ttl as in {@code ?ttl=}
  * @param headers header fields of the request; the case of their names does not matter
  * @param body the value of a PUT; empty otherwise
+ * @param forever as in {@code ?forever=}
  */
 record BatchLine(
-    String method, Key key, Optional<String> ttl, Map<String, String> headers, byte[] body) {
+    String method,
+    Key key,
+    Optional<String> ttl,
+    Map<String, String> headers,
+    byte[] body,
+    boolean forever) {
   /** The largest value that a line puts or gets. */
   static final int VALUE_BYTES = 1 << 20;
 
@@ -52,7 +65,7 @@ record BatchLine(
       "Each line must be one JSON object, such as {\"get\": \"KEY\"}. With curl, use --data-binary"
           + " @FILE, which keeps the lines of a file.";
 
-  private static final List<String> REQUESTS = List.of("get", "put", "delete");
+  private static final List<String> REQUESTS = List.of("get", "put", "delete", "undo");
 
   /** Members of a line that become header fields of the request. */
   private static final Map<String, String> FIELDS =
@@ -61,9 +74,14 @@ record BatchLine(
 
   private static final Map<String, List<String>> KNOWN =
       Map.of(
-          "get", List.of(),
-          "put", List.of("value", "base64", "content_type", "ttl", "if_match", "if_none_match"),
-          "delete", List.of("if_match"));
+          "get",
+          List.of(),
+          "put",
+          List.of("value", "base64", "content_type", "ttl", "if_match", "if_none_match"),
+          "delete",
+          List.of("if_match", "forever"),
+          "undo",
+          List.of("if_match", "if_none_match"));
 
   /** Refuses duplicate members and a second object, which would be dropped silently. */
   private static final ObjectReader READER =
@@ -86,7 +104,7 @@ record BatchLine(
     JsonNode line = object(json);
     List<String> requests = REQUESTS.stream().filter(line::has).toList();
     if (requests.size() != 1) {
-      throw invalid("Name the key with exactly one of \"get\", \"put\" and \"delete\".");
+      throw invalid("Name the key with exactly one of \"get\", \"put\", \"delete\" and \"undo\".");
     }
     String request = requests.get(0);
     Key key = Key.of(text(line, request));
@@ -95,7 +113,13 @@ record BatchLine(
     for (String name : (Iterable<String>) line::fieldNames) {
       if (!name.equals(request) && !KNOWN.get(request).contains(name)) {
         throw invalid(
-            "A " + request + " has no \"" + name + "\"; allowed are " + KNOWN.get(request) + ".");
+            "A line with \""
+                + request
+                + "\" has no \""
+                + name
+                + "\"; allowed are "
+                + KNOWN.get(request)
+                + ".");
       }
       if (FIELDS.containsKey(name)) {
         headers.put(FIELDS.get(name), field(line, name));
@@ -105,7 +129,46 @@ record BatchLine(
       }
     }
     byte[] body = request.equals("put") ? value(line, headers) : new byte[0];
-    return new BatchLine(request.toUpperCase(Locale.ROOT), key, ttl, headers, body);
+    String method = request.equals("undo") ? "POST" : request.toUpperCase(Locale.ROOT);
+    return new BatchLine(method, key, ttl, headers, body, flag(line, KvProtocol.FOREVER));
+  }
+
+  boolean isUndo() {
+    return method.equals("POST");
+  }
+
+  /**
+   * What this line does.
+   *
+   * @param maxBytes of the value that a get takes
+   * @throws KittenException as the same request by itself would be refused
+   */
+  KeyCall call(ChangeOptions change, int maxBytes) {
+    if (change.holds() && (forever || isUndo())) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The right safe_write allows neither \"undo\" nor \"forever\". Nothing was changed.");
+    }
+    RequestHeaders fields = name -> Stream.ofNullable(headers.get(name)).toList();
+    return switch (method) {
+      case "GET" -> new KeyCall.Read(key, maxBytes);
+      case "PUT" ->
+          new KeyCall.Put(
+              key,
+              change.when(Conditions.ofPut(fields)),
+              RepresentationFields.checked(headers),
+              TimeToLive.of(ttl),
+              body);
+      case "DELETE" -> new KeyCall.Delete(key, change.when(Conditions.ofChange(fields)), forever);
+      default -> new KeyCall.Undo(key, change.when(Conditions.ofPut(fields)));
+    };
+  }
+
+  private static boolean flag(JsonNode line, String name) {
+    if (line.has(name) && !line.get(name).isBoolean()) {
+      throw invalid("\"" + name + "\" must be true or false.");
+    }
+    return line.path(name).asBoolean();
   }
 
   private static JsonNode object(byte[] json) {

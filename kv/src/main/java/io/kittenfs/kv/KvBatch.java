@@ -6,66 +6,37 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.Failures;
 import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.model.IdempotencyKey;
-import io.kittenfs.model.Key;
-import io.kittenfs.model.Precondition;
-import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.ThreadShare;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 
 /**
  * Runs many small requests for cluster keys in one: {@code POST /kv:batch}. Each line is handled
- * like a request of its own. Several run at once, but those for one key run in order. Safe for use
- * by many threads.
+ * like a request of its own. They run together, but those for one key run in order. Safe for use by
+ * many threads.
  */
 final class KvBatch {
   private static final int BODY_BYTES = 4 << 20;
   private static final int LINES = 1000;
 
-  /** Lines of one batch that run at once, or whose responses wait for earlier ones. */
-  private static final int PARALLELISM = 8;
-
-  private static final int THREADS = 16;
-
   private final ClusterKeys keys;
   private final AccessControl control;
   private final Bulkhead batches;
   private final Bulkhead lists;
-  private final Scheduler scheduler;
-  private final Executor threads;
 
   /**
    * @param control checks each line
    * @param batches limits batches
    * @param lists limits lists; each batch counts as one
    */
-  KvBatch(
-      ClusterKeys keys,
-      AccessControl control,
-      Bulkhead batches,
-      Bulkhead lists,
-      Scheduler scheduler) {
+  KvBatch(ClusterKeys keys, AccessControl control, Bulkhead batches, Bulkhead lists) {
     this.keys = keys;
     this.control = control;
     this.batches = batches;
     this.lists = lists;
-    this.scheduler = scheduler;
-    this.threads = new ThreadShare(scheduler.threads("batch"), THREADS);
   }
 
   /** Answers with one line for each line of the request, in the same order. */
@@ -78,7 +49,8 @@ final class KvBatch {
                   // everything.
                   List<BatchLine> lines = lines(exchange);
                   exchange.begin(200, KvList.LINES);
-                  new Run(exchange).answer(lines);
+                  new BatchRun(exchange, keys.forRequest(exchange.requestId()), control, lines)
+                      .answer();
                 }));
   }
 
@@ -139,70 +111,6 @@ final class KvBatch {
     } catch (KittenException e) {
       throw new KittenException(
           e.code(), "Line " + number + ": " + e.getMessage() + " Nothing was done.", e);
-    }
-  }
-
-  /** One batch. */
-  private final class Run {
-    private final Exchange exchange;
-    private final ClusterKeys cluster;
-    private final Optional<IdempotencyKey> idempotencyKey;
-    private final Deque<Pending> pending = new ArrayDeque<>();
-
-    /** The last pending line for each key. */
-    private final Map<Key, CompletableFuture<byte[]>> last = new HashMap<>();
-
-    private record Pending(Key key, CompletableFuture<byte[]> answer) {}
-
-    Run(Exchange exchange) {
-      this.exchange = exchange;
-      this.cluster = keys.forRequest(exchange.requestId());
-      this.idempotencyKey = WriteHeaders.key(exchange);
-    }
-
-    void answer(List<BatchLine> lines) throws IOException {
-      for (int i = 0; i < lines.size(); i++) {
-        if (pending.size() == PARALLELISM) {
-          writeNext();
-        }
-        pending.add(new Pending(lines.get(i).key(), start(lines.get(i), i)));
-      }
-      while (!pending.isEmpty()) {
-        writeNext();
-      }
-    }
-
-    private CompletableFuture<byte[]> start(BatchLine line, int number) {
-      try {
-        control.requireForKey(exchange, line.method(), line.key().text());
-      } catch (KittenException e) {
-        return CompletableFuture.failedFuture(e);
-      }
-      ChangeOptions ofLine =
-          new ChangeOptions(
-              new Precondition.None(),
-              idempotencyKey.map(key -> key.forLine(number)),
-              !exchange.mayDestroy());
-      CompletableFuture<byte[]> answer =
-          last.getOrDefault(line.key(), CompletableFuture.completedFuture(null))
-              .handleAsync((before, failed) -> BatchAnswers.run(cluster, line, ofLine), threads);
-      last.put(line.key(), answer);
-      return answer;
-    }
-
-    private byte[] await(Pending line) {
-      try {
-        return scheduler.join(line.answer());
-      } catch (CompletionException e) {
-        return BatchAnswers.failed(line.key(), Failures.problem(exchange, e.getCause()));
-      }
-    }
-
-    private void writeNext() throws IOException {
-      Pending next = pending.remove();
-      exchange.output().write(await(next));
-      exchange.output().write('\n');
-      last.remove(next.key(), next.answer());
     }
   }
 }

@@ -62,15 +62,14 @@ public final class KvRoutes {
 
     this.list = new KvList(keys, lists);
     this.pages = new KeyPages(keys, forwarding, lists);
-    this.prefixes = new PrefixOperations(keys, lists, clock, scheduler);
+    this.prefixes = new PrefixOperations(keys, lists, clock);
 
     this.explanation = explanation;
   }
 
   /** Adds the routes. */
   public void addTo(Routes routes) {
-    KvBatch batch =
-        new KvBatch(keys, routes.control(), limits.batches(), limits.lists(), scheduler);
+    KvBatch batch = new KvBatch(keys, routes.control(), limits.batches(), limits.lists());
     WatchRoutes watch = new WatchRoutes(keys, feeds, routes.control(), limits.waiters(), scheduler);
     watch.addTo(routes);
     Routes perKey = routes.openTo(Access.PER_KEY);

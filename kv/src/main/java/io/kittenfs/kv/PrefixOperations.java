@@ -1,9 +1,7 @@
 package io.kittenfs.kv;
 
 import io.kittenfs.api.ListingEntry;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -12,12 +10,12 @@ import io.kittenfs.http.Query;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.KvProtocol;
@@ -32,40 +30,30 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * Deletes all cluster keys with a prefix, {@code DELETE /kv?prefix=}, or brings deleted ones back,
- * {@code POST /kv:undo?prefix=}. Keys are changed one by one, so readers may still find the former
+ * {@code POST /kv:undo?prefix=}. Keys are changed in steps, so readers may still find the former
  * state of some meanwhile, and the request can be repeated after a failure. Safe for use by many
  * threads.
  */
 final class PrefixOperations {
   static final String SINCE = "since";
   static final String REPLACED = "replaced";
-  private static final int PARALLELISM = 16;
-
-  /** Keys between two progress lines for the client. */
-  private static final int STEP = 1000;
 
   private final ClusterKeys keys;
   private final Bulkhead bulkhead;
   private final InstantSource clock;
-  private final Scheduler scheduler;
-  private final Executor threads;
 
   /**
    * @param bulkhead limits lists; each request counts as one
    */
-  PrefixOperations(ClusterKeys keys, Bulkhead bulkhead, InstantSource clock, Scheduler scheduler) {
+  PrefixOperations(ClusterKeys keys, Bulkhead bulkhead, InstantSource clock) {
     this.keys = keys;
     this.bulkhead = bulkhead;
     this.clock = clock;
-    this.scheduler = scheduler;
-    this.threads = new ThreadShare(scheduler.threads("many-keys"), PARALLELISM);
   }
 
   /**
@@ -73,9 +61,9 @@ final class PrefixOperations {
    *
    * @param done the same in the past tense, for the response
    * @param beside which other value of each key matters
-   * @param operation changes a key, and returns whether there was something to change
+   * @param call changes a key
    */
-  private record Change(String done, Beside beside, Predicate<Found> operation) {}
+  private record Change(String done, Beside beside, Function<Found, KeyCall> call) {}
 
   private enum Beside {
     NOTHING,
@@ -98,13 +86,12 @@ final class PrefixOperations {
     ListScope scope =
         scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
     ChangeOptions options = WriteHeaders.of(exchange, new Precondition.None());
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
     Optional<Instant> since = since(exchange);
     Predicate<ListingEntry> isNew = entry -> since.filter(entry.modifiedAt()::isBefore).isEmpty();
     if (exchange.query().flag(KvProtocol.HELD)) {
       answer(
           exchange,
-          new Change("deleted", Beside.NOTHING, found -> cluster.forgetHeld(found.key())),
+          new Change("deleted", Beside.NOTHING, found -> new KeyCall.ForgetHeld(found.key())),
           List.of(scope.ofKept()),
           isNew.and(FolderUndo::mayBeHeld));
       return;
@@ -115,7 +102,7 @@ final class PrefixOperations {
             "deleted",
             since.isPresent() || isDryRun(exchange) ? Beside.HELD : Beside.NOTHING,
             found ->
-                cluster.delete(
+                new KeyCall.Delete(
                     found.key(), options, forever && found.beside().map(isNew::test).orElse(true)));
     List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
     answer(exchange, change, scopes, isNew);
@@ -141,29 +128,24 @@ final class PrefixOperations {
     boolean replaces = exchange.query().flag(REPLACED);
     FolderUndo undo = new FolderUndo(since(exchange), replaces);
     ChangeOptions options = WriteHeaders.of(exchange, new Precondition.Absent());
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
     answer(
         exchange,
         new Change(
             "restored",
             replaces ? Beside.PRESENT : Beside.NOTHING,
-            found -> restore(cluster, found, options)),
+            found -> restore(found, options)),
         List.of(replaces ? scope.ofKept() : scope.ofDeleted()),
         undo::covers);
   }
 
-  private static boolean restore(ClusterKeys keys, Found found, ChangeOptions ifAbsent) {
-    ChangeOptions options =
+  /** A key that has changed since it was listed stays as it is. */
+  private static KeyCall restore(Found found, ChangeOptions ifAbsent) {
+    return new KeyCall.Undo(
+        found.key(),
         found
             .beside()
             .map(present -> ifAbsent.when(Precondition.matching(present.etag())))
-            .orElse(ifAbsent);
-    try {
-      return keys.undo(found.key(), options).isPresent();
-    } catch (PreconditionFailedException e) {
-      // The key has changed since it was listed.
-      return false;
-    }
+            .orElse(ifAbsent));
   }
 
   private void answer(
@@ -203,21 +185,16 @@ final class PrefixOperations {
     return KittenException.invalid(detail + " Nothing was changed.");
   }
 
-  /** Changes a key; returns whether there was something to change. */
-  private static boolean change(Change change, Found found) {
-    try {
-      return change.operation().test(found);
-    } catch (KittenException e) {
-      throw new KittenException(
-          e.code(),
-          "The key "
-              + found.key()
-              + " failed with status "
-              + e.code().status()
-              + ". "
-              + e.getMessage(),
-          e);
-    }
+  private static KittenException naming(Key key, KittenException failure) {
+    return new KittenException(
+        failure.code(),
+        "The key "
+            + key
+            + " failed with status "
+            + failure.code().status()
+            + ". "
+            + failure.getMessage(),
+        failure);
   }
 
   /** One request. */
@@ -270,7 +247,7 @@ final class PrefixOperations {
 
     private List<Found> nextStep() throws IOException {
       List<Found> step = new ArrayList<>();
-      while (step.size() < STEP) {
+      while (step.size() < ClusterKeys.KEYS_PER_STEP) {
         Optional<ListedKey> listed = listing.next();
         if (listed.isPresent()) {
           ListingEntry entry = listed.get().entry();
@@ -302,7 +279,7 @@ final class PrefixOperations {
       try {
         List<Found> step = nextStep();
         do {
-          change(step);
+          change(keys.forRequest(exchange.requestId()), step);
           writeProgress(exchange);
           step = nextStep();
         } while (!step.isEmpty());
@@ -319,23 +296,14 @@ final class PrefixOperations {
       }
     }
 
-    private void change(List<Found> step) {
-      List<CompletableFuture<Boolean>> results =
-          step.stream()
-              .map(
-                  key ->
-                      CompletableFuture.supplyAsync(
-                          () -> PrefixOperations.change(change, key), threads))
-              .toList();
+    private void change(ClusterKeys cluster, List<Found> step) {
+      List<KeyOutcome> outcomes = cluster.runAll(step.stream().map(change.call()).toList());
       List<KittenException> failures = new ArrayList<>();
-      for (CompletableFuture<Boolean> result : results) {
+      for (int i = 0; i < step.size(); i++) {
         try {
-          changed += scheduler.join(result) ? 1 : 0;
-        } catch (CompletionException e) {
-          failures.add(
-              e.getCause() instanceof KittenException known
-                  ? known
-                  : new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e));
+          changed += outcomes.get(i).hasChanged() ? 1 : 0;
+        } catch (KittenException e) {
+          failures.add(naming(step.get(i).key(), e));
         }
       }
       if (!failures.isEmpty()) {

@@ -913,11 +913,13 @@ components:
         not_older: {type: integer, description: "with replaced: the keys that stay, because their kept value is not older than the present one"}
     BatchLine:
       type: object
-      description: has get, put or delete, each with a key
+      description: has get, put, delete or undo, each with a key
       properties:
         get: {type: string}
         put: {type: string}
         delete: {type: string}
+        undo: {type: string}
+        forever: {type: boolean}
         value: {type: string}
         base64: {type: string}
         content_type: {type: string}

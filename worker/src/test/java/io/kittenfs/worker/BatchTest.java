@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Lists;
+import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -68,6 +73,54 @@ class BatchTest extends OnSharedWorkers {
       assertThat(answers.get(5).path("base64").asText()).isEqualTo("/wA=");
       assertThat(answers.get(5).path("content_type").asText()).isEqualTo("image/png");
     }
+  }
+
+  @Test
+  void aLineBringsAValueBackUnlessItWasDeletedForever() {
+    for (String key : List.of(HERE, THERE)) {
+      List<JsonNode> answers =
+          answers(
+              "{'put': '" + key + "', 'value': 'a'}",
+              "{'delete': '" + key + "', 'forever': false}",
+              "{'undo': '" + key + "', 'if_match': '*'}",
+              "{'undo': '" + key + "', 'if_none_match': '*'}",
+              "{'delete': '" + key + "', 'forever': true}",
+              "{'undo': '" + key + "'}");
+      assertThat(statuses(answers)).containsExactly(201, 204, 412, 200, 204, 404);
+    }
+  }
+
+  /** Values of all sizes, so that gets need further rounds, and later lines wait for them. */
+  @Test
+  void aGetHasTheValueOfTheLastPutBeforeIt() {
+    Seeds.each(
+        5,
+        choices -> {
+          Map<String, String> model = new HashMap<>();
+          List<String> keys = IntStream.range(0, 8).mapToObj(i -> "batch" + i).toList();
+          for (String key : keys) {
+            model.put(key, key.repeat(choices.of(0, 1, 3_000, 11_000, 170_000)));
+            client.sendText("PUT", "/kv/" + key, model.get(key), "Content-Type: text/plain");
+          }
+          List<String> lines = new ArrayList<>();
+          List<String> expected = new ArrayList<>();
+          for (int line = 0; line < 80; line++) {
+            String key = keys.get(choices.nextInt(keys.size()));
+            boolean isPut = choices.nextInt(8) == 0;
+            if (isPut) {
+              model.put(key, (line + ";").repeat(choices.of(1, 10_000, 30_000)));
+            }
+            lines.add(
+                isPut
+                    ? "{'put': '%s', 'value': '%s'}".formatted(key, model.get(key))
+                    : "{'get': '" + key + "'}");
+            expected.add(isPut ? "" : model.get(key));
+          }
+          List<JsonNode> answers = answers(lines.toArray(String[]::new));
+          assertThat(statuses(answers)).containsOnly(200);
+          assertThat(answers.stream().map(answer -> answer.path("value").asText().hashCode()))
+              .containsExactlyElementsOf(Lists.transform(expected, String::hashCode));
+        });
   }
 
   @Test
@@ -135,6 +188,7 @@ class BatchTest extends OnSharedWorkers {
         "{'get': 7}|must be a string",
         "{'get': ''}|key is empty",
         "{'get': 'a', 'if_match': '*'}|has no",
+        "{'delete': 'a', 'forever': 'yes'}|true or false",
         "{'put': 'a'}|'value'",
         "{'put': 'a', 'value': 'a', 'base64': 'YQ=='}|'value'",
         "{'put': 'a', 'base64': '?'}|base64",

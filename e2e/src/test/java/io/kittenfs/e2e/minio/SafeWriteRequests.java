@@ -183,7 +183,11 @@ final class SafeWriteRequests {
   private String line() {
     String chosen = anyKey();
     return choices.nextBoolean()
-        ? "{\"delete\": \"%s\"}".formatted(chosen)
+        ? choices
+            .of(
+                "{\"delete\": \"%s\"}",
+                "{\"delete\": \"%s\", \"forever\": true}", "{\"undo\": \"%s\"}")
+            .formatted(chosen)
         : "{\"put\": \"%s\", \"value\": \"%s\"%s}"
             .formatted(
                 chosen,

@@ -13,8 +13,9 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
-import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.Value;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -24,6 +25,7 @@ import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -62,12 +64,12 @@ public record ZipRoute(ClusterKeys keys, AccessControl control, Bulkheads limits
       }
       archive.take();
       list.take();
-      selection.forEach(this::requirePresent);
+      List<KeyOutcome> files = requirePresent(selection);
       exchange.begin(200, "application/zip");
       exchange.header("Content-Disposition", disposition(folder));
       exchange.header("Cache-Control", "no-store");
       if (!exchange.method().equals("HEAD")) {
-        write(exchange, folder, selection);
+        write(exchange, folder, selection, files.iterator());
       }
     }
   }
@@ -95,12 +97,23 @@ public record ZipRoute(ClusterKeys keys, AccessControl control, Bulkheads limits
     return path.isEmpty() || path.endsWith("/");
   }
 
-  private void requirePresent(String path) {
-    if (isFolder(path)
-        ? keys.list(ListScope.of(path), Optional.empty(), 1).next().isEmpty()
-        : keys.head(Key.of(path)).isEmpty()) {
-      throw new KittenException(ErrorCode.NOT_FOUND, "Nothing is stored under \"" + path + "\".");
+  /** Returns what is known of the selected files, in their order. */
+  private List<KeyOutcome> requirePresent(List<String> selection) {
+    List<KeyOutcome> files =
+        keys.runAll(
+            selection.stream()
+                .filter(path -> !isFolder(path))
+                .map(path -> KeyCall.head(Key.of(path)))
+                .toList());
+    Iterator<KeyOutcome> next = files.iterator();
+    for (String path : selection) {
+      if (isFolder(path)
+          ? keys.list(ListScope.of(path), Optional.empty(), 1).next().isEmpty()
+          : next.next().found().isEmpty()) {
+        throw new KittenException(ErrorCode.NOT_FOUND, "Nothing is stored under \"" + path + "\".");
+      }
     }
+    return files;
   }
 
   private static String disposition(String folder) {
@@ -111,43 +124,46 @@ public record ZipRoute(ClusterKeys keys, AccessControl control, Bulkheads limits
         .formatted(name.replaceAll("[^\\w. -]", "_"), PercentEncoding.encode(name));
   }
 
-  private void write(Exchange exchange, String folder, List<String> selection) throws IOException {
+  private void write(
+      Exchange exchange, String folder, List<String> selection, Iterator<KeyOutcome> files)
+      throws IOException {
     ZipNames names = new ZipNames();
     try (ZipWriter zip = new ZipWriter(exchange.output(), temporary)) {
+      ValueQueue queue =
+          new ValueQueue(
+              keys,
+              (key, value) -> {
+                // The reader sets the pace, so the token, the link or the public access may have
+                // ended.
+                control.require(exchange, Access.PER_FOLDER, folder);
+                add(zip, names, key.text().substring(folder.length()), value);
+              });
       for (String path : selection) {
-        if (!isFolder(path)) {
-          add(exchange, zip, names, folder, Key.of(path));
-          continue;
-        }
-        KeyListing listing = keys.list(ListScope.of(path), Optional.empty(), Integer.MAX_VALUE);
-        for (Optional<ListedKey> entry = listing.next();
-            entry.isPresent();
-            entry = listing.next()) {
-          if (!path.isEmpty() || !entry.get().key().text().startsWith(PartKey.PREFIX)) {
-            add(exchange, zip, names, folder, entry.get().key());
-          }
+        if (isFolder(path)) {
+          addFolder(queue, path);
+        } else {
+          queue.add(Key.of(path), files.next().foundInfo().orElseThrow().size());
         }
       }
+      queue.flush();
       zip.finish();
     }
   }
 
-  /** Leaves out a key that has been deleted since it was listed, as a later list would. */
-  private void add(Exchange exchange, ZipWriter zip, ZipNames names, String folder, Key key)
-      throws IOException {
-    // The reader sets the pace, so the token, the link or the public access may have ended.
-    control.require(exchange, Access.PER_FOLDER, folder);
-    Optional<Value> found = keys.get(key, ReadOptions.NONE);
-    if (found.isEmpty()) {
-      return;
-    }
-    try (Value value = found.get()) {
-      String path = key.text().substring(folder.length());
-      String name =
-          isFolder(path) && value.length() == 0 ? names.folders(path) : names.ofFile(path);
-      if (!name.isEmpty()) {
-        zip.add(name, value.info().modified(), value.length(), value::writeTo);
+  private void addFolder(ValueQueue queue, String path) throws IOException {
+    KeyListing listing = keys.list(ListScope.of(path), Optional.empty(), Integer.MAX_VALUE);
+    for (Optional<ListedKey> entry = listing.next(); entry.isPresent(); entry = listing.next()) {
+      if (!path.isEmpty() || !entry.get().key().text().startsWith(PartKey.PREFIX)) {
+        queue.add(entry.get().key(), entry.get().entry().size());
       }
+    }
+  }
+
+  private static void add(ZipWriter zip, ZipNames names, String path, Value value)
+      throws IOException {
+    String name = isFolder(path) && value.length() == 0 ? names.folders(path) : names.ofFile(path);
+    if (!name.isEmpty()) {
+      zip.add(name, value.info().modified(), value.length(), value::writeTo);
     }
   }
 }

@@ -1,0 +1,137 @@
+package io.kittenfs.kv;
+
+import com.google.common.collect.Streams;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Failures;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Precondition;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Runs the lines of one batch in rounds, each with at most one line of a key, and writes their
+ * answers in order. The size of a value is not known before it is read. So a get first takes only a
+ * small value, and a larger one in a later round that has memory for it. Used by one thread, once.
+ */
+final class BatchRun {
+
+  /** The memory for small values, and as much again for larger ones. */
+  private static final int MEMORY_BYTES = 2 << 20;
+
+  private static final int MAX_SMALL_BYTES = 32 << 10;
+
+  private final Exchange exchange;
+  private final ClusterKeys keys;
+  private final AccessControl control;
+  private final int smallBytes;
+
+  /** The lines whose answers are not written yet. */
+  private final Deque<Pending> pending = new ArrayDeque<>();
+
+  private static final class Pending {
+
+    private final BatchLine line;
+    private final ChangeOptions change;
+
+    /** The memory that its value gets, if that has turned out not to be small. */
+    private int largeBytes;
+
+    /** Null until it has run. */
+    private byte[] answer;
+
+    Pending(BatchLine line, ChangeOptions change) {
+      this.line = line;
+      this.change = change;
+    }
+  }
+
+  BatchRun(Exchange exchange, ClusterKeys keys, AccessControl control, List<BatchLine> lines) {
+    this.exchange = exchange;
+    this.keys = keys;
+    this.control = control;
+    this.smallBytes = Math.min(MAX_SMALL_BYTES, MEMORY_BYTES / lines.size());
+    Optional<IdempotencyKey> once = WriteHeaders.key(exchange);
+    for (BatchLine line : lines) {
+      ChangeOptions change =
+          new ChangeOptions(
+              new Precondition.None(),
+              once.map(key -> key.forLine(pending.size())),
+              !exchange.mayDestroy());
+      pending.add(new Pending(line, change));
+    }
+  }
+
+  void answer() throws IOException {
+    while (!pending.isEmpty()) {
+      run(nextRound());
+      while (!pending.isEmpty() && pending.element().answer != null) {
+        exchange.output().write(pending.remove().answer);
+        exchange.output().write('\n');
+      }
+    }
+  }
+
+  /** It always has the first line, which frees the memory of those that wait for it. */
+  private List<Pending> nextRound() {
+    long used =
+        pending.stream().filter(it -> it.answer != null).mapToLong(it -> it.largeBytes).sum();
+    List<Pending> round = new ArrayList<>();
+    Set<Key> seen = new HashSet<>();
+    for (Pending next : pending) {
+      if (next.answer == null && seen.add(next.line.key())) {
+        used += next.largeBytes;
+        if (round.isEmpty() || next.largeBytes == 0 || used <= MEMORY_BYTES) {
+          round.add(next);
+        }
+      }
+    }
+    return round;
+  }
+
+  private void run(List<Pending> round) {
+    List<Pending> allowed = new ArrayList<>();
+    List<KeyCall> calls = new ArrayList<>();
+    for (Pending next : round) {
+      try {
+        control.requireForKey(exchange, next.line.method(), next.line.key().text());
+        calls.add(next.line.call(next.change, Math.max(smallBytes, next.largeBytes)));
+        allowed.add(next);
+      } catch (KittenException e) {
+        fail(next, e);
+      }
+    }
+    Streams.forEachPair(allowed.stream(), keys.runAll(calls).stream(), this::take);
+  }
+
+  private void take(Pending done, KeyOutcome outcome) {
+    if (outcome instanceof KeyOutcome.Found found
+        && found.bytes().isEmpty()
+        && found.info().size() <= BatchLine.VALUE_BYTES) {
+      // A value that has grown since the last round may grow again.
+      done.largeBytes = done.largeBytes == 0 ? (int) found.info().size() : BatchLine.VALUE_BYTES;
+      return;
+    }
+    try {
+      done.answer = BatchAnswers.of(done.line, outcome);
+    } catch (KittenException e) {
+      fail(done, e);
+    }
+  }
+
+  private void fail(Pending failed, KittenException why) {
+    failed.answer = BatchAnswers.failed(failed.line.key(), Failures.problem(exchange, why));
+  }
+}

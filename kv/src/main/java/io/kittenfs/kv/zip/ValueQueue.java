@@ -1,0 +1,85 @@
+package io.kittenfs.kv.zip;
+
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.Value;
+import io.kittenfs.model.Key;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the values of keys, and passes them on in order. Small ones are read together, before their
+ * turn. A key that has been deleted meanwhile is left out, as a later list would. Not thread-safe.
+ */
+final class ValueQueue {
+
+  private static final int SMALL_BYTES = 32 << 10;
+
+  /** The most bytes of small values that are in memory. */
+  private static final int STEP_BYTES = 1 << 20;
+
+  private final KeyOperations keys;
+  private final Receiver receiver;
+  private final List<KeyCall.Read> small = new ArrayList<>();
+  private long bytes;
+
+  /** Takes a value, which is closed afterwards. */
+  @FunctionalInterface
+  interface Receiver {
+    void take(Key key, Value value) throws IOException;
+  }
+
+  ValueQueue(KeyOperations keys, Receiver receiver) {
+    this.keys = keys;
+    this.receiver = receiver;
+  }
+
+  /** Adds a key whose value had this size a moment ago. */
+  void add(Key key, long size) throws IOException {
+    if (size > SMALL_BYTES) {
+      flush();
+      pass(key, keys.get(key, ReadOptions.NONE));
+      return;
+    }
+    small.add(new KeyCall.Read(key, (int) size));
+    bytes += size;
+    if (bytes >= STEP_BYTES || small.size() == ClusterKeys.KEYS_PER_STEP) {
+      flush();
+    }
+  }
+
+  /** Passes on all that were added. */
+  void flush() throws IOException {
+    List<KeyOutcome> outcomes = keys.runAll(small);
+    for (int i = 0; i < small.size(); i++) {
+      Key key = small.get(i).key();
+      pass(key, outcomes.get(i).found().flatMap(found -> open(key, found)));
+    }
+    small.clear();
+    bytes = 0;
+  }
+
+  /** A value that has grown is read again. */
+  private Optional<Value> open(Key key, KeyOutcome.Found found) {
+    return found
+        .bytes()
+        .map(all -> Channels.newChannel(new ByteArrayInputStream(all)))
+        .map(content -> new Value(found.info(), Optional.empty(), content, false))
+        .or(() -> keys.get(key, ReadOptions.NONE));
+  }
+
+  private void pass(Key key, Optional<Value> found) throws IOException {
+    if (found.isPresent()) {
+      try (Value value = found.get()) {
+        receiver.take(key, value);
+      }
+    }
+  }
+}
