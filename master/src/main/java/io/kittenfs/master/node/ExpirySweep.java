@@ -2,13 +2,13 @@ package io.kittenfs.master.node;
 
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.LogText;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.master.events.EventHistory;
-import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.PrefixRules;
@@ -20,11 +20,15 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class ExpirySweep implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ExpirySweep.class);
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
-  private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
   private static final Duration CLOCK_INTERVAL = Duration.ofSeconds(1);
 
   /** After a takeover, the workers need a few heartbeats to report their clocks. */
@@ -44,11 +47,13 @@ public final class ExpirySweep implements Closeable {
   private final MasterNode node;
   private final ClusterKeys keys;
   private final EventHistory history;
-  private final Scheduler scheduler;
   private final Job job;
 
-  /** When each rule was last applied to all its keys, in nanoseconds. Only the job uses it. */
-  private final Map<PrefixRules.Expiry, Long> sweptAt = new HashMap<>();
+  /**
+   * The day (UTC) on which each rule was last applied to all its keys. Keys become due only at
+   * midnight, so once a day is enough. Only the job uses it.
+   */
+  private final Map<PrefixRules.Expiry, LocalDate> sweptOn = new HashMap<>();
 
   /** How often in a row the clock could not be used. Only the job uses it. */
   private long waits;
@@ -57,7 +62,6 @@ public final class ExpirySweep implements Closeable {
     this.node = node;
     this.keys = keys;
     this.history = history;
-    this.scheduler = scheduler;
     this.job = new TaskQueue(scheduler, "expiry-rules").job(POLL_INTERVAL, this::run);
     job.start(POLL_INTERVAL);
   }
@@ -73,18 +77,19 @@ public final class ExpirySweep implements Closeable {
 
   private Duration run() throws IOException {
     List<PrefixRules.Expiry> rules = rules();
-    sweptAt.keySet().retainAll(rules);
-    sweptAt.values().removeIf(time -> scheduler.nanoTime() - time >= SWEEP_INTERVAL.toNanos());
+    sweptOn.keySet().retainAll(rules);
     for (PrefixRules.Expiry rule : rules) {
-      if (rule.enabled() && !sweptAt.containsKey(rule)) {
+      if (rule.enabled()) {
         try {
           OptionalLong now = node.use(MasterStore::time).forDeleting();
           if (now.isEmpty()) {
             return awaitClock();
           }
           waits = 0;
-          if (sweep(rule, Instant.ofEpochMilli(now.getAsLong()))) {
-            sweptAt.put(rule, scheduler.nanoTime());
+          Instant time = Instant.ofEpochMilli(now.getAsLong());
+          LocalDate today = LocalDate.ofInstant(time, ZoneOffset.UTC);
+          if (!today.equals(sweptOn.get(rule)) && sweep(rule, time)) {
+            sweptOn.put(rule, today);
           }
         } catch (KittenException e) {
           LOGGER.warn(
@@ -112,32 +117,42 @@ public final class ExpirySweep implements Closeable {
   private boolean sweep(PrefixRules.Expiry rule, Instant now) throws IOException {
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
-    long deleted = 0;
+    List<KeyCall> due = new ArrayList<>();
+    LongAdder deleted = new LongAdder();
     try {
       for (Optional<ListedKey> key = listing.next(); key.isPresent(); key = listing.next()) {
         if (!rules().contains(rule)) {
           return false;
         }
         ListingEntry value = key.get().entry();
-        if (!now.isBefore(rule.dueFor(value.modifiedAt()))
-            && delete(key.get().key(), value.etag())) {
-          deleted++;
+        if (!now.isBefore(rule.dueFor(value.modifiedAt()))) {
+          // Unless it is stored again meanwhile.
+          ChangeOptions asListed = ChangeOptions.NONE.when(Precondition.matching(value.etag()));
+          due.add(new KeyCall.Delete(key.get().key(), asListed, false));
+        }
+        if (due.size() == ClusterKeys.KEYS_PER_STEP) {
+          delete(due, deleted);
         }
       }
+      if (!rules().contains(rule)) {
+        return false;
+      }
+      delete(due, deleted);
       return true;
     } finally {
-      if (deleted > 0) {
-        report(rule, deleted);
+      if (deleted.sum() > 0) {
+        report(rule, deleted.sum());
       }
     }
   }
 
-  private boolean delete(Key key, String etag) {
-    try {
-      return keys.delete(key, ChangeOptions.NONE.when(Precondition.matching(etag)), false);
-    } catch (PreconditionFailedException e) {
-      // It was stored again, or deleted.
-      return false;
+  /** Counts all that were deleted before it throws the failure of another. */
+  private void delete(List<KeyCall> due, LongAdder deleted) {
+    List<KeyOutcome> outcomes = keys.runAll(due);
+    due.clear();
+    deleted.add(outcomes.stream().filter(KeyOutcome.Removed.class::isInstance).count());
+    for (KeyOutcome outcome : outcomes) {
+      boolean unused = outcome.hasChanged();
     }
   }
 
