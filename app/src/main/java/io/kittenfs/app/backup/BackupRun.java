@@ -68,7 +68,7 @@ final class BackupRun {
   void preview(Consumer<String> names) throws IOException {
     try (KeyList.Reader before = before(false)) {
       list(
-          line -> {
+          (line, size) -> {
             if (has(before, line)) {
               unchanged++;
             } else {
@@ -105,7 +105,7 @@ final class BackupRun {
   }
 
   private interface LineReader {
-    void read(Line line) throws IOException;
+    void read(Line line, long size) throws IOException;
   }
 
   private void list(LineReader reader) throws IOException {
@@ -113,7 +113,7 @@ final class BackupRun {
         folder,
         entry -> {
           if (isWanted(entry.key())) {
-            reader.read(new Line(Key.of(entry.key()), entry.etag(), entry.times()));
+            reader.read(new Line(Key.of(entry.key()), entry.etag(), entry.times()), entry.size());
           }
         });
   }
@@ -142,26 +142,37 @@ final class BackupRun {
   private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
       throws IOException {
     try (KeyList.Reader known = soFar.open();
-        KeyList.Reader before = before(false)) {
+        KeyList.Reader before = before(false);
+        ReadAhead steps = new ReadAhead(keys)) {
       list(
-          listed -> {
+          (listed, size) -> {
             while (known.isBefore(listed.key())) {
-              next.add(known.read().orElseThrow());
+              Line gone = known.read().orElseThrow();
+              steps.add(() -> next.add(gone));
             }
             Optional<Line> line = known.find(listed.key());
             if (number == 1 && has(before, listed)) {
-              line = Optional.of(listed);
               unchanged++;
+              steps.add(() -> next.add(listed));
             } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
-              line = save(archive, number, listed, line);
-            }
-            if (line.isPresent()) {
-              next.add(line.get());
+              steps.add(
+                  listed.key().text(),
+                  size,
+                  request -> addTo(next, save(archive, number, listed, line, request)));
+            } else {
+              steps.add(() -> next.add(line.get()));
             }
           });
+      steps.finish();
       while (known.hasNext()) {
         next.add(known.read().orElseThrow());
       }
+    }
+  }
+
+  private static void addTo(KeyList list, Optional<Line> line) throws IOException {
+    if (line.isPresent()) {
+      list.add(line.get());
     }
   }
 
@@ -171,11 +182,12 @@ final class BackupRun {
   }
 
   /** Returns the line that the key has afterwards. */
-  private Optional<Line> save(ArchiveWriter archive, int run, Line listed, Optional<Line> former)
+  private Optional<Line> save(
+      ArchiveWriter archive, int run, Line listed, Optional<Line> former, ReadAhead.Request request)
       throws IOException {
     Key key = listed.key();
     requests++;
-    try (Value value = keys.send("GET", key.text())) {
+    try (Value value = request.open()) {
       // The list has milliseconds, but the key may have changed since.
       Line line =
           listed.etag().equals(value.header("ETag").orElse(null)) ? listed : line(key, value);
@@ -208,8 +220,8 @@ final class BackupRun {
   private void saveHeld(ArchiveWriter archive, KeyList list) throws IOException {
     try (KeyList.Reader before = before(true)) {
       new KeyVersions(keys)
-          .readHeld(
-              folder,
+          .held(folder)
+          .forEach(
               value -> {
                 Line line = Line.ofHeld(value);
                 if (isWanted(value.key()) && (has(before, line) || saveHeld(archive, line))) {

@@ -3,51 +3,68 @@ package io.kittenfs.app.client;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The present values of keys, and those that undo keeps. Each map is in the order of its keys. */
+/** The present values of keys, and those that undo keeps. Each list is in the order of its keys. */
 public record KeyVersions(RemoteKeys keys) {
   private static final String DELETED = "deleted";
 
-  Map<String, ListingEntry> present(String prefix) throws IOException {
-    return list(prefix, Map.of());
+  /** A question about keys, which must be asked in ascending order. */
+  @FunctionalInterface
+  public interface Question {
+    boolean holdsFor(String key) throws IOException;
+  }
+
+  Sequence<ListingEntry> present(String prefix) {
+    return visitor -> keys.list(prefix, Map.of(), visitor);
   }
 
   /** The kept values of keys that do not exist. */
-  Map<String, ListingEntry> deleted(String prefix) throws IOException {
-    return list(prefix, Map.of(DELETED, "true"));
+  Sequence<ListingEntry> deleted(String prefix) {
+    return visitor -> keys.list(prefix, Map.of(DELETED, "true"), visitor);
   }
 
   /** The kept values of all keys. */
-  Map<String, ListingEntry> kept(String prefix) throws IOException {
-    return list(prefix, Map.of(DELETED, "all"));
+  Sequence<ListingEntry> kept(String prefix) {
+    return visitor -> keys.list(prefix, Map.of(DELETED, "all"), visitor);
   }
 
   /** The kept values that no later one displaces. */
-  Map<String, ListingEntry> held(String prefix) throws IOException {
-    Map<String, ListingEntry> held = new LinkedHashMap<>();
-    readHeld(prefix, value -> held.put(value.key(), value));
-    return held;
+  public Sequence<ListingEntry> held(String prefix) {
+    return kept(prefix).filter(KeyVersions::isHeld);
   }
 
-  /** The keys whose present value undo would not keep; in doubt, all. */
-  public List<String> unprotected(String prefix) throws IOException {
+  static boolean isHeld(ListingEntry kept) {
+    return kept.held() != null && kept.held();
+  }
+
+  /** Finds some of the present values. */
+  public KeyLookup lookUpPresent(String prefix) {
+    return new KeyLookup(keys, prefix, Map.of());
+  }
+
+  /** Finds some of the kept values. */
+  KeyLookup lookUpKept(String prefix) {
+    return new KeyLookup(keys, prefix, Map.of(DELETED, "all"));
+  }
+
+  /**
+   * Whether a key has a value that undo would not keep; in doubt, whether it has any. A token that
+   * may not list finds none.
+   */
+  public Question isUnprotected(String prefix) throws IOException {
+    KeyLookup present = lookUpPresent(prefix);
     if (isUndoOff().orElse(true)) {
-      return List.copyOf(present(prefix).keySet());
+      return key -> present.findIfAllowed(key).isPresent();
     }
-    Map<String, ListingEntry> held = held(prefix);
-    if (held.isEmpty()) {
-      return List.of();
-    }
-    return present(prefix).values().stream()
-        .filter(value -> held.containsKey(value.key()))
-        .filter(value -> !held.get(value.key()).digest().equals(value.digest()))
-        .map(ListingEntry::key)
-        .toList();
+    KeyLookup kept = lookUpKept(prefix);
+    return key -> {
+      Optional<ListingEntry> held = kept.findIfAllowed(key).filter(KeyVersions::isHeld);
+      return held.isPresent()
+          && present.find(key).filter(it -> !it.digest().equals(held.get().digest())).isPresent();
+    };
   }
 
   /** The value that undo would bring back for one key. */
@@ -67,29 +84,5 @@ public record KeyVersions(RemoteKeys keys) {
     } catch (CommandFailure e) {
       return e.isTransient() || e.is(ErrorCode.INTERNAL) ? Optional.empty() : Optional.of(false);
     }
-  }
-
-  private Map<String, ListingEntry> list(String prefix, Map<String, String> parameters)
-      throws IOException {
-    Map<String, ListingEntry> found = new LinkedHashMap<>();
-    keys.list(prefix, parameters, entry -> found.put(entry.key(), entry));
-    return found;
-  }
-
-  /** Receives values one by one. */
-  public interface Reader {
-    void read(ListingEntry value) throws IOException;
-  }
-
-  /** As {@link #held}, with constant memory. */
-  public void readHeld(String prefix, Reader reader) throws IOException {
-    keys.list(
-        prefix,
-        Map.of(DELETED, "all"),
-        value -> {
-          if (value.held() != null && value.held()) {
-            reader.read(value);
-          }
-        });
   }
 }

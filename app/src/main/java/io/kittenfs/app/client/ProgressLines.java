@@ -41,12 +41,19 @@ final class ProgressLines {
     try {
       problem = WireJson.read(last, Problem.class);
     } catch (IOException e) {
-      return new CommandFailure(
-          "The answer broke off. Repeat the command for the remaining keys.",
-          CommandFailure.UNKNOWN);
+      return brokenOff();
     }
+    return failure(problem.status(), String.valueOf(problem.detail()));
+  }
+
+  static CommandFailure brokenOff() {
+    return new CommandFailure(
+        "The answer broke off. Repeat the command for the remaining keys.", CommandFailure.UNKNOWN);
+  }
+
+  /** The failure of a change that an answer reports after its status. */
+  static CommandFailure failure(int status, String detail) {
     return CommandFailure.of(
-        RequestFailure.ofStatus(
-            RequestFailure.Kind.REFUSED, String.valueOf(problem.detail()), problem.status(), true));
+        RequestFailure.ofStatus(RequestFailure.Kind.REFUSED, detail, status, true));
   }
 }

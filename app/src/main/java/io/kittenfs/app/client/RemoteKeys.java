@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 /** The client as commands use it: each failure is a {@link CommandFailure}. Thread-safe. */
 public final class RemoteKeys {
 
-  private static final int PAGE = 1_000;
+  static final int PAGE = 1_000;
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** A copy is answered when all of it is stored. */
@@ -83,7 +83,28 @@ public final class RemoteKeys {
    *
    * @param digest SHA-256 of the value as hex digits
    */
-  public record Entry(String key, long size, String etag, String digest, GivenTimes times) {}
+  public record Entry(String key, long size, String etag, String digest, GivenTimes times) {
+
+    /** This entry for a {@link SortedSpool}. */
+    public Spooled spooled() {
+      return new Spooled(
+          key, size, etag, digest, times.modified().orElse(null), times.expires().orElse(null));
+    }
+  }
+
+  /** An {@link Entry} as JSON, in which a missing time is null. */
+  public record Spooled(
+      String key, long size, String etag, String digest, Instant modifiedAt, Instant expiresAt) {
+
+    public Entry entry() {
+      return new Entry(
+          key,
+          size,
+          etag,
+          digest,
+          new GivenTimes(Optional.ofNullable(modifiedAt), Optional.ofNullable(expiresAt)));
+    }
+  }
 
   /** Receives the keys of a list one by one. */
   public interface Reader {
@@ -134,13 +155,14 @@ public final class RemoteKeys {
     list(prefix, Map.of("salvage", "true"), listed -> reader.read(entry(listed)));
   }
 
-  void list(String prefix, Map<String, String> parameters, KeyVersions.Reader reader)
+  void list(
+      String prefix, Map<String, String> parameters, Sequence.Visitor<? super ListingEntry> reader)
       throws IOException {
     Optional<String> after = Optional.empty();
     do {
       KeyPage page = page(prefix, after, parameters);
       for (ListingEntry entry : page.keys()) {
-        reader.read(entry);
+        reader.visit(entry);
       }
       after = Optional.ofNullable(page.next());
     } while (after.isPresent());
@@ -220,13 +242,9 @@ public final class RemoteKeys {
         .close();
   }
 
-  /**
-   * Exchanges the value of a key for the one that is kept.
-   *
-   * @param conditions header fields about the present value
-   */
-  void undo(String key, Map<String, String> conditions) throws IOException {
-    send(Call.of("POST", "/kv:undo").with("key", key).withHeaders(conditions)).close();
+  /** Exchanges the value of a key for the one that is kept. */
+  void undo(String key) throws IOException {
+    send(Call.of("POST", "/kv:undo").with("key", key)).close();
   }
 
   /** Lists a key and all keys below it, but not those whose names only begin like it. */
@@ -361,6 +379,12 @@ public final class RemoteKeys {
   /** The workers of the cluster. */
   public List<WorkerStatus> workers() throws IOException {
     return List.of(ask("/workers", WorkerStatus[].class));
+  }
+
+  /** Sends the lines of a batch. The caller closes the answer. */
+  InputStream batch(byte[] lines) throws CommandFailure {
+    return checked(
+        () -> node.streamWithRetries(Call.of("POST", "/kv:batch").withBody(Body.of(lines))));
   }
 
   /** Sends a request that changes many keys, and returns its totals. */

@@ -10,10 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -180,7 +181,7 @@ public final class Rm extends ClientCommand {
   }
 
   private boolean removeFolder(RemoteKeys keys, String folder) throws IOException {
-    return selection.needsNames() ? oneByOne(keys, folder) : atOnce(keys, folder);
+    return selection.needsNames() ? byName(keys, folder) : atOnce(keys, folder);
   }
 
   private boolean atOnce(RemoteKeys keys, String folder) throws IOException {
@@ -199,35 +200,72 @@ public final class Rm extends ClientCommand {
     return keys.changeMany(call).deleted() > 0 || !isOnlyHeld;
   }
 
-  private boolean oneByOne(RemoteKeys keys, String folder) throws IOException {
-    KeyVersions versions = new KeyVersions(keys);
-    Optional<Instant> start = Optional.ofNullable(since).map(it -> it.time(context().clock()));
-    Predicate<ListingEntry> isOld = value -> start.filter(value.modifiedAt()::isBefore).isPresent();
-    Map<String, ListingEntry> held = versions.held(folder);
-    List<ListingEntry> found =
-        new ArrayList<>((isOnlyHeld ? held : versions.present(folder)).values());
-    if (isForever && !isOnlyHeld) {
-      found.addAll(versions.deleted(folder).values());
-    }
-    found.removeIf(isOld.or(value -> selection.excludes(value.key(), folder)));
+  /** A key to delete, and whether that is for good. */
+  private record Deletion(String key, boolean forever) {}
+
+  private boolean byName(RemoteKeys keys, String folder) throws IOException {
     if (selection.isDryRun()) {
-      found.forEach(value -> Selection.would(this, "delete", "kv:" + value.key()));
-    } else if (!found.isEmpty()) {
-      confirm(
-          keys,
-          folder,
-          found.size(),
-          found.stream().mapToLong(ListingEntry::size).sum(),
-          found.stream().filter(value -> held.containsKey(value.key())).count());
-      for (ListingEntry value : found) {
-        // A held value from before that time stays.
-        delete(
-            keys,
-            value.key(),
-            isForever && Optional.ofNullable(held.get(value.key())).filter(isOld).isEmpty());
-      }
+      LongAdder found = new LongAdder();
+      selected(keys, folder)
+          .forEach(
+              value -> {
+                found.increment();
+                Selection.would(this, "delete", "kv:" + value.key());
+              });
+      return found.sum() > 0;
     }
-    return !found.isEmpty();
+    // Only the keys that the user has confirmed are deleted.
+    try (SortedSpool<Deletion> plan =
+        new SortedSpool<>(Deletion.class, Comparator.comparing(Deletion::key, KeyLookup.ORDER))) {
+      FolderTotals found = plan(keys, folder, plan);
+      if (found.keys() == 0) {
+        return false;
+      }
+      confirm(keys, folder, found.keys(), found.bytes(), found.notKept());
+      KeyChanges changes = new KeyChanges(keys);
+      plan.forEach(deletion -> changes.delete(deletion.key(), deletion.forever()));
+      changes.finish();
+      return true;
+    }
+  }
+
+  private FolderTotals plan(RemoteKeys keys, String folder, SortedSpool<Deletion> plan)
+      throws IOException {
+    KeyLookup kept = new KeyVersions(keys).lookUpKept(folder);
+    Predicate<ListingEntry> isOld = isOld();
+    LongSummaryStatistics sizes = new LongSummaryStatistics();
+    LongAdder notKept = new LongAdder();
+    selected(keys, folder)
+        .forEach(
+            value -> {
+              Optional<ListingEntry> held =
+                  (value.deletedAt() == null ? kept.find(value.key()) : Optional.of(value))
+                      .filter(KeyVersions::isHeld);
+              sizes.accept(value.size());
+              notKept.add(held.isPresent() ? 1 : 0);
+              // A held value from before that time stays.
+              plan.add(new Deletion(value.key(), isForever && held.filter(isOld).isEmpty()));
+            });
+    return new FolderTotals(sizes.getCount(), sizes.getSum(), notKept.sum(), 0, null, null);
+  }
+
+  /** The present values in order, and then the former ones. */
+  private Sequence<ListingEntry> selected(RemoteKeys keys, String folder) {
+    KeyVersions versions = new KeyVersions(keys);
+    Sequence<ListingEntry> all =
+        visitor -> {
+          (isOnlyHeld ? versions.held(folder) : versions.present(folder)).forEach(visitor);
+          if (isForever && !isOnlyHeld) {
+            versions.deleted(folder).forEach(visitor);
+          }
+        };
+    return all.filter(isOld().or(value -> selection.excludes(value.key(), folder)).negate());
+  }
+
+  /** Whether a value is from before {@code --since}. */
+  private Predicate<ListingEntry> isOld() {
+    Optional<Instant> start = Optional.ofNullable(since).map(it -> it.time(context().clock()));
+    return value -> start.filter(value.modifiedAt()::isBefore).isPresent();
   }
 
   /** Tells what undo cannot bring back, and asks. */

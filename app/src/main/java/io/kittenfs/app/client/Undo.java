@@ -2,13 +2,12 @@ package io.kittenfs.app.client;
 
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -77,7 +76,7 @@ public final class Undo extends ClientCommand {
       return;
     }
     try {
-      keys.undo(key, Map.of());
+      keys.undo(key);
     } catch (CommandFailure e) {
       if (e.exitCode() != CommandFailure.UNKNOWN) {
         throw e;
@@ -91,7 +90,7 @@ public final class Undo extends ClientCommand {
   }
 
   private void restoreFolder(RemoteKeys keys, String folder) throws IOException {
-    Totals totals = selection.needsNames() ? oneByOne(keys, folder) : atOnce(keys, folder);
+    Totals totals = selection.needsNames() ? byName(keys, folder) : atOnce(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
       messages()
           .printf("Restored %,d %s.%n", totals.restored(), totals.restored() == 1 ? "key" : "keys");
@@ -126,45 +125,30 @@ public final class Undo extends ClientCommand {
     return new Totals(totals.restored(), totals.notOlder());
   }
 
-  private Totals oneByOne(RemoteKeys keys, String folder) throws IOException {
+  private Totals byName(RemoteKeys keys, String folder) throws IOException {
     FolderUndo undo =
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
     KeyVersions versions = new KeyVersions(keys);
-    Map<String, ListingEntry> kept =
-        withReplaced ? versions.kept(folder) : versions.deleted(folder);
-    kept.values().removeIf(value -> !undo.covers(value) || selection.excludes(value.key(), folder));
-    Map<String, ListingEntry> present = withReplaced ? versions.present(folder) : Map.of();
-    long restored = 0;
-    long notOlder = 0;
-    for (ListingEntry value : kept.values()) {
-      Optional<ListingEntry> now = Optional.ofNullable(present.get(value.key()));
-      if (now.isPresent() && !FolderUndo.isOlder(value, now.get())) {
-        notOlder++;
-      } else if (restore(keys, value.key(), now)) {
-        restored++;
-      }
-    }
-    return new Totals(restored, notOlder);
-  }
-
-  /** Returns false if the key has changed since it was listed. */
-  private boolean restore(RemoteKeys keys, String key, Optional<ListingEntry> present)
-      throws IOException {
-    if (selection.isDryRun()) {
-      Selection.would(this, "restore", "kv:" + key);
-      return true;
-    }
-    try {
-      keys.undo(
-          key,
-          present.map(it -> Map.of("If-Match", it.etag())).orElse(Map.of("If-None-Match", "*")));
-      return true;
-    } catch (CommandFailure e) {
-      if (e.is(ErrorCode.PRECONDITION_FAILED) || e.is(ErrorCode.NOT_FOUND)) {
-        return false;
-      }
-      throw e;
-    }
+    KeyLookup present = versions.lookUpPresent(folder);
+    KeyChanges changes = new KeyChanges(keys);
+    LongAdder previewed = new LongAdder();
+    LongAdder notOlder = new LongAdder();
+    (withReplaced ? versions.kept(folder) : versions.deleted(folder))
+        .filter(value -> undo.covers(value) && !selection.excludes(value.key(), folder))
+        .forEach(
+            value -> {
+              Optional<ListingEntry> now =
+                  withReplaced ? present.find(value.key()) : Optional.empty();
+              if (now.isPresent() && !FolderUndo.isOlder(value, now.get())) {
+                notOlder.increment();
+              } else if (selection.isDryRun()) {
+                Selection.would(this, "restore", "kv:" + value.key());
+                previewed.increment();
+              } else {
+                changes.undo(value.key(), now.map(ListingEntry::etag));
+              }
+            });
+    return new Totals(previewed.sum() + changes.finish(), notOlder.sum());
   }
 }

@@ -6,6 +6,7 @@ import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
+import io.kittenfs.app.client.Sequence;
 import io.kittenfs.app.client.StandardOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,10 +109,9 @@ public final class Cp extends ClientCommand {
       return ExitCode.OK;
     }
     FailureLog failures = new FailureLog(messages());
-    return transfer(
-        new DownloadPlan(keys, failures)
-            .of(source, to, localPath(to), key -> selection.excludes(key, source)),
-        failures);
+    try (DownloadPlan plan = new DownloadPlan(keys, failures, source, localPath(to))) {
+      return transfer(plan.downloads(to, key -> selection.excludes(key, source)), failures);
+    }
   }
 
   private int upload(RemoteKeys keys, List<Path> sources, TargetKeys target) throws IOException {
@@ -119,22 +119,23 @@ public final class Cp extends ClientCommand {
       throw wrong("To copy several files, end TO with a slash: kv:" + target.to() + "/");
     }
     FailureLog failures = new FailureLog(messages());
-    UploadPlan plan = new UploadPlan(keys, flags.selection(), failures);
-    for (Path source : sources) {
-      boolean keepsName = sources.size() > 1 && Files.isDirectory(source);
-      plan.add(source, target.to() + (keepsName ? name(source) + "/" : ""));
+    try (UploadPlan plan = new UploadPlan(keys, flags.selection(), failures)) {
+      for (Path source : sources) {
+        boolean keepsName = sources.size() > 1 && Files.isDirectory(source);
+        plan.add(source, target.to() + (keepsName ? name(source) + "/" : ""));
+      }
+      if (!Files.isDirectory(sources.get(0))) {
+        target.requireNoFolderOfThatName();
+      }
+      Sequence<Upload> uploads = plan.uploads();
+      return transfer(
+          flags.selection().isDryRun() ? uploads : target.confirmed(uploads, Upload::key, failures),
+          failures);
     }
-    if (!Files.isDirectory(sources.get(0))) {
-      target.requireNoFolderOfThatName();
-    }
-    return transfer(
-        flags.selection().isDryRun()
-            ? plan.uploads()
-            : target.confirmed(plan.uploads(), Upload::key, failures),
-        failures);
   }
 
-  private int transfer(List<? extends Transfers.Transfer> transfers, FailureLog failures) {
+  private int transfer(Sequence<? extends Transfers.Transfer> transfers, FailureLog failures)
+      throws IOException {
     return flags.selection().isDryRun()
         ? Transfers.dryRun(this, "copy", transfers, failures)
         : new Transfers(messages(), failures, "copied").run(transfers);

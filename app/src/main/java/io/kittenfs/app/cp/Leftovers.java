@@ -1,13 +1,17 @@
 package io.kittenfs.app.cp;
 
+import com.google.common.cache.CacheBuilder;
 import io.kittenfs.app.client.PartFile;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.Set;
 
 /** Removes what killed downloads have left, once in each folder. Thread-safe. */
 final class Leftovers {
-  private final Set<Path> cleared = new HashSet<>();
+  /** Downloads go from folder to folder, so the latest are enough. */
+  private final Set<Path> cleared =
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder().maximumSize(1_000).<Path, Boolean>build().asMap());
 
   /** Call it before each write. */
   synchronized void removeBeside(Path file) {

@@ -1,20 +1,25 @@
 package io.kittenfs.app.cp;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.KeyLookup;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Sequence;
+import io.kittenfs.app.client.SortedSpool;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Plans and runs a {@code cp} or {@code mv} within the cluster. */
 record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boolean isMove) {
@@ -34,11 +39,23 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
           "kv: is the top of the cluster; is a variable empty? If you mean it, add --yes.");
     }
     FailureLog failures = new FailureLog(command.messages());
-    List<RemoteCopy> copies = plan(sources, target, failures);
-    if (flags.selection().isDryRun()) {
-      return Transfers.dryRun(command, isMove ? "move" : "copy", copies, failures);
+    try (SortedSpool<Planned> plan =
+        new SortedSpool<>(Planned.class, Comparator.comparing(Planned::target, KeyLookup.ORDER))) {
+      Set<String> folders = plan(sources, target, plan, failures);
+      Sequence<RemoteCopy> copies =
+          plan.map(it -> new RemoteCopy(keys, it.source().entry(), it.target(), isMove));
+      requireDistinct(copies);
+      copies.forEach(copy -> requireOutside(copy, folders));
+      if (folders.isEmpty()) {
+        target.requireNoFolderOfThatName();
+      }
+      return flags.selection().isDryRun()
+          ? Transfers.dryRun(command, isMove ? "move" : "copy", copies, failures)
+          : run(target.confirmed(copies, RemoteCopy::target, failures), failures);
     }
-    copies = target.confirmed(copies, RemoteCopy::target, failures);
+  }
+
+  private int run(Sequence<RemoteCopy> copies, FailureLog failures) throws IOException {
     int exitCode =
         new Transfers(command.messages(), failures, isMove ? "moved" : "copied").run(copies);
     if (isMove) {
@@ -47,37 +64,36 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
     return exitCode;
   }
 
-  private List<RemoteCopy> plan(List<String> sources, TargetKeys target, FailureLog failures)
+  private record Planned(RemoteKeys.Spooled source, String target) {}
+
+  /** Fills the plan, and returns the sources that are folders. */
+  private Set<String> plan(
+      List<String> sources, TargetKeys target, SortedSpool<Planned> plan, FailureLog failures)
       throws IOException {
-    List<RemoteCopy> copies = new ArrayList<>();
     Set<String> folders = new HashSet<>();
     for (String from : sources) {
-      List<RemoteKeys.Entry> found = new ArrayList<>();
-      keys.walk(from, found::add);
-      if (found.isEmpty()) {
+      LongAdder found = new LongAdder();
+      keys.walk(
+          from,
+          entry -> {
+            found.increment();
+            if (entry.key().startsWith(RemoteKeys.folder(from))) {
+              folders.add(RemoteKeys.folder(from));
+            }
+            if (!isLeftOut(entry.key(), from)) {
+              String to = target(entry.key(), from, target.to(), sources.size() > 1);
+              plan.add(new Planned(entry.spooled(), to));
+            }
+          });
+      if (found.sum() == 0) {
         if (sources.size() == 1) {
           throw CommandFailure.nothingUnder(from);
         }
         // An interrupted run may have moved it.
         failures.add("kv:" + from, CommandFailure.nothingUnder(from));
       }
-      for (RemoteKeys.Entry entry : found) {
-        if (entry.key().startsWith(RemoteKeys.folder(from))) {
-          folders.add(RemoteKeys.folder(from));
-        }
-        if (!isLeftOut(entry.key(), from)) {
-          copies.add(
-              new RemoteCopy(
-                  keys, entry, target(entry.key(), from, target.to(), sources.size() > 1), isMove));
-        }
-      }
     }
-    requireDistinct(copies);
-    requireOutside(copies, folders);
-    if (folders.isEmpty()) {
-      target.requireNoFolderOfThatName();
-    }
-    return copies;
+    return folders;
   }
 
   /** The copy of a mirror is no mirror. */
@@ -99,48 +115,55 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
     return RemoteKeys.folder(to) + key.substring(start);
   }
 
-  private static void requireDistinct(List<RemoteCopy> copies) throws CommandFailure {
-    Set<String> used = new HashSet<>(Lists.transform(copies, copy -> copy.source().key()));
-    for (RemoteCopy copy : copies) {
-      if (!used.add(copy.target())) {
-        throw new CommandFailure(
-            "kv:"
-                + copy.target()
-                + " would be overwritten, and is itself a source, or the target of two. Nothing was changed.");
-      }
+  /** The use of a key as a source, or as a target. */
+  private record Use(String key, boolean isTarget) {}
+
+  private static void requireDistinct(Sequence<RemoteCopy> copies) throws IOException {
+    try (SortedSpool<Use> uses = new SortedSpool<>(Use.class, Comparator.comparing(Use::key))) {
+      // The sources first, so that a target follows all other uses of its key.
+      copies.forEach(copy -> uses.add(new Use(copy.source().key(), false)));
+      copies.forEach(copy -> uses.add(new Use(copy.target(), true)));
+      AtomicReference<String> last = new AtomicReference<>();
+      uses.forEach(
+          use -> {
+            if (use.key().equals(last.getAndSet(use.key())) && use.isTarget()) {
+              throw new CommandFailure(
+                  "kv:"
+                      + use.key()
+                      + " would be overwritten, and is itself a source, or the target of two. Nothing was changed.");
+            }
+          });
     }
   }
 
   /** A second run would take what the first has put into one of its sources. */
-  private void requireOutside(List<RemoteCopy> copies, Set<String> folders) {
-    for (RemoteCopy copy : copies) {
-      for (String folder : folders) {
-        if (copy.target().startsWith(folder) && !isLeftOut(copy.target(), folder)) {
-          throw command.wrong(
-              ClientCommand.printable(
-                  "kv:%s cannot go into itself, as kv:%s would. Choose another target, or leave it out with --exclude."
-                      .formatted(folder, copy.target())));
-        }
+  private void requireOutside(RemoteCopy copy, Set<String> folders) {
+    for (String folder : folders) {
+      if (copy.target().startsWith(folder) && !isLeftOut(copy.target(), folder)) {
+        throw command.wrong(
+            ClientCommand.printable(
+                "kv:%s cannot go into itself, as kv:%s would. Choose another target, or leave it out with --exclude."
+                    .formatted(folder, copy.target())));
       }
     }
   }
 
   /** Only an administrator can read the rules, so this is said wherever one might apply. */
-  private void warnOfOldValues(List<RemoteCopy> moves) {
+  private void warnOfOldValues(Sequence<RemoteCopy> moves) throws IOException {
     Instant limit = command.context().clock().instant().minus(RULE_MINIMUM);
-    moves.stream()
+    AtomicReference<Instant> oldest = new AtomicReference<>(limit);
+    moves
         .filter(move -> !parent(move.source().key()).equals(parent(move.target())))
-        .flatMap(move -> move.source().times().modified().stream())
-        .min(Instant::compareTo)
-        .filter(limit::isAfter)
-        .ifPresent(
-            oldest ->
-                command
-                    .messages()
-                    .println(
-                        "Moved values keep their times, the oldest "
-                            + oldest
-                            + ". A lifecycle rule of the target counts from then, and may delete them at once."));
+        .map(move -> move.source().times().modified().orElse(limit))
+        .forEach(modified -> oldest.set(Comparators.min(oldest.get(), modified)));
+    if (oldest.get().isBefore(limit)) {
+      command
+          .messages()
+          .println(
+              "Moved values keep their times, the oldest "
+                  + oldest.get()
+                  + ". A lifecycle rule of the target counts from then, and may delete them at once.");
+    }
   }
 
   private static String parent(String key) {

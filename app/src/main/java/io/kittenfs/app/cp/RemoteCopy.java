@@ -1,13 +1,17 @@
 package io.kittenfs.app.cp;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StoredFields;
 import io.kittenfs.client.Value;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,43 +53,72 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
 
   /** Storing the same value again would push the earlier one out of undo. */
   private boolean copyUnlessThere() throws IOException {
-    Optional<RemoteKeys.Entry> present = present();
+    Optional<Present> present = present();
     if (isThere(present)) {
       return false;
     }
     GivenTimes times = isMove ? source.times() : GivenTimes.NONE;
     // The undo of a folder only goes back in time, so the time of a key must not.
     boolean wouldGoBack =
-        present.filter(it -> !modified(it).isBefore(modified(source))).isPresent();
+        times.modified().isPresent() && present.isPresent() && !isOlder(present.get());
     copy(wouldGoBack ? times.withoutModified() : times);
     return true;
   }
 
-  private static Instant modified(RemoteKeys.Entry entry) {
-    return entry.times().modified().orElse(Instant.EPOCH);
-  }
+  /** The target as a HEAD shows it. Its times have whole seconds. */
+  private record Present(
+      String digest, Map<String, String> fields, Instant modified, Optional<Instant> expires) {}
 
   /** What the target has now; nothing for a token that may only write there. */
-  private Optional<RemoteKeys.Entry> present() throws IOException {
-    try {
-      return keys.find(target);
+  private Optional<Present> present() throws IOException {
+    try (Value head = keys.send("HEAD", target)) {
+      return Optional.of(
+          new Present(
+              head.header(ValueHeaders.DIGEST).orElse(""),
+              StoredFields.of(head),
+              head.modifiedAt(),
+              head.expiresAt()));
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.FORBIDDEN)) {
+      if (e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.FORBIDDEN)) {
         return Optional.empty();
       }
+      // The refusal of a HEAD gives no reason, but that of a list does.
+      Optional<RemoteKeys.Entry> unused = keys.find(target);
       throw e;
     }
   }
 
-  private boolean isThere(Optional<RemoteKeys.Entry> present) throws IOException {
+  private boolean isOlder(Present present) throws IOException {
+    Instant limit = source.times().modified().orElseThrow();
+    if (!present.modified().equals(inSeconds(limit))) {
+      return present.modified().isBefore(limit);
+    }
+    // Only a list has the milliseconds.
+    return keys.find(target).flatMap(it -> it.times().modified()).map(limit::isAfter).orElse(true);
+  }
+
+  private static Instant inSeconds(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private boolean isThere(Optional<Present> present) throws IOException {
+    Optional<Instant> expires = isMove ? source.times().expires() : Optional.empty();
     return present.isPresent()
-        && present.get().digest().equals(source.digest())
         && present
             .get()
-            .times()
-            .expires()
-            .equals(isMove ? source.times().expires() : Optional.empty())
-        && fields(target).equals(fields(source.key()));
+            .digest()
+            .equals(Metadata.reprDigestOf(HashCode.fromString(source.digest())))
+        && present.get().expires().equals(expires.map(RemoteCopy::inSeconds))
+        && present.get().fields().equals(fields(source.key()))
+        && (!isMove || isListed());
+  }
+
+  /** The source is deleted on this evidence, and a HEAD may have come from the cache of a proxy. */
+  private boolean isListed() throws IOException {
+    return keys.find(target)
+        .filter(it -> it.digest().equals(source.digest()))
+        .filter(it -> it.times().expires().equals(source.times().expires()))
+        .isPresent();
   }
 
   private Map<String, String> fields(String key) throws IOException {

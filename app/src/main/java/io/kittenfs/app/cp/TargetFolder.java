@@ -138,7 +138,8 @@ public final class TargetFolder {
     return path == null || path.equals(root);
   }
 
-  private static String folded(String name) {
+  /** A text that is the same for all names that a file system may take for one. */
+  static String folded(String name) {
     return CharMatcher.anyOf(". ")
         .removeFrom(Normalizer.normalize(name, Normalizer.Form.NFD))
         .toUpperCase(Locale.ROOT)

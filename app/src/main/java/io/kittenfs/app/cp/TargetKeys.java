@@ -6,12 +6,15 @@ import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Sequence;
 import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.BitSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * The place in the cluster to which {@code cp} or {@code mv} writes. A token that may not list is
@@ -58,48 +61,70 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
    * Asks before values are overwritten that undo could not bring back. Returns the transfers that
    * may run; the others have failed.
    *
+   * @param transfers in the order of the keys that they write
    * @param target the key that a transfer writes
    */
-  <T extends Transfers.Transfer> List<T> confirmed(
-      List<T> transfers, Function<T, String> target, FailureLog failures) throws IOException {
-    Map<String, T> below = new LinkedHashMap<>();
-    transfers.forEach(transfer -> below.put(target.apply(transfer), transfer));
-    // The user has named this one.
-    below.remove(to);
-    if (isSure || below.isEmpty()) {
+  <T extends Transfers.Transfer> Sequence<T> confirmed(
+      Sequence<T> transfers, Function<T, String> target, FailureLog failures) throws IOException {
+    if (isSure) {
       return transfers;
     }
-    String prefix = below.keySet().stream().reduce(Strings::commonPrefix).orElseThrow();
-    Map<String, T> losses = new LinkedHashMap<>();
-    for (String key : unprotected(prefix)) {
-      if (below.containsKey(key) && below.get(key).isNeeded()) {
-        losses.put(key, below.get(key));
-      }
-    }
-    if (losses.isEmpty()
+    Losses losses = losses(transfers, target);
+    if (losses.positions.isEmpty()
         || command.isConfirmed(
             "Overwrite %,d values that undo cannot bring back, such as kv:%s?"
                 .formatted(
-                    losses.size(), ClientCommand.printable(losses.keySet().iterator().next())))) {
+                    losses.positions.cardinality(), ClientCommand.printable(losses.first)))) {
       return transfers;
     }
-    for (String key : losses.keySet()) {
-      failures.add(
-          "kv:" + key, "not overwritten, because undo could not bring it back. Add --yes.");
-    }
-    return transfers.stream()
-        .filter(transfer -> !losses.containsKey(target.apply(transfer)))
-        .toList();
+    at(transfers, losses.positions::get)
+        .forEach(
+            transfer ->
+                failures.add(
+                    "kv:" + target.apply(transfer),
+                    "not overwritten, because undo could not bring it back. Add --yes."));
+    return at(transfers, position -> !losses.positions.get(position));
   }
 
-  private List<String> unprotected(String prefix) throws IOException {
-    try {
-      return new KeyVersions(keys).unprotected(prefix);
-    } catch (CommandFailure e) {
-      if (e.is(ErrorCode.FORBIDDEN)) {
-        return List.of();
-      }
-      throw e;
+  /** The transfers that would overwrite such values: a bit for each, and the key of the first. */
+  private static final class Losses {
+    private final BitSet positions = new BitSet();
+    private String first = "";
+  }
+
+  private <T extends Transfers.Transfer> Losses losses(
+      Sequence<T> transfers, Function<T, String> target) throws IOException {
+    Losses losses = new Losses();
+    AtomicReference<String> prefix = new AtomicReference<>();
+    // The user has named this one.
+    Predicate<String> isBelow = key -> !key.equals(to);
+    transfers
+        .map(target)
+        .filter(isBelow)
+        .forEach(
+            key ->
+                prefix.set(prefix.get() == null ? key : Strings.commonPrefix(prefix.get(), key)));
+    if (prefix.get() == null) {
+      return losses;
     }
+    KeyVersions.Question isUnprotected = new KeyVersions(keys).isUnprotected(prefix.get());
+    AtomicInteger next = new AtomicInteger();
+    transfers.forEach(
+        transfer -> {
+          int position = next.getAndIncrement();
+          String key = target.apply(transfer);
+          if (isBelow.test(key) && isUnprotected.holdsFor(key) && transfer.isNeeded()) {
+            losses.first = losses.positions.isEmpty() ? key : losses.first;
+            losses.positions.set(position);
+          }
+        });
+    return losses;
+  }
+
+  private static <T> Sequence<T> at(Sequence<T> all, IntPredicate positions) {
+    return visitor -> {
+      AtomicInteger next = new AtomicInteger();
+      all.filter(any -> positions.test(next.getAndIncrement())).forEach(visitor);
+    };
   }
 }

@@ -5,13 +5,14 @@ import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.Selection;
+import io.kittenfs.app.client.Sequence;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -51,15 +52,22 @@ final class Transfers {
   }
 
   /** Runs all transfers, even if some fail, and returns the exit code. */
-  int run(List<? extends Transfer> transfers) {
-    long bytes = transfers.stream().mapToLong(Transfer::size).sum();
+  int run(Sequence<? extends Transfer> transfers) throws IOException {
+    LongAdder bytes = new LongAdder();
+    transfers.forEach(transfer -> bytes.add(transfer.size()));
     ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
-    try (ProgressBar progress = progress(bytes)) {
-      for (Transfer transfer : transfers) {
-        Future<?> unused = threads.submit(() -> run(transfer, progress));
+    Semaphore room = new Semaphore(2 * PARALLELISM);
+    try (ProgressBar progress = progress(bytes.sum())) {
+      try {
+        transfers.forEach(
+            transfer -> {
+              room.acquireUninterruptibly();
+              threads.execute(() -> run(transfer, progress, room));
+            });
+      } finally {
+        threads.shutdown();
+        Uninterruptibles.awaitTerminationUninterruptibly(threads);
       }
-      threads.shutdown();
-      Uninterruptibles.awaitTerminationUninterruptibly(threads);
     }
     messages.printf(
         "%,d %s, %,d there already, %,d failed%n",
@@ -71,16 +79,21 @@ final class Transfers {
 
   /** Prints what {@link #run} would do, and returns the exit code. */
   static int dryRun(
-      ClientCommand command, String verb, List<? extends Transfer> transfers, FailureLog failures) {
-    for (Transfer transfer : transfers) {
-      try {
-        if (transfer.isNeeded()) {
-          Selection.would(command, verb, transfer.name());
-        }
-      } catch (IOException e) {
-        failures.add(transfer.name(), e);
-      }
-    }
+      ClientCommand command,
+      String verb,
+      Sequence<? extends Transfer> transfers,
+      FailureLog failures)
+      throws IOException {
+    transfers.forEach(
+        transfer -> {
+          try {
+            if (transfer.isNeeded()) {
+              Selection.would(command, verb, transfer.name());
+            }
+          } catch (IOException e) {
+            failures.add(transfer.name(), e);
+          }
+        });
     return failures.exitCode();
   }
 
@@ -97,13 +110,14 @@ final class Transfers {
         : progress.setConsumer(new DelegatingProgressBarConsumer(line -> {}, 80)).build();
   }
 
-  private void run(Transfer transfer, ProgressBar progress) {
+  private void run(Transfer transfer, ProgressBar progress, Semaphore room) {
     try {
       (transfer.run() ? copied : there).incrementAndGet();
     } catch (IOException | RuntimeException | Error e) {
       // Errors, too: the file must not be missing unnoticed.
       failures.add(transfer.name(), e);
     } finally {
+      room.release();
       progress.stepBy(transfer.size());
     }
   }

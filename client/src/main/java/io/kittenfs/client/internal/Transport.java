@@ -90,6 +90,11 @@ public final class Transport implements AutoCloseable {
     return sendToAny(call).body().byteStream();
   }
 
+  /** As {@link #stream}, but waits for an election or a takeover. */
+  public InputStream streamWithRetries(Call call) {
+    return sendWithRetries(call).body().byteStream();
+  }
+
   /** Sends a GET or HEAD of a value. */
   public Value open(Call call) {
     return new ResponseValue(sendWithRetries(call));
