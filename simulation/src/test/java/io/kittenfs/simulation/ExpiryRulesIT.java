@@ -2,7 +2,9 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.keys.ClusterKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +30,7 @@ class ExpiryRulesIT {
     assertThat(
             test.client()
                 .put(
-                    test.worker(2),
+                    Iterables.getLast(test.cluster().workers()),
                     key + "?modified_at=2019-12-" + (32 - daysAgo) + "T00:00:00Z",
                     "x")
                 .status())
@@ -36,12 +38,16 @@ class ExpiryRulesIT {
   }
 
   private static List<String> keys(Scenario test) {
-    return test.ask(2, "GET", "/kv?prefix=box/&limit=1000").json().findValuesAsText("key");
+    return test.ask(test.cluster().workers().size() - 1, "GET", "/kv?prefix=box/&limit=1000")
+        .json()
+        .findValuesAsText("key");
   }
 
   private static void set(Scenario test, String rules) {
     assertThat(
-            test.client().post(test.cluster().masters().get(2), RemoteRules.PATH, rules).status())
+            test.client()
+                .post(Iterables.getLast(test.cluster().masters()), RemoteRules.PATH, rules)
+                .status())
         .isEqualTo(204);
   }
 
@@ -67,20 +73,47 @@ class ExpiryRulesIT {
   }
 
   @Test
-  void aRemovedRuleStopsInTheMiddleOfItsKeys() throws IOException {
-    Scenario.playOnMachines(
+  void aRuleReadsItsKeysOnceADay() throws IOException {
+    Scenario.play(
         directory,
-        3,
+        1,
+        1,
         test -> {
-          IntStream.range(0, 600).forEach(key -> put(test, "box/tmp/" + key, 8));
+          put(test, "box/tmp/tomorrow", 7);
           set(test, RULE);
-          test.await(
-              "the first deletion",
-              Duration.ofMillis(10),
-              () -> test.ask(2, "GET", "/kv/box/tmp/0").status() == 404);
+          test.pause(Duration.ofSeconds(5));
+          // The clocks began within a second of midnight.
+          test.cluster().nodes().forEach(node -> node.setClockError(Duration.ofHours(12)));
+          test.pause(Duration.ofMinutes(2));
+          CostMeter costs = test.cluster().simulator().costs();
+          assertThat(
+                  costs
+                      .measure("expiry-rules"::equals, () -> test.pause(Duration.ofMinutes(62)))
+                      .calls())
+              .isZero();
+          assertThat(keys(test)).hasSize(1);
+
+          test.cluster().nodes().forEach(node -> node.setClockError(Duration.ofHours(24)));
+          test.await("expiry", () -> keys(test).isEmpty());
+        });
+  }
+
+  @Test
+  void aRemovedRuleStopsInTheMiddleOfItsKeys() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          IntStream.range(0, ClusterKeys.KEYS_PER_STEP + 100)
+              .forEach(key -> put(test, "box/tmp/" + key, 8));
+          // The first step takes this long.
+          test.worker(0).disk().delayWrites(Duration.ofSeconds(2));
+          set(test, RULE);
+          test.pause(Duration.ofSeconds(1));
           set(test, "{\"scope\": \"box/\", \"expiries\": []}");
           test.pause(Duration.ofSeconds(70));
-          assertThat(keys(test)).hasSizeBetween(1, 599);
+          assertThat(keys(test)).hasSize(100);
         });
   }
 }

@@ -4,6 +4,7 @@ import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.Changes;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineDatabase;
+import io.kittenfs.leveldb.EngineIterator;
 import io.kittenfs.leveldb.ForwardingDatabase;
 import io.kittenfs.leveldb.MemoryEngine;
 import java.io.File;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -131,7 +133,19 @@ final class SimulatedDisk {
       if (!writeDelay.isZero()) {
         process.freeze(writeDelay);
       }
+      process.costs().wrote(this);
       return super.write(writes, sync);
+    }
+
+    @Override
+    public byte[] get(byte[] key) {
+      process.costs().readRow();
+      return super.get(key);
+    }
+
+    @Override
+    public EngineIterator iterator() {
+      return new CountedIterator(super.iterator(), process.costs());
     }
 
     @Override
@@ -151,6 +165,31 @@ final class SimulatedDisk {
       process.requireAlive();
       super.close();
       open.remove(database);
+    }
+  }
+
+  private record CountedIterator(EngineIterator rows, CostMeter costs) implements EngineIterator {
+
+    @Override
+    public void seek(byte[] key) {
+      rows.seek(key);
+    }
+
+    @Override
+    public Map.Entry<byte[], byte[]> next() {
+      costs.readRow();
+      return rows.next();
+    }
+
+    @Override
+    public Map.Entry<byte[], byte[]> peek() {
+      costs.readRow();
+      return rows.peek();
+    }
+
+    @Override
+    public void close() {
+      rows.close();
     }
   }
 

@@ -42,6 +42,10 @@ final class SimulatedProcess implements Scheduler {
     return name;
   }
 
+  CostMeter costs() {
+    return simulator.costs();
+  }
+
   boolean isAlive() {
     return isAlive;
   }
@@ -111,9 +115,11 @@ final class SimulatedProcess implements Scheduler {
           threadDelay(),
           () -> {
             mayWait = true;
+            simulator.nameTask(threadName);
             try {
               task.run();
             } finally {
+              simulator.nameTask("");
               mayWait = false;
             }
           });

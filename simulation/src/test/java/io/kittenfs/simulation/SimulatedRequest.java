@@ -45,6 +45,7 @@ final class SimulatedRequest extends HttpRequest {
   private final CompletableFuture<byte[]> arrived = new CompletableFuture<>();
 
   private Timeouts timeouts;
+  private Runnable countEnd = () -> {};
   private Scheduler.Timer deadline = () -> {};
   private Scheduler.Timer silence = () -> {};
 
@@ -89,6 +90,7 @@ final class SimulatedRequest extends HttpRequest {
   @Override
   public void send(Response.CompleteListener listener) {
     sender.requireAlive();
+    countEnd = sender.costs().beginCall(getPath());
     getResponseListeners().addCompleteListener(listener, true);
     deadline = timeout(timeouts.deadline());
     // Also without a connection: the writer of a body would wait for its reader outside the
@@ -242,6 +244,7 @@ final class SimulatedRequest extends HttpRequest {
   }
 
   private void close() {
+    countEnd.run();
     deadline.cancel();
     silence.cancel();
     if (network.openRequests().remove(this) && !arrived.isDone()) {

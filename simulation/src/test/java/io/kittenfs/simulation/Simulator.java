@@ -28,6 +28,7 @@ final class Simulator {
 
   private final Random random;
   private final Journal journal = new Journal(this::now);
+  private final CostMeter costs = new CostMeter(() -> this.running.task);
   private final NavigableSet<Event> events = new TreeSet<>();
   private final Deque<Carrier> idle = new ArrayDeque<>();
   private final List<Carrier> carriers = new ArrayList<>();
@@ -78,6 +79,9 @@ final class Simulator {
   final class Carrier extends Thread {
     private final Semaphore turn = new Semaphore(0);
     private SimulatedProcess process;
+
+    /** The name of the task that it runs; empty text for a timer or an arriving message. */
+    private String task = "";
 
     private Carrier() {
       super("simulation");
@@ -130,6 +134,15 @@ final class Simulator {
 
   Journal journal() {
     return journal;
+  }
+
+  CostMeter costs() {
+    return costs;
+  }
+
+  /** Names what the calling thread does from now on. */
+  void nameTask(String name) {
+    ((Carrier) Thread.currentThread()).task = name;
   }
 
   /** Nanoseconds since the start. */

@@ -21,7 +21,7 @@ import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
  *
  * @param token the answer that created it
  */
-record S3Requests(TestedCluster cluster, JsonNode token) {
+public record S3Requests(TestedCluster cluster, JsonNode token) {
   /** Refusals that a fault explains. A node may lack a token, have a wrong clock, or be frozen. */
   private static final Set<String> TRANSIENT =
       Set.of(
@@ -32,13 +32,13 @@ record S3Requests(TestedCluster cluster, JsonNode token) {
           "RequestTimeout");
 
   /** The answer to a request. */
-  record Response(String request, Reply reply) {
+  public record Response(String request, Reply reply) {
     /** Empty if there is none. A slow answer has its error after the status 200. */
     String error() {
       return reply.text().contains("<Error") ? element("Code") : "";
     }
 
-    boolean isDone() {
+    public boolean isDone() {
       return reply.status() / 100 == 2 && error().isEmpty();
     }
 
@@ -52,7 +52,7 @@ record S3Requests(TestedCluster cluster, JsonNode token) {
       assertThat(isDone() || isUnknown() || TRANSIENT.contains(error())).as("%s", this).isTrue();
     }
 
-    String element(String name) {
+    public String element(String name) {
       Matcher found = Pattern.compile("<" + name + ">([^<]*)<").matcher(reply.text());
       assertThat(found.find()).as("%s in %s", name, this).isTrue();
       return found.group(1);
@@ -78,7 +78,7 @@ record S3Requests(TestedCluster cluster, JsonNode token) {
     return send(node, method, target, body, headers);
   }
 
-  Response send(
+  public Response send(
       String node, String method, String target, String body, Map<String, String> headers) {
     SdkHttpRequest.Builder request =
         SdkHttpRequest.builder()

@@ -34,7 +34,10 @@ public final class Tolerance {
 
   /** Records a request with no response, or with one that leaves its outcome open. */
   public void unanswered(String what) {
-    refused(false, what);
+    if (!nodesDie) {
+      throw new AssertionError(what + " got no clear answer, although all nodes are alive");
+    }
+    tolerated.incrementAndGet();
   }
 
   /** The number of tolerated failures. */

@@ -1,0 +1,73 @@
+package io.kittenfs.simulation;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Counts what the simulated nodes do, by the name of the task that does it. */
+final class CostMeter {
+
+  /** Their answers report the state of a node, and no request waits for them. */
+  private static final Set<String> REPORTS = Set.of("/heartbeat", "/local/heartbeat", "/health");
+
+  private final Supplier<String> task;
+  private Predicate<String> isCounted = any -> false;
+  private final Multiset<Object> writes = HashMultiset.create();
+  private long rows;
+  private int longestChain;
+
+  /**
+   * What something has cost.
+   *
+   * @param rows read from all databases
+   * @param syncs the most writes of one database. Each is a sync, or an entry of a replicated log
+   * @param calls the longest chain of requests in which each began after the last had ended
+   */
+  record Cost(long rows, long syncs, long calls) {
+
+    @Override
+    public String toString() {
+      return rows + " | " + syncs + " | " + calls;
+    }
+  }
+
+  /**
+   * @param task the name of the task that runs
+   */
+  CostMeter(Supplier<String> task) {
+    this.task = task;
+  }
+
+  /** What the tasks with certain names do during some work. */
+  Cost measure(Predicate<String> tasks, Runnable work) {
+    isCounted = tasks;
+    rows = 0;
+    longestChain = 0;
+    writes.clear();
+    work.run();
+    isCounted = any -> false;
+    int syncs = writes.entrySet().stream().mapToInt(Multiset.Entry::getCount).max().orElse(0);
+    return new Cost(rows, syncs, longestChain);
+  }
+
+  void readRow() {
+    rows += isCounted.test(task.get()) ? 1 : 0;
+  }
+
+  void wrote(Object database) {
+    if (isCounted.test(task.get())) {
+      writes.add(database);
+    }
+  }
+
+  /** Notes that a request begins. Run the result when it ends. */
+  Runnable beginCall(String path) {
+    if (!isCounted.test(task.get()) || REPORTS.contains(path)) {
+      return () -> {};
+    }
+    int position = longestChain + 1;
+    return () -> longestChain = Math.max(longestChain, position);
+  }
+}

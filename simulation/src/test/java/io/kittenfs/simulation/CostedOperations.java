@@ -1,0 +1,400 @@
+package io.kittenfs.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.hash.HashCode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.model.Digests;
+import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.simulation.checks.S3Requests;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The operations whose costs are counted, each on a folder of its own. All go to the master, which
+ * has no keys, so each needs the workers.
+ */
+final class CostedOperations {
+
+  private static final String VALUE = "purr";
+  private static final String CRC32 = "u0PeXw==";
+  private static final String LONG_AGO = "2019-01-01T00:00:00Z";
+
+  private final Scenario test;
+  private final Path files;
+  private final int elements;
+  private final String token;
+  private final S3Requests s3;
+  private final SimulatedCommands commands;
+  private final Map<String, Case> cases = new LinkedHashMap<>();
+
+  /** Prepares an operation, and returns it. */
+  @FunctionalInterface
+  interface Case {
+
+    /**
+     * Stores what the operation needs.
+     *
+     * @param folder is in the bucket {@code box}, has no keys yet, and ends in a slash
+     */
+    Runnable prepare(String folder) throws IOException;
+  }
+
+  /**
+   * @param files an empty directory
+   * @param elements how many keys, parts or files an operation on many has
+   */
+  CostedOperations(Scenario test, Path files, int elements) {
+    this.test = test;
+    this.files = files;
+    this.elements = elements;
+    JsonNode admin =
+        test.client()
+            .post(master(), "/tokens", "{\"name\": \"a\", \"rights\": [\"admin\"]}")
+            .json();
+    this.token = admin.path("token").asText();
+    this.s3 = new S3Requests(new SimulatedAccess(test.cluster()), admin);
+    this.commands = new SimulatedCommands(test.client(), master().url(), token);
+    addObjects();
+    addUploads();
+    addBuckets();
+    addKeys();
+    addFolders();
+    addCommands();
+    addJobs();
+  }
+
+  /** By their names in the table. */
+  Map<String, Case> cases() {
+    return cases;
+  }
+
+  /** Stores this many of each thing that no operation is about, and all around their folders. */
+  void addUnrelated(int count) {
+    for (String pattern :
+        List.of("box/a/%d", "box/crowded/%d", "box/z/%d", "bucket-%d/a", ".s3/buckets/empty-%d")) {
+      batch(count, number -> put(pattern.formatted(number), VALUE));
+    }
+    batch(count, number -> put("box/crowded/" + number, "replaced"));
+    batch(count, number -> Map.of("delete", "box/z/" + number));
+    batch(count, number -> put(".s3/%032x".formatted(number), "box/a/" + number));
+    batch(count, number -> put(".s3/%032x".formatted(count + number), "other/" + number));
+  }
+
+  private void addObjects() {
+    onObject("PUT_OBJECT", "PUT", "", VALUE);
+    onObject("GET_OBJECT", "GET", "", "");
+    onObject("GET_ATTRIBUTES", "GET", "?attributes", "");
+    onObject("ACL", "GET", "?acl", "");
+    onObject("TAGS", "PUT", "?tagging", "<Tagging><TagSet></TagSet></Tagging>");
+    onObject("DELETE_OBJECT", "DELETE", "", "");
+    onKeys(
+        "s3 COPY_OBJECT",
+        1,
+        folder -> s3("PUT", "/" + folder + "copy", "", Map.of("x-amz-copy-source", folder + 0)));
+    onKeys("s3 DELETE_OBJECTS", elements, folder -> deleteObjects(folder, ""));
+    onKeys(
+        "s3 DELETE_OBJECTS by size", elements, folder -> deleteObjects(folder, "<Size>4</Size>"));
+    onKeys("s3 LIST_OBJECTS", elements, folder -> s3("GET", "/box?prefix=" + inBucket(folder), ""));
+    onKeys(
+        "s3 LIST_VERSIONS",
+        elements,
+        folder -> s3("GET", "/box?versions&prefix=" + inBucket(folder), ""));
+    onKeys(
+        "s3 LIST_OBJECTS with metadata",
+        elements,
+        folder -> s3("GET", "/box?list-type=2&metadata=true&prefix=" + inBucket(folder), ""));
+    plain("s3 LIST_OBJECTS of a page", () -> s3("GET", "/box?max-keys=5", ""));
+  }
+
+  private void deleteObjects(String folder, String condition) {
+    String objects =
+        each(
+            number ->
+                "<Object><Key>" + inBucket(folder) + number + "</Key>" + condition + "</Object>");
+    assertThat(s3("POST", "/box?delete", "<Delete>" + objects + "</Delete>").reply().text())
+        .doesNotContain("<Error>");
+  }
+
+  private void addUploads() {
+    cases.put("s3 BEGIN_UPLOAD", folder -> () -> s3("POST", "/" + folder + "0?uploads", ""));
+    onUpload("PUT_PART", 1, upload -> s3("PUT", upload + "&partNumber=2", VALUE));
+    onUpload("LIST_PARTS", elements, upload -> s3("GET", upload, ""));
+    onUpload("LIST_PARTS of a page", elements, upload -> s3("GET", upload + "&max-parts=5", ""));
+    onUpload("ABORT_UPLOAD", elements, upload -> s3("DELETE", upload, ""));
+    String parts =
+        each(
+            number ->
+                "<Part><PartNumber>%d</PartNumber><ETag>%s</ETag><ChecksumCRC32>%s</ChecksumCRC32></Part>"
+                    .formatted(number + 1, md5(VALUE), CRC32));
+    onUpload(
+        "COMPLETE_UPLOAD",
+        elements,
+        upload ->
+            s3("POST", upload, "<CompleteMultipartUpload>" + parts + "</CompleteMultipartUpload>"));
+    cases.put(
+        "s3 LIST_UPLOADS",
+        folder -> {
+          batch(elements, number -> put(".s3/f%031x".formatted(number), folder + number));
+          return () -> s3("GET", "/box?uploads&prefix=" + inBucket(folder), "").element("UploadId");
+        });
+    plain(
+        "s3 LIST_UPLOADS of a page",
+        () -> s3("GET", "/other?uploads&max-uploads=5", "").element("UploadId"));
+  }
+
+  private static String md5(String text) {
+    return HashCode.fromBytes(Digests.of("MD5").digest(text.getBytes(StandardCharsets.UTF_8)))
+        .toString();
+  }
+
+  private void addBuckets() {
+    plain("s3 LIST_BUCKETS", () -> s3("GET", "/?max-buckets=5", ""));
+    plain("s3 LIST_BUCKETS by prefix", () -> s3("GET", "/?prefix=box", ""));
+    plain("s3 CREATE_BUCKET", () -> s3("PUT", "/fresh", ""));
+    plain("s3 HEAD_BUCKET", () -> s3("HEAD", "/box", ""));
+    plain("s3 GET_LOCATION", () -> s3("GET", "/box?location", ""));
+    plain("s3 VERSIONING", () -> s3("GET", "/box?versioning", ""));
+    plain("s3 GET_NOTIFICATION", () -> s3("GET", "/box?notification", ""));
+    plain("s3 POLICY", () -> s3("DELETE", "/box?policy", ""));
+    plain("s3 LIFECYCLE", () -> s3("DELETE", "/box?lifecycle", ""));
+    plain("s3 DELETE_BUCKET", () -> s3("DELETE", "/fresh", ""));
+  }
+
+  private void addKeys() {
+    onKeys("GET /kv/{key}", 1, folder -> kv("GET", "/kv/" + folder + 0, ""));
+    onKeys("PUT /kv/{key}", 1, folder -> kv("PUT", "/kv/" + folder + 0, VALUE));
+    onKeys("PATCH /kv/{key}", 1, folder -> kv("PATCH", "/kv/" + folder + "0?ttl=30d", ""));
+    onKeys("DELETE /kv/{key}", 1, folder -> kv("DELETE", "/kv/" + folder + 0, ""));
+    onKeys(
+        "LOCK /kv/{key}",
+        1,
+        folder ->
+            Stream.of("LOCK", "UNLOCK")
+                .forEach(it -> kv(it, "/kv/" + folder + 0, "{\"ID\": \"a\"}")));
+    onDeleted("POST /kv:undo/{key}", 1, folder -> kv("POST", "/kv:undo/" + folder + 0, ""));
+    plain("PUT /kv:held/{key}", () -> kv("PUT", "/kv:held/box/held", VALUE));
+    plain("GET /kv:held/{key}", () -> kv("GET", "/kv:held/box/held", ""));
+    plain("PUT /kv:public", () -> kv("PUT", "/kv:public?prefix=box/a/", ""));
+    plain("GET /kv:public", () -> kv("GET", "/kv:public", ""));
+    plain("DELETE /kv:public", () -> kv("DELETE", "/kv:public?prefix=box/a/", ""));
+    plain(
+        "POST /kv:sign",
+        () ->
+            kv("POST", "/kv:sign", "{\"key\": \"box/a/1\", \"method\": \"GET\", \"ttl\": \"1h\"}"));
+  }
+
+  private void addFolders() {
+    onKeys("GET /kv", elements, folder -> kv("GET", "/kv?limit=1000&prefix=" + folder, ""));
+    plain("GET /kv of a page", () -> kv("GET", "/kv?limit=5", ""));
+    plain("GET /kv of one level", () -> kv("GET", "/kv?limit=3&delimiter=/&prefix=box/", ""));
+    plain("GET /kv of deleted keys", () -> kv("GET", "/kv?deleted=true&prefix=box/crowded/", ""));
+    onKeys("DELETE /kv", elements, folder -> kv("DELETE", "/kv?prefix=" + folder, ""));
+    onDeleted(
+        "DELETE /kv for good",
+        elements,
+        folder -> kv("DELETE", "/kv?forever=true&prefix=" + folder, ""));
+    onDeleted("POST /kv:undo", elements, folder -> kv("POST", "/kv:undo?prefix=" + folder, ""));
+    onKeys("GET /kv:zip", elements, folder -> kv("GET", "/kv:zip?prefix=" + folder, ""));
+    onKeys(
+        "POST /kv:batch",
+        elements,
+        folder ->
+            batch(
+                elements,
+                number ->
+                    number % 3 == 0
+                        ? put(folder + number, VALUE)
+                        : Map.of(number % 3 == 1 ? "get" : "delete", folder + number)));
+    // The first use of the feed gives each slot a horizon.
+    cases.put(
+        "GET /kv:changes",
+        folder -> {
+          store(folder, elements);
+          kv("GET", "/kv:changes?since=start&prefix=" + folder, "");
+          return () -> kv("GET", "/kv:changes?since=start&limit=1000&prefix=" + folder, "");
+        });
+  }
+
+  private void addCommands() {
+    command("ls", elements, "ls kv:%s");
+    command("du", elements, "du kv:%s");
+    command("stat", 1, "stat kv:%s0");
+    command("cat", 1, "cat kv:%s0");
+    command("share", 1, "share kv:%s0");
+    command("public", 1, "public");
+    command("status", 1, "status");
+    command("token", 1, "token ls");
+    command("rm", elements, "rm --yes kv:%s");
+    command("rm --exclude", elements, "rm --yes --forever --exclude *.tmp kv:%s");
+    command("mv", elements, "mv kv:%s kv:box/crowded/1-moved/");
+    command("cp", elements, "cp kv:%s kv:box/crowded/");
+    command("cp to files", elements, "cp kv:%s " + files.resolve("down"));
+    command("mirror", elements, "mirror kv:%s " + files.resolve("mirror"));
+    command("backup", elements, "backup kv:%s " + files.resolve("backup.tar"));
+    plain(
+        "kittenfs restore", () -> commands.run("restore", files.resolve("backup.tar").toString()));
+    onDeleted("kittenfs undo", elements, folder -> commands.run("undo", "kv:" + folder));
+    onDeleted(
+        "kittenfs undo --exclude",
+        elements,
+        folder -> commands.run("undo", "--exclude=*.tmp", "kv:" + folder));
+    cases.put(
+        "kittenfs cp of two files",
+        folder -> {
+          Path two = Files.createDirectory(files.resolve("two"));
+          Files.writeString(two.resolve("1.txt"), VALUE);
+          Files.writeString(two.resolve("7.txt"), VALUE);
+          return () -> commands.run("cp", two.toString(), "kv:box/crowded/");
+        });
+  }
+
+  /** What jobs do when something is due. It runs until a key shows that they are done. */
+  private void addJobs() {
+    cases.put(
+        "due expiry-rules",
+        folder -> {
+          IntStream.range(0, elements)
+              .forEach(
+                  number ->
+                      kv("PUT", "/kv/" + folder + number + "?modified_at=" + LONG_AGO, VALUE));
+          String rule =
+              """
+              {"scope": "box/", "expiries": [
+                {"id": "a", "prefix": "%s", "days": 1, "enabled": true, "in_filter": true}]}"""
+                  .formatted(folder);
+          return () -> {
+            test.client().post(master(), RemoteRules.PATH, rule);
+            test.pause(Duration.ofSeconds(10));
+            assertThat(kv("GET", "/kv?prefix=" + folder, "").json().path("keys")).isEmpty();
+          };
+        });
+    cases.put(
+        "due store-janitor",
+        folder -> {
+          batch(elements, number -> Map.of("put", folder + number, "value", VALUE, "ttl", "5s"));
+          return () -> test.pause(Duration.ofSeconds(10));
+        });
+  }
+
+  private void plain(String name, Runnable operation) {
+    cases.put(name, folder -> operation);
+  }
+
+  private void onKeys(String name, int count, Consumer<String> operation) {
+    cases.put(
+        name,
+        folder -> {
+          store(folder, count);
+          return () -> operation.accept(folder);
+        });
+  }
+
+  private void onDeleted(String name, int count, Consumer<String> operation) {
+    cases.put(
+        name,
+        folder -> {
+          store(folder, count);
+          kv("DELETE", "/kv?prefix=" + folder, "");
+          return () -> operation.accept(folder);
+        });
+  }
+
+  private void onObject(String name, String method, String query, String body) {
+    onKeys("s3 " + name, 1, folder -> s3(method, "/" + folder + 0 + query, body));
+  }
+
+  /** The operation gets the target of requests for an upload with this many parts. */
+  private void onUpload(String name, int parts, Consumer<String> operation) {
+    cases.put(
+        "s3 " + name,
+        folder -> {
+          String object = "/" + folder + 0;
+          String upload =
+              object + "?uploadId=" + s3("POST", object + "?uploads", "").element("UploadId");
+          for (int number = 1; number <= parts; number++) {
+            s3(
+                "PUT",
+                upload + "&partNumber=" + number,
+                VALUE,
+                Map.of("x-amz-checksum-crc32", CRC32));
+          }
+          return () -> operation.accept(upload);
+        });
+  }
+
+  private void command(String name, int count, String line) {
+    onKeys(
+        "kittenfs " + name,
+        count,
+        folder -> commands.run(line.replace("%s", folder).split(" ", -1)));
+  }
+
+  private Host master() {
+    return test.cluster().master();
+  }
+
+  private static String inBucket(String folder) {
+    return folder.substring("box/".length());
+  }
+
+  private String each(IntFunction<String> text) {
+    return IntStream.range(0, elements).mapToObj(text).collect(Collectors.joining());
+  }
+
+  private static Map<String, String> put(String key, String value) {
+    return Map.of("put", key, "value", value);
+  }
+
+  private void store(String folder, int count) {
+    batch(count, number -> put(folder + number, VALUE));
+  }
+
+  private void batch(int count, IntFunction<Map<String, String>> line) {
+    String lines =
+        IntStream.range(0, count)
+            .mapToObj(line)
+            .map(WireJson::text)
+            .collect(Collectors.joining("\n"));
+    assertThat(kv("POST", "/kv:batch", lines).text().lines())
+        .hasSize(count)
+        .allMatch(answer -> answer.contains("\"status\":20"));
+  }
+
+  @CanIgnoreReturnValue
+  private Reply kv(String method, String target, String body) {
+    Reply reply =
+        test.client()
+            .exchange(master().url(), method, target, body, "Authorization: Bearer " + token);
+    assertThat(reply.status()).as("%s %s: %s", method, target, reply).isBetween(200, 299);
+    return reply;
+  }
+
+  @CanIgnoreReturnValue
+  private S3Requests.Response s3(String method, String target, String body) {
+    return s3(method, target, body, Map.of());
+  }
+
+  @CanIgnoreReturnValue
+  private S3Requests.Response s3(
+      String method, String target, String body, Map<String, String> headers) {
+    S3Requests.Response response =
+        s3.send(master().url().toString(), method, target, body, headers);
+    assertThat(response.isDone()).as("%s", response).isTrue();
+    return response;
+  }
+}
