@@ -1,5 +1,7 @@
 package io.kittenfs.e2e.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.ClientSecurity;
 import io.kittenfs.simulation.clients.KeyProtocol;
@@ -14,7 +16,10 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 import okhttp3.OkHttpClient;
 import okhttp3.RequestBody;
@@ -82,6 +87,21 @@ final class KeyClient implements KeySender, AutoCloseable {
     }
   }
 
+  /** Sends a batch, and fails unless each of its lines succeeds. */
+  void batch(String node, List<Map<String, String>> lines) throws IOException {
+    String body = lines.stream().map(WireJson::text).collect(Collectors.joining("\n"));
+    okhttp3.Request request =
+        new okhttp3.Request.Builder()
+            .url(node + "/kv:batch")
+            .post(RequestBody.create(body, null))
+            .build();
+    try (Response response = http.newCall(request).execute()) {
+      assertThat(response.body().string().lines())
+          .hasSameSizeAs(lines)
+          .allMatch(answer -> answer.contains("\"status\":20"));
+    }
+  }
+
   private okhttp3.Request http(String node, String key, Request request, int size) {
     okhttp3.Request.Builder http = new okhttp3.Request.Builder();
     if (request instanceof Request.Put put) {
@@ -106,6 +126,10 @@ final class KeyClient implements KeySender, AutoCloseable {
   @Override
   public void close() {
     http.dispatcher().executorService().shutdown();
+    closeIdleConnections();
+  }
+
+  void closeIdleConnections() {
     http.connectionPool().evictAll();
   }
 

@@ -17,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -70,6 +72,7 @@ final class Upgrade {
         for (Node worker : cluster.workers()) {
           upgrade(cluster, worker, clients);
           cluster.awaitAllCopies();
+          await("a batch between two elections").untilAsserted(() -> changeManyKeys(cluster, keys));
           requests.awaitMore(clients, 100);
         }
         clients.stop();
@@ -79,6 +82,20 @@ final class Upgrade {
       requests.readAll(cluster.master().url(""));
     }
     Verdict.of(history).assertLinearizable("upgrade-seed-" + Effort.seed());
+  }
+
+  /** A leader of the earlier release takes neither many keys at once, nor a list of uploads. */
+  private static void changeManyKeys(Cluster cluster, KeyClient keys) throws Exception {
+    Node node = cluster.master();
+    String id = UUID.randomUUID().toString().replace("-", "");
+    keys.batch(
+        node.url(""),
+        List.of(
+            Map.of("put", ".s3/" + id, "value", "box/" + id),
+            Map.of("put", "many/" + id, "value", ""),
+            Map.of("delete", "many/" + id)));
+    assertThat(node.send("GET", "/box?uploads&AWSAccessKeyId=any&Signature=any").body())
+        .contains("<UploadId>" + id);
   }
 
   private static List<String> versions(Cluster cluster) throws IOException, InterruptedException {
@@ -107,6 +124,8 @@ final class Upgrade {
         clients.stop();
       }
       awaitAllKeysAtEveryNode(cluster);
+      // Those to nodes that were restarted are broken, and the client repeats no request.
+      client.closeIdleConnections();
       load.checkAll();
     }
   }
