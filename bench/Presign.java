@@ -13,20 +13,27 @@ public final class Presign {
   private Presign() {}
 
   public static void main(String[] keys) {
-    String now = Instant.now().toString().replaceAll("[-:]|\\.\\d+", "");
     new BufferedReader(new InputStreamReader(System.in, UTF_8))
         .lines()
-        .forEach(line -> System.out.println(line + "?" + query(line.split(" ", 3), keys, now)));
+        .forEach(line -> System.out.println(line + "?" + query(line.split(" ", 3), "", keys)));
   }
 
-  private static String query(String[] request, String[] keys, String now) {
+  /**
+   * The signed query of a request.
+   *
+   * @param request its method, host and path
+   * @param more further parameters, encoded and sorted, each after an ampersand
+   */
+  static String query(String[] request, String more, String[] keys) {
+    String now = Instant.now().toString().replaceAll("[-:]|\\.\\d+", "");
     String scope = now.substring(0, 8) + "/us-east-1/s3/aws4_request";
     String query =
         "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential="
             + (keys[0] + "/" + scope).replace("/", "%2F")
             + "&X-Amz-Date="
             + now
-            + "&X-Amz-Expires=86400&X-Amz-SignedHeaders=host";
+            + "&X-Amz-Expires=86400&X-Amz-SignedHeaders=host"
+            + more;
     String canonical =
         String.join(
             "\n",

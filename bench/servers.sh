@@ -2,8 +2,8 @@
 # shellcheck disable=SC2034,SC2154  # used by the scripts, and set by lib.sh
 # Starts the programs that are compared, on loopback. Each function sets the variable with the name of its program to
 # its port, or ports.
-access_key=benchmark
-secret=$(od -An -N20 -tx1 /dev/urandom | tr -d ' \n')
+access_key=GK000000000000000000000001 # Garage takes keys only in this form
+secret=$(od -An -N32 -tx1 /dev/urandom | tr -d ' \n')
 
 scheme=http
 
@@ -16,19 +16,21 @@ use_tls() {
   export CURL_CA_BUNDLE=$tls/public.crt RCLONE_CA_CERT=$tls/public.crt
 }
 
-# KITTENFS may name another command, such as that of an earlier commit.
+# KITTENFS may name another command, such as that of an earlier commit. For a restart of one machine, set
+# kittenfs_data and kittenfs_port before its first start.
 start_kittenfs() { # MACHINES [FLAG...]
   local port list="" data begun protection=(--plain-http)
   [ $scheme = http ] || protection=(--tls-cert "$tls/public.crt" --tls-key "$tls/private.key" --tls-ca "$tls/public.crt")
   begun=$(now)
   kittenfs=""
-  data=$(mktemp -d "$scratch/kittenfs.XXXX")
+  data=${kittenfs_data:-$(mktemp -d "$scratch/kittenfs.XXXX")}
   for _ in $(seq "$1"); do
-    port=$(free_port)
+    port=${kittenfs_port:-$(free_port)}
     kittenfs+="${kittenfs:+ }$port"
     [ "$1" = 1 ] || list+="${list:+,}127.0.0.1:$port"
   done
   for port in $kittenfs; do
+    : >"$data/$port.log"
     KITTEN_CLUSTER_SECRET=$secret KITTEN_ROOT_USER=$access_key KITTEN_ROOT_PASSWORD=$secret \
       "${KITTENFS:-$root/kittenfs}" serve "$data/$port" --port "$port" ${list:+--join "$list"} "${protection[@]}" "${@:2}" \
       >"$data/$port.log" 2>&1 &
@@ -121,12 +123,13 @@ s3_region = "us-east-1"
 api_bind_addr = "127.0.0.1:$garage"
 END
   start_peer garage "http://127.0.0.1:$garage/" garage server
+  [ ! -e "$scratch/garage/setup.log" ] || return 0 # after a restart
   {
     garage layout assign -z here -c 10G "$(garage node id -q | cut -c -16)"
     garage layout apply --version 1
     garage key import --yes "$access_key" "$secret"
     garage key allow --create-bucket "$access_key"
-  } >"$scratch/garage-setup.log" 2>&1
+  } >"$scratch/garage/setup.log" 2>&1
 }
 
 # Three members.
