@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.Response;
@@ -74,10 +76,10 @@ class ExitCodesOfWritesIT {
     "rm kv:a/1, 0",
     "rm kv:a/1 kv:a/2, 1",
     "rm -y kv:a/, 0",
-    "rm -y kv:a/ --exclude=x, 1",
+    "rm -y kv:a/ --exclude=x, 0",
     "undo kv:gone/1, 0",
     "undo kv:gone/, 0",
-    "undo kv:gone/ --exclude=x, 1",
+    "undo kv:gone/ --exclude=x, 0",
     "public kv:a/, 0"
   })
   void eachCommandTellsWhatMayBeStored(String line, int passing) throws IOException {
@@ -89,6 +91,19 @@ class ExitCodesOfWritesIT {
           .as("%d: %s", status, shell.messages())
           .isEqualTo(status == 503 ? unavailable : 6);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"503, 1", "504, 6"})
+  void aBatchThatFailsDoesNotHideThoseBeforeIt(int status, int exitCode) throws IOException {
+    fill();
+    String lines =
+        IntStream.range(0, 1_000)
+            .mapToObj("{\"put\": \"a/more-%d\", \"value\": \"\"}\n"::formatted)
+            .collect(Collectors.joining());
+    machine.send("POST", "/kv:batch", lines);
+    failAfter(1, status, "from a proxy");
+    assertThat(shell.run("rm -y kv:a/ --exclude=x")).as(shell::messages).isEqualTo(exitCode);
   }
 
   @ParameterizedTest

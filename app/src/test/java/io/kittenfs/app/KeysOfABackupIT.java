@@ -61,13 +61,15 @@ class KeysOfABackupIT {
     return request.method().equals("GET") && request.url().queryParameter("key") != null;
   }
 
-  /** Runs one step before each such request. */
+  /** Runs one step before each such request. Requests that are sent meanwhile wait for it. */
   private void before(Predicate<Request> which, Runnable... steps) {
     Iterator<Runnable> next = List.of(steps).iterator();
     shell.connectThrough(
         chain -> {
-          if (which.test(chain.request()) && next.hasNext()) {
-            next.next().run();
+          synchronized (next) {
+            if (which.test(chain.request()) && next.hasNext()) {
+              next.next().run();
+            }
           }
           return chain.proceed(chain.request());
         });
