@@ -7,14 +7,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A folder arrives as one ZIP file that unzip and Python read, from a server with 128 MB of heap.
  */
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class ZipDownloadIT {
   private static final String FUNCTIONS =
       """
