@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Fills stores through S3, and prints the figures of "Large stores" in docs/performance.md.
-# usage: bench/scale.sh [requests] [peers] [large]     (all by default, in 25 minutes; nothing else should run on the machine)
+# usage: bench/scale.sh [requests] [peers] [large]     (all by default, in about an hour; nothing else should run on the machine)
 # requests: single requests beside MinIO, in ROUNDS (5). peers: SMALL (100000) objects beside MinIO and Garage.
 # large: LARGE (1000000) objects, and the commands with a heap of 64 MB. Needs minio, garage and strace.
 set -euo pipefail
