@@ -297,11 +297,15 @@ final class PrefixOperations {
     }
 
     private void change(ClusterKeys cluster, List<Found> step) {
-      List<KeyOutcome> outcomes = cluster.runAll(step.stream().map(change.call()).toList());
+      List<KeyCall> calls = step.stream().map(change.call()).toList();
+      List<KeyOutcome> outcomes = cluster.runAll(calls);
       List<KittenException> failures = new ArrayList<>();
       for (int i = 0; i < step.size(); i++) {
         try {
-          changed += outcomes.get(i).hasChanged() ? 1 : 0;
+          // Only an undo has a condition that may fail.
+          KeyOutcome outcome =
+              calls.get(i) instanceof KeyCall.Undo ? outcomes.get(i) : outcomes.get(i).orThrow();
+          changed += outcome.hasChanged() ? 1 : 0;
         } catch (KittenException e) {
           failures.add(naming(step.get(i).key(), e));
         }
