@@ -1,6 +1,7 @@
 package io.kittenfs.worker;
 
 import com.google.common.reflect.Reflection;
+import io.kittenfs.cluster.KeyCallsJson;
 import io.kittenfs.cluster.LocalWorker;
 import io.kittenfs.e2e.dev.OneProcess;
 import io.kittenfs.error.ErrorCode;
@@ -10,17 +11,21 @@ import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -85,11 +90,15 @@ final class FailingOwner implements AutoCloseable {
     return map;
   }
 
-  /** The same as a worker in this process. */
+  /** The same as a worker in this process. It has no index of uploads, so each must be read. */
   LocalWorker local() {
     return Reflection.newProxy(
         LocalWorker.class,
         (proxy, method, arguments) -> {
+          if (method.getName().equals("page")
+              && ((ListScope) arguments[1]).kind() == ListScope.Kind.UPLOADS) {
+            throw new KittenException(ErrorCode.CONFLICT, "The index is not complete yet.");
+          }
           Object result = invoke(worker, method, arguments);
           return result instanceof KeyOperations keys ? failing(keys) : result;
         });
@@ -99,6 +108,10 @@ final class FailingOwner implements AutoCloseable {
     return Reflection.newProxy(
         KeyOperations.class,
         (proxy, method, arguments) -> {
+          if (method.getName().equals("runAll")) {
+            // Runs each call through this proxy.
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
+          }
           try {
             check(method.getName().toLowerCase(Locale.ROOT).replace("try", ""));
           } catch (KittenException e) {
@@ -129,7 +142,16 @@ final class FailingOwner implements AutoCloseable {
         .putKey(KvProtocol.VALUES, this::answer, KvProtocol.TTL, KvProtocol.JOINED)
         .patchKey(KvProtocol.VALUES, this::answer, KvProtocol.UNDO)
         .deleteKey(KvProtocol.VALUES, this::answer, KvProtocol.FOREVER)
+        .post(KvProtocol.MANY_VALUES, this::runAll, "key")
         .getList(KvProtocol.VALUES, this::list);
+  }
+
+  private void runAll(Exchange exchange) throws IOException {
+    exchange.header(NodeIdentity.CLUSTER, "any");
+    List<KeyCall> calls =
+        KeyCallsJson.readCalls(JsonBodies.body(exchange, KeyCallsJson.MAX_BYTES, "Too many."));
+    KeyOperations keys = failing(worker.keys(calls.get(0).key().slot()));
+    Json.writeBytes(exchange, 200, KeyCallsJson.writeOutcomes(keys.runAll(calls)));
   }
 
   private void list(Exchange exchange) throws IOException {
