@@ -9,6 +9,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.http.RequestInMemory;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Checksum;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import java.io.ByteArrayInputStream;

@@ -1,4 +1,4 @@
-package io.kittenfs.s3.body;
+package io.kittenfs.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

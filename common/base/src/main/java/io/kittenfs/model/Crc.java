@@ -1,4 +1,4 @@
-package io.kittenfs.s3.body;
+package io.kittenfs.model;
 
 import com.google.common.primitives.Longs;
 import java.math.BigInteger;

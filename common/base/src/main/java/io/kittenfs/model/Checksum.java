@@ -1,9 +1,8 @@
-package io.kittenfs.s3.body;
+package io.kittenfs.model;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
-import io.kittenfs.model.Digests;
-import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.error.KittenException;
 import java.security.MessageDigest;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
@@ -20,7 +19,7 @@ public record Checksum(Sink sink, Supplier<byte[]> result) {
    * Starts a checksum.
    *
    * @param algorithm as in the header fields {@code x-amz-checksum-…}, or {@code md5}
-   * @throws S3Error when it is unknown
+   * @throws KittenException INVALID_REQUEST when it is unknown
    */
   public static Checksum of(String algorithm) {
     return switch (algorithm) {
@@ -34,9 +33,7 @@ public record Checksum(Sink sink, Supplier<byte[]> result) {
       case "sha256" -> ofDigest("SHA-256");
       case "sha512" -> ofDigest("SHA-512");
       case "md5" -> ofDigest("MD5");
-      default ->
-          throw new S3Error(
-              400, "InvalidRequest", "Unknown checksum algorithm: " + algorithm + ".");
+      default -> throw KittenException.invalid("Unknown checksum algorithm: " + algorithm + ".");
     };
   }
 
