@@ -20,6 +20,7 @@ import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Deletions;
 import io.kittenfs.s3.operations.Descriptions;
 import io.kittenfs.s3.operations.Downloads;
+import io.kittenfs.s3.operations.FixedSettings;
 import io.kittenfs.s3.operations.Listings;
 import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
@@ -84,7 +85,7 @@ public final class S3Routes {
     this.signatures = new Signatures(control, clock);
     this.buckets = new Buckets(keys, settings, names, rules);
     this.downloads = new Downloads(keys, buckets, settings, new Expirations(control));
-    this.objects = new ObjectRoutes(keys, objectNames, control, clock, scheduler);
+    this.objects = new ObjectRoutes(keys, objectNames, buckets, control, clock, scheduler);
 
     this.deletions = new Deletions(keys, objectNames, control, scheduler);
     this.bucketList = new BucketList(keys, settings);
@@ -92,7 +93,7 @@ public final class S3Routes {
     this.listings = new Listings(keys);
     this.uploads = new MultipartUploads(keys, objects, random, clock, scheduler, limits.cleanup());
     this.forms = new FormUploads(objects, objectNames, buckets, signatures, control, clock);
-    this.descriptions = new Descriptions(keys);
+    this.descriptions = new Descriptions(keys, settings);
     this.forwarding = limits.forwarding();
     this.lists = limits.lists();
   }
@@ -155,6 +156,8 @@ public final class S3Routes {
           failure -> afterFailure(exchange, admitted.target(), failure));
     } catch (S3Error e) {
       return e.about(target).answerNow(exchange);
+    } catch (KittenException e) {
+      return afterFailure(exchange, admitted.target(), e);
     }
   }
 
@@ -240,7 +243,7 @@ public final class S3Routes {
       case DELETE_BUCKET -> buckets.delete(exchange, signer, target);
       case GET_LOCATION -> Xml.of("LocationConstraint").write(exchange, 200);
       case VERSIONING -> buckets.versioning(exchange, signer);
-      case GET_NOTIFICATION -> Xml.of("NotificationConfiguration").write(exchange, 200);
+      case FIXED_SETTING -> FixedSettings.answer(exchange, signer);
       case POLICY -> rules.policy(exchange, signer, target);
       case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
       case LIST_OBJECTS, LIST_VERSIONS -> listings.objects(exchange, target);

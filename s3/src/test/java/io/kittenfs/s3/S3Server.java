@@ -2,14 +2,18 @@ package io.kittenfs.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.ObjectArrays;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.LoopbackSettings;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.InMemoryKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.AccessToken;
@@ -36,20 +40,28 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   private final InstantSource clock = InstantSource.system();
   private final InMemoryKeys keys = new InMemoryKeys(clock);
   private final Optional<ClusterSecret> secret;
+  private final S3Settings s3;
   private volatile List<AccessToken> tokens = List.of();
   private final AtomicReference<PrefixRules> rules = new AtomicReference<>(PrefixRules.NONE);
   private HttpService service;
 
-  private S3Server(Optional<ClusterSecret> secret) {
+  private S3Server(Optional<ClusterSecret> secret, S3Settings s3) {
+    this.s3 = s3;
     this.secret = secret;
   }
 
   public static S3Server open() {
-    return new S3Server(Optional.empty());
+    return new S3Server(Optional.empty(), S3Settings.DEFAULT);
+  }
+
+  /** An open one, whose buckets must be created. */
+  static S3Server likeMinio() {
+    return new S3Server(
+        Optional.empty(), new S3Settings(List.of(), true, List.of(), Optional.empty(), true));
   }
 
   static S3Server guarded() {
-    return new S3Server(Optional.of(GuardedRoutes.CLUSTER));
+    return new S3Server(Optional.of(GuardedRoutes.CLUSTER), S3Settings.DEFAULT);
   }
 
   @Override
@@ -69,7 +81,7 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
                   keys,
                   change -> rules.updateAndGet(before -> before.with(change, clock.instant())),
                   Bulkheads.forHeap(1 << 30, new SystemScheduler()),
-                  settings.s3(),
+                  s3,
                   clock,
                   new SystemScheduler(),
                   new SecureRandom());
@@ -102,6 +114,17 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
 
   public RawClient client() {
     return new RawClient(service.port());
+  }
+
+  /** Sends a request of an S3 client to an open server. */
+  @CanIgnoreReturnValue
+  Reply send(String method, String target, String body, String... headers) {
+    return client()
+        .sendText(
+            method,
+            target,
+            body,
+            ObjectArrays.concat(headers, "Authorization: AWS4-HMAC-SHA256 Credential=any"));
   }
 
   public InMemoryKeys keys() {

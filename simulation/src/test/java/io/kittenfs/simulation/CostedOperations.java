@@ -169,7 +169,7 @@ final class CostedOperations {
     plain("s3 HEAD_BUCKET", () -> s3("HEAD", "/box", ""));
     plain("s3 GET_LOCATION", () -> s3("GET", "/box?location", ""));
     plain("s3 VERSIONING", () -> s3("GET", "/box?versioning", ""));
-    plain("s3 GET_NOTIFICATION", () -> s3("GET", "/box?notification", ""));
+    plain("s3 FIXED_SETTING", () -> s3("GET", "/box?notification", ""));
     plain("s3 POLICY", () -> s3("DELETE", "/box?policy", ""));
     plain("s3 LIFECYCLE", () -> s3("DELETE", "/box?lifecycle", ""));
     plain("s3 DELETE_BUCKET", () -> s3("DELETE", "/fresh", ""));

@@ -212,7 +212,7 @@ class NoBytesWithoutReadTest {
       case DELETE_BUCKET -> List.of("DELETE /hidden");
       case GET_LOCATION -> List.of("GET /hidden?location");
       case VERSIONING -> List.of("GET /hidden?versioning");
-      case GET_NOTIFICATION -> List.of("GET /hidden?notification");
+      case FIXED_SETTING -> List.of("GET /hidden?notification");
       case POLICY -> List.of("GET /hidden?policy");
       case LIFECYCLE -> List.of("GET /hidden?lifecycle");
       case LIST_OBJECTS -> List.of("GET /hidden?prefix=", "GET /hidden?list-type=2&metadata=true");

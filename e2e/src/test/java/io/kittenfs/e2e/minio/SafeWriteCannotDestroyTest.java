@@ -57,7 +57,7 @@ class SafeWriteCannotDestroyTest {
           "LIST_BUCKETS",
           "HEAD_BUCKET",
           "GET_LOCATION",
-          "GET_NOTIFICATION",
+          "FIXED_SETTING",
           "LIST_OBJECTS",
           "LIST_VERSIONS",
           "LIST_UPLOADS",

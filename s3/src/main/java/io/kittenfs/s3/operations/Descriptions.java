@@ -3,9 +3,11 @@ package io.kittenfs.s3.operations;
 import com.google.common.base.Splitter;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
@@ -25,8 +27,10 @@ public final class Descriptions {
   private static final String ALL_RIGHTS = "FULL_CONTROL";
 
   private final ClusterKeys keys;
+  private final S3Settings settings;
 
-  public Descriptions(ClusterKeys keys) {
+  public Descriptions(ClusterKeys keys, S3Settings settings) {
+    this.settings = settings;
     this.keys = keys;
   }
 
@@ -56,10 +60,15 @@ public final class Descriptions {
   }
 
   /** Accepts the ACL that everything has, by its name or as the document that a GET returns. */
-  private static void requirePrivate(Exchange exchange, Signer signer) throws IOException {
-    Optional<String> name = exchange.header("x-amz-acl");
+  private void requirePrivate(Exchange exchange, Signer signer) throws IOException {
+    RequestFields fields = new RequestFields(exchange);
+    Optional<String> name = fields.nonEmpty("x-amz-acl");
     boolean isPrivate;
-    if (name.isPresent() || exchange.contentLength() <= 0) {
+    if (fields
+        .names()
+        .anyMatch(it -> it.startsWith("x-amz-grant-") && fields.nonEmpty(it).isPresent())) {
+      isPrivate = false;
+    } else if (name.isPresent() || exchange.contentLength() <= 0) {
       isPrivate = name.orElse("").equals("private");
     } else {
       isPrivate =
@@ -68,11 +77,12 @@ public final class Descriptions {
               .equals(List.of(Map.of("Permission", ALL_RIGHTS, "ID", Listings.OWNER)));
     }
     if (!isPrivate) {
-      // What AWS answers for a bucket with default settings.
-      throw new S3Error(
-          400,
-          "AccessControlListNotSupported",
-          "The only ACL is private. Give access with a token, a signed URL or a bucket policy.");
+      String message =
+          "The only ACL is private. Give access with a token, a signed URL or a bucket policy.";
+      // Applications catch the code of the server for which they were set up.
+      throw settings.likeMinio()
+          ? new S3Error(501, "NotImplemented", message)
+          : new S3Error(400, "AccessControlListNotSupported", message);
     }
   }
 

@@ -39,7 +39,7 @@ public final class Downloads {
   }
 
   private static ReadOptions options(Exchange exchange) {
-    ReadOptions options = ReadOptions.of(ObjectFields.conditions(exchange));
+    ReadOptions options = ObjectFields.ofRead(exchange);
     return exchange.method().equals("HEAD") ? options.withoutContent() : options;
   }
 
@@ -132,9 +132,7 @@ public final class Downloads {
     ObjectFields.answer(
         exchange,
         value,
-        isHeadOfRange(exchange)
-            ? ReadOptions.of(ObjectFields.conditions(exchange)).select(value)
-            : range,
+        isHeadOfRange(exchange) ? ObjectFields.ofRead(exchange).select(value) : range,
         settings);
     expirations.announce(exchange, key, value.modified());
   }

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -126,12 +127,27 @@ public final class ObjectFields {
         .collect(Collectors.joining(", "));
   }
 
-  /** The header fields of a request, with the cluster's ETags in its conditions. */
+  /**
+   * The header fields of a request, with the cluster's ETags in its conditions. An empty condition
+   * is none, except for If-Match: an ETag that a client has lost must not let it change any object.
+   */
   static RequestHeaders conditions(RequestHeaders request) {
-    return name ->
-        WITH_TAGS.contains(name)
-            ? Lists.transform(request.headers(name), ObjectFields::ofCluster)
-            : request.headers(name);
+    return conditions(request, name -> !name.equals("If-Match"));
+  }
+
+  private static RequestHeaders conditions(RequestHeaders request, Predicate<String> mayBeEmpty) {
+    return name -> {
+      List<String> values = request.headers(name);
+      if (values.stream().allMatch(String::isBlank) && mayBeEmpty.test(name)) {
+        return List.of();
+      }
+      return WITH_TAGS.contains(name) ? Lists.transform(values, ObjectFields::ofCluster) : values;
+    };
+  }
+
+  /** The conditions and the range of a read. An empty If-Range allows no part. */
+  static ReadOptions ofRead(Exchange exchange) {
+    return ReadOptions.of(conditions(exchange, name -> !name.equals("If-Range")));
   }
 
   /** The conditions on the object that a request copies. */

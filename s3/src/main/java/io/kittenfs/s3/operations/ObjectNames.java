@@ -28,7 +28,23 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
     return resolve(target, keys::head);
   }
 
-  /** The same for each of these, after asking the cluster once. */
+  /**
+   * The same for the source of a copy. Any of its characters may be percent-encoded, also the slash
+   * before the bucket. AWS reads a plus as a space, and MinIO as a plus.
+   */
+  Target source(String field) {
+    String path = field.replaceFirst("^(/|%2[Ff])", "").replaceFirst("\\?versionId=(null)?$", "");
+    if (path.contains("?versionId=")) {
+      throw Unsupported.versions();
+    }
+    Target source = Target.ofPath(settings.likeMinio() ? path : path.replace("+", "%20"));
+    if (!source.isObject()) {
+      throw S3Error.invalid("The source of a copy has the form BUCKET/KEY.");
+    }
+    return resolve(source);
+  }
+
+  /** As {@link #resolve} for each of these, after asking the cluster once. */
   Function<Target, Target> resolveAll(List<Target> targets) {
     Map<Key, KeyOutcome> found =
         keys.headAll(

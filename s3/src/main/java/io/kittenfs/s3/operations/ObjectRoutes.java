@@ -37,6 +37,7 @@ public final class ObjectRoutes {
 
   private final ClusterKeys keys;
   private final ObjectNames names;
+  private final Buckets buckets;
   private final AccessControl control;
   private final InstantSource clock;
   private final Scheduler scheduler;
@@ -44,10 +45,12 @@ public final class ObjectRoutes {
   public ObjectRoutes(
       ClusterKeys keys,
       ObjectNames names,
+      Buckets buckets,
       AccessControl control,
       InstantSource clock,
       Scheduler scheduler) {
     this.names = names;
+    this.buckets = buckets;
     this.keys = keys;
     this.control = control;
     this.clock = clock;
@@ -106,12 +109,7 @@ public final class ObjectRoutes {
    * @throws KittenException FORBIDDEN when the signer may not read it
    */
   public Target source(Exchange exchange, Signer signer) {
-    String path = new RequestFields(exchange).text(SOURCE).orElseThrow().replaceFirst("^/", "");
-    path = path.replaceFirst("\\?versionId=(null)?$", "");
-    if (path.contains("?versionId=")) {
-      throw Unsupported.versions();
-    }
-    Target source = names.resolve(Target.ofPath(path));
+    Target source = names.source(new RequestFields(exchange).text(SOURCE).orElseThrow());
     signer.token().ifPresent(token -> control.require(token, "GET", source.text()));
     return source;
   }
@@ -125,8 +123,21 @@ public final class ObjectRoutes {
       String etag = ObjectFields.etag(copyOnce(exchange, signer, source, target, answer));
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      S3Error refusal = S3Error.ofEither(e);
-      answer.refuse(refusal.about(refusal.code().equals("NoSuchKey") ? source : target));
+      answer.refuse(refusalOfCopy(exchange, e, source).about(target));
+    }
+  }
+
+  /** The refusal of a copy, which names its source if that is missing, or its bucket. */
+  public S3Error refusalOfCopy(Exchange exchange, RuntimeException failure, Target source) {
+    S3Error refusal = S3Error.ofEither(failure);
+    if (!refusal.code().equals("NoSuchKey")) {
+      return refusal;
+    }
+    try {
+      buckets.require(exchange, source);
+      return refusal.about(source);
+    } catch (S3Error | KittenException e) {
+      return S3Error.ofEither(e).about(source);
     }
   }
 

@@ -13,7 +13,7 @@ public enum Operation {
   DELETE_BUCKET,
   GET_LOCATION,
   VERSIONING,
-  GET_NOTIFICATION,
+  FIXED_SETTING,
   POLICY,
   LIFECYCLE,
   LIST_OBJECTS,
@@ -83,6 +83,9 @@ public enum Operation {
     if (parameters.has("versioning")) {
       return method.equals("GET") || method.equals("PUT") ? VERSIONING : UNSUPPORTED;
     }
+    if (FixedSettings.of(method, parameters).isPresent()) {
+      return FIXED_SETTING;
+    }
     return switch (method) {
       case "GET" -> ofList(parameters);
       case "HEAD" -> HEAD_BUCKET;
@@ -94,9 +97,6 @@ public enum Operation {
   }
 
   private static Operation ofList(Parameters parameters) {
-    if (parameters.has("notification")) {
-      return GET_NOTIFICATION;
-    }
     if (parameters.has("location")) {
       return GET_LOCATION;
     }
@@ -113,7 +113,7 @@ public enum Operation {
       case POLICY -> parameter.equals("policy");
       case LIFECYCLE -> parameter.equals("lifecycle");
       case VERSIONING -> parameter.equals("versioning");
-      case GET_NOTIFICATION -> parameter.equals("notification");
+      case FIXED_SETTING -> FixedSettings.isName(parameter);
       case TAGS -> parameter.equals("tagging");
       default -> false;
     };

@@ -27,9 +27,11 @@ public final class Unsupported {
   /** Parameters that ask for something that there is not. */
   private static final List<String> UNKNOWN =
       List.of(
+          "abac",
           "accelerate",
           "acl",
           "analytics",
+          "annotation",
           "events",
           "intelligent-tiering",
           "inventory",
@@ -37,6 +39,8 @@ public final class Unsupported {
           "legal-hold",
           "lifecycle",
           "logging",
+          "metadataConfiguration",
+          "metadataTable",
           "metrics",
           "notification",
           "policy",
@@ -48,6 +52,7 @@ public final class Unsupported {
           "restore",
           "retention",
           "select",
+          "session",
           "torrent");
 
   /** Header fields that a client relies on. */
@@ -82,7 +87,7 @@ public final class Unsupported {
   public static void refuse(
       Exchange exchange, Parameters parameters, Operation operation, Target target) {
     RequestFields fields = new RequestFields(exchange);
-    refuseDemands(name -> fields.header(name).isPresent());
+    refuseDemands(name -> fields.nonEmpty(name).isPresent());
     if (fields.inUrl(ObjectRoutes.SOURCE).isPresent()) {
       throw S3Error.notImplemented("?" + ObjectRoutes.SOURCE);
     }
@@ -133,7 +138,7 @@ public final class Unsupported {
   /**
    * Checks the fields of a request or a form.
    *
-   * @param isSent whether it has a field of this name
+   * @param isSent whether it has a field of this name that is not empty
    */
   public static void refuseDemands(Predicate<String> isSent) {
     for (String name : DEMANDS) {

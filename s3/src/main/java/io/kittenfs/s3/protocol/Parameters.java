@@ -1,5 +1,6 @@
 package io.kittenfs.s3.protocol;
 
+import com.google.common.base.Ascii;
 import io.kittenfs.http.Exchange;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +21,11 @@ public record Parameters(Map<String, String> values) {
   private static final String AWS_PREFIX = "x-amz-";
   private static final Parameters NONE = new Parameters(Map.of());
 
-  /** Those that name an operation twice, or belong to a signature of version 2. */
-  private static final Set<String> WITHOUT_EFFECT =
-      Set.of("x-id", V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
+  /** AWS ignores such parameters, with which clients mark requests for its log. */
+  private static final String CUSTOM_PREFIX = "x-";
+
+  /** Those of a signature of version 2. */
+  private static final Set<String> WITHOUT_EFFECT = Set.of(V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
 
   public static Parameters of(Exchange exchange) {
     if (exchange.query().raw().isEmpty()) {
@@ -46,6 +49,7 @@ public record Parameters(Map<String, String> values) {
   public static boolean isPlain(String name) {
     return RequestFields.mayBeInUrl(name)
         || name.startsWith("response-")
+        || Ascii.toLowerCase(name).startsWith(CUSTOM_PREFIX)
         || WITHOUT_EFFECT.contains(name);
   }
 

@@ -58,6 +58,13 @@ public final class RequestFields implements RequestHeaders {
     return inUrl(name).map(List::of).orElseGet(() -> exchange.headers(name));
   }
 
+  /** A value that asks for something: clients send an empty one for a setting that is not set. */
+  public Optional<String> nonEmpty(String name) {
+    return Stream.concat(inUrl(name).stream(), exchange.headers(name).stream())
+        .filter(value -> !value.isBlank())
+        .findFirst();
+  }
+
   /** The value in the URL alone. */
   public Optional<String> inUrl(String name) {
     return inUrl.isEmpty()

@@ -25,6 +25,15 @@ final class BucketPolicy {
   private static final String READ = "s3:GetObject";
   private static final String LIST = "s3:ListBucket";
   private static final String LOCATE = "s3:GetBucketLocation";
+
+  /** Policies for public reading often name these, too. Versions and uploads stay private. */
+  private static final List<String> WITHOUT_EFFECT =
+      List.of(
+          "s3:GetObjectVersion",
+          "s3:ListBucketVersions",
+          "s3:ListBucketMultipartUploads",
+          "s3:ListMultipartUploadParts");
+
   private static final String PREFIX = "s3:prefix";
   private static final String VERSION = "2012-10-17";
   private static final int MAX_BYTES = 20 << 10;
@@ -140,7 +149,7 @@ final class BucketPolicy {
 
   /** A star in an action that can only read stands for those that can be public here. */
   private static Stream<String> expand(String action, List<String> resources) {
-    if (action.equalsIgnoreCase("s3:GetObjectVersion")) {
+    if (WITHOUT_EFFECT.stream().anyMatch(action::equalsIgnoreCase)) {
       return Stream.empty();
     }
     List<String> meant =

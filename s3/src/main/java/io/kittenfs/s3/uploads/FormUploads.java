@@ -63,7 +63,7 @@ public final class FormUploads {
     Signer signer = signatures.of(exchange, form);
     Target target = names.resolve(named);
     signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
-    Unsupported.refuseDemands(name -> form.field(name).isPresent());
+    Unsupported.refuseDemands(name -> form.field(name).filter(it -> !it.isBlank()).isPresent());
     buckets.require(exchange, bucket);
     FormExchange put = new FormExchange(exchange, form, allowedLengths(form, named));
     objects.put(put, signer, target.key());

@@ -187,7 +187,7 @@ public final class MultipartUploads {
           ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      answer.refuse(S3Error.ofEither(e).about(target));
+      answer.refuse(objects.refusalOfCopy(exchange, e, source).about(target));
     }
   }
 
