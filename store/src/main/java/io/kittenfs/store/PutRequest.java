@@ -39,7 +39,7 @@ public record PutRequest(
     this(value, fields, condition, ttl, Optional.empty(), GivenTimes.NONE, false);
   }
 
-  /** The digest of everything in this request. */
+  /** The digest of this request, which is the same if an earlier release has received it. */
   byte[] digest() {
     Optional<String> fingerprint = once.flatMap(IdempotencyKey::fingerprint);
     if (fingerprint.isPresent()) {
@@ -48,7 +48,7 @@ public record PutRequest(
     return Hashing.sha256()
         .newHasher()
         .putBytes(value.digest())
-        .putUnencodedChars(fields.values().toString())
+        .putUnencodedChars(fields.ofFormat4().values().toString())
         .putUnencodedChars(condition.toString())
         .putUnencodedChars(ttl.toString())
         .putUnencodedChars(times.isEmpty() ? "" : times.toString())

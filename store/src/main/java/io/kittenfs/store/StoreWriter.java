@@ -234,14 +234,16 @@ final class StoreWriter {
     }
   }
 
-  /** Without the MD5 of its parts, a value gets the ETag that earlier releases give it. */
+  /** Without the fields that earlier releases lack, a value gets the headers that they give it. */
   private RepresentationFields readableByAll(RepresentationFields fields) {
     if (fields.tags().isPresent()) {
       requireFormat(WorkerFormat.TAGS_AND_RULES, "Tags can be set");
     }
-    return commonFormat.getAsInt() < WorkerFormat.TAGS_AND_RULES
-        ? fields.without(RepresentationFields.PARTS_MD5)
-        : fields;
+    int format = commonFormat.getAsInt();
+    RepresentationFields known = format < WorkerFormat.S3_FIELDS ? fields.ofFormat4() : fields;
+    return format < WorkerFormat.TAGS_AND_RULES
+        ? known.without(RepresentationFields.PARTS_MD5)
+        : known;
   }
 
   private <R> StoreCommand<R> holding(StoreCommand<R> command) {

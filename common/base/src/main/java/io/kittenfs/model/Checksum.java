@@ -3,6 +3,9 @@ package io.kittenfs.model;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import io.kittenfs.error.KittenException;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
@@ -37,8 +40,31 @@ public record Checksum(Sink sink, Supplier<byte[]> result) {
     };
   }
 
+  /** The checksum of bytes in memory. */
+  public static byte[] of(String algorithm, byte[] bytes) {
+    Checksum sum = of(algorithm);
+    sum.sink.update(bytes, 0, bytes.length);
+    return sum.result.get();
+  }
+
   private static Checksum of(java.util.zip.Checksum sum) {
     return new Checksum(sum::update, () -> Ints.toByteArray((int) sum.getValue()));
+  }
+
+  /** Passes bytes on, and adds them to this checksum. */
+  public OutputStream watching(OutputStream destination) {
+    return new FilterOutputStream(destination) {
+      @Override
+      public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+      }
+
+      @Override
+      public void write(byte[] bytes, int offset, int length) throws IOException {
+        sink.update(bytes, offset, length);
+        out.write(bytes, offset, length);
+      }
+    };
   }
 
   private static Checksum ofDigest(String name) {

@@ -6,6 +6,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Utf8;
 import com.google.common.collect.Maps;
 import com.google.common.hash.HashCode;
+import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +47,15 @@ public record RepresentationFields(Map<String, String> values) {
   /** The tags of an S3 object, written like a query. */
   public static final String TAGS = "Kitten-Tags";
 
+  /** The {@code Expires} of an S3 object, which is for caches and deletes nothing. */
+  public static final String S3_EXPIRES = "Kitten-S3-Expires";
+
+  /**
+   * The checksum that the upload of an S3 object was acknowledged with, such as {@code
+   * crc32=NhCmhg==}. On a PUT, the name of an algorithm alone asks for it to be computed.
+   */
+  public static final String S3_CHECKSUM = "Kitten-S3-Checksum";
+
   /** The only field that may have bytes of UTF-8, each as one character. */
   public static final String DISPOSITION = "Content-Disposition";
 
@@ -63,7 +73,9 @@ public record RepresentationFields(Map<String, String> values) {
           METADATA,
           MD5,
           PARTS_MD5,
-          TAGS);
+          TAGS,
+          S3_EXPIRES,
+          S3_CHECKSUM);
 
   /** The fields must fit into a record, and into the headers of a response to GET. */
   public static final int MAX_TOTAL_BYTES = 4096;
@@ -154,6 +166,22 @@ public record RepresentationFields(Map<String, String> values) {
   /** These fields with the MD5 of their value. */
   public RepresentationFields withMd5(HashCode digest) {
     return with(MD5, digest.toString());
+  }
+
+  /** The algorithm of the checksum that a PUT with these fields asks for. */
+  public Optional<String> wantedChecksum() {
+    return Optional.ofNullable(values.get(S3_CHECKSUM)).filter(text -> !text.contains("="));
+  }
+
+  /** These fields with the checksum that they ask for. */
+  public RepresentationFields withChecksum(byte[] sum) {
+    return with(
+        S3_CHECKSUM, wantedChecksum().orElseThrow() + "=" + BaseEncoding.base64().encode(sum));
+  }
+
+  /** These fields without those that 1.0.0 does not know. */
+  public RepresentationFields ofFormat4() {
+    return without(S3_EXPIRES).without(S3_CHECKSUM);
   }
 
   /** These fields with other tags, or without any if the text is empty. */

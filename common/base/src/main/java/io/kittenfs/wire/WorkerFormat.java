@@ -20,6 +20,9 @@ public final class WorkerFormat {
   /** The indexes of deleted keys and of uploads. */
   public static final int INDEXES = 5;
 
+  /** The Expires and the checksum of S3 objects. */
+  public static final int S3_FIELDS = 5;
+
   private WorkerFormat() {}
 
   /** The refusal of something that needs a later format. */

@@ -57,6 +57,11 @@ public record PutOptions(
             change, fields.withType(contentType), wantsMd5, ttl, times, digests, isForm);
   }
 
+  /** These options with other fields. */
+  public PutOptions withFields(RepresentationFields other) {
+    return new PutOptions(change, other, wantsMd5, ttl, times, digests, isForm);
+  }
+
   /** These options, with or without an MD5. */
   public PutOptions withMd5(boolean isWanted) {
     return new PutOptions(change, fields, isWanted, ttl, times, digests, isForm);

@@ -12,4 +12,5 @@ public record Validators(
     Optional<String> md5,
     Instant modified,
     Optional<Instant> expires,
-    Optional<String> cacheControl) {}
+    Optional<String> cacheControl,
+    Optional<String> s3Expires) {}

@@ -54,6 +54,7 @@ public final class ValueHeaders {
       header.accept(STORED, RepresentationFields.CACHE_CONTROL);
     }
     value.expires().ifPresent(end -> header.accept("Expires", Conditions.httpDate(end)));
+    value.s3Expires().ifPresent(text -> header.accept(RepresentationFields.S3_EXPIRES, text));
   }
 
   /**
@@ -99,7 +100,8 @@ public final class ValueHeaders {
         date(required(response, HttpHeader.LAST_MODIFIED)),
         optional(response, HttpHeader.EXPIRES).map(ValueHeaders::date),
         optional(response, RepresentationFields.CACHE_CONTROL)
-            .filter(text -> !text.equals(DEFAULT_CACHE_CONTROL) || response.contains(STORED)));
+            .filter(text -> !text.equals(DEFAULT_CACHE_CONTROL) || response.contains(STORED)),
+        optional(response, RepresentationFields.S3_EXPIRES));
   }
 
   /** Reads the fields of a 200 or 206. */

@@ -48,6 +48,7 @@ public record ValueInfo(
         fields.anyMd5(),
         modified,
         expires,
-        Optional.ofNullable(fields.values().get(RepresentationFields.CACHE_CONTROL)));
+        Optional.ofNullable(fields.values().get(RepresentationFields.CACHE_CONTROL)),
+        Optional.ofNullable(fields.values().get(RepresentationFields.S3_EXPIRES)));
   }
 }

@@ -148,6 +148,15 @@ public abstract class ClusterKeysContract {
   }
 
   @Test
+  void aChecksumIsComputedOnRequest() {
+    String name = RepresentationFields.S3_CHECKSUM;
+    put(key, PutOptions.of(TEXT.fields().with(name, "crc32")), "hello");
+
+    assertThat(keys().head(key).orElseThrow().fields().values())
+        .containsEntry(name, "crc32=NhCmhg==");
+  }
+
+  @Test
   void aReadHasConditionsAndARange() {
     String etag = put(key, TEXT, "kitten").etag();
     ValueInfo info = keys().head(key).orElseThrow();

@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
@@ -106,6 +107,13 @@ public final class InMemoryKeys implements ClusterKeys {
         Content.Source.from(ByteBuffer.wrap(value.read(Integer.MAX_VALUE))));
   }
 
+  private static RepresentationFields withChecksum(RepresentationFields fields, byte[] value) {
+    return fields
+        .wantedChecksum()
+        .map(algorithm -> fields.withChecksum(Checksum.of(algorithm, value)))
+        .orElse(fields);
+  }
+
   @Override
   public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
     byte[] bytes = body.bytes();
@@ -113,7 +121,8 @@ public final class InMemoryKeys implements ClusterKeys {
     if (options.digests().ofValue().stream().anyMatch(claim -> !claim.digest().equals(digest))) {
       throw KittenException.invalid("The value has another digest.");
     }
-    RepresentationFields typed = options.withDefaultType(MediaTypes.BYTES).fields();
+    RepresentationFields typed =
+        withChecksum(options.withDefaultType(MediaTypes.BYTES).fields(), bytes);
     RepresentationFields fields =
         options.wantsMd5()
             ? typed.withMd5(HashCode.fromBytes(Digests.of("MD5").digest(bytes)))

@@ -74,6 +74,10 @@ class AwsSdkTest {
       PutObjectResponse stored =
           s3.putObject(it -> it.bucket(BUCKET).key("checked"), RequestBody.fromBytes(value));
       assertThat(stored.checksumCRC32()).isNotNull();
+      assertThat(
+              s3.headObject(it -> it.bucket(BUCKET).key("checked").checksumMode("ENABLED"))
+                  .checksumCRC32())
+          .isEqualTo(stored.checksumCRC32());
       assertThat(s3.getObjectAsBytes(it -> it.bucket(BUCKET).key("checked")).asByteArray())
           .isEqualTo(value);
     }

@@ -9,6 +9,7 @@ import io.kittenfs.s3.protocol.Signer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -109,6 +110,16 @@ public final class CheckedBody extends ReplayableBody {
   /** As {@link Checks#verified}. */
   public Map<String, HashCode> checksums() {
     return checks.verified();
+  }
+
+  /** As {@link Checks#algorithms}. */
+  public List<String> algorithms() {
+    return checks.algorithms();
+  }
+
+  /** As {@link Checks#expected}. */
+  public Optional<HashCode> expected(String algorithm) {
+    return checks.expected(algorithm);
   }
 
   @Override

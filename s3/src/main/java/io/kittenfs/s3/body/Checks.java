@@ -10,10 +10,13 @@ import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Compares a body with all checksums that the request has for it, in header fields or after the
@@ -38,6 +41,9 @@ public final class Checks {
 
   /** The fields with checksums that the client has sent. The answer repeats them. */
   private final Map<String, String> repeated = new HashMap<>();
+
+  /** The algorithms of those fields, and of those that are announced for after the body. */
+  private final SortedSet<String> named = new TreeSet<>();
 
   private Checks() {}
 
@@ -78,7 +84,7 @@ public final class Checks {
   /** Not from a URL: there the SDKs of AWS put the checksum of an empty body. */
   private void addOfValue(Exchange exchange) {
     for (String name : exchange.headerNames()) {
-      add(name, exchange.header(name).orElse(""));
+      exchange.header(name).filter(value -> !value.isBlank()).ifPresent(value -> add(name, value));
     }
     for (String trailer : exchange.headers("X-Amz-Trailer")) {
       Splitter.on(',').trimResults().split(trailer).forEach(this::begin);
@@ -94,7 +100,12 @@ public final class Checks {
   }
 
   private void begin(String field) {
-    algorithm(field).ifPresent(algorithm -> sums.computeIfAbsent(algorithm, Checksum::of));
+    algorithm(field)
+        .ifPresent(
+            algorithm -> {
+              sums.computeIfAbsent(algorithm, Checksum::of);
+              named.add(algorithm);
+            });
   }
 
   /** Adds a field of the request, or one after the body, if it has a checksum. */
@@ -103,6 +114,7 @@ public final class Checks {
         .ifPresent(
             algorithm -> {
               expect(algorithm, base64(value));
+              named.add(algorithm);
               repeated.put(PREFIX + algorithm, value.strip());
             });
   }
@@ -143,6 +155,11 @@ public final class Checks {
           }
         });
     repeated.forEach(exchange::header);
+  }
+
+  /** The algorithms of the fields {@code x-amz-checksum-…}, before or after the body. */
+  List<String> algorithms() {
+    return List.copyOf(named);
   }
 
   /** The checksum that the body must have, if the request has named it so far. */

@@ -98,8 +98,9 @@ public final class Descriptions {
       answer.add("ETag", ObjectFields.etag(value.validators()).replace("\"", ""));
     }
     if (wanted.contains("Checksum")) {
-      ObjectFields.sha256(value)
-          .ifPresent(it -> answer.begin("Checksum").add("ChecksumSHA256", it).end("Checksum"));
+      answer.begin("Checksum");
+      StoredChecksum.allOf(value).forEach(sum -> sum.addTo(answer));
+      answer.end("Checksum");
     }
     if (wanted.contains("ObjectParts") && ObjectFields.isOnePart(value)) {
       answer.begin("ObjectParts").add("PartsCount", 1).begin("Part").add("PartNumber", 1);

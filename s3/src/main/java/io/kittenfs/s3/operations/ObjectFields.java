@@ -3,7 +3,6 @@ package io.kittenfs.s3.operations;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.Lists;
-import com.google.common.io.BaseEncoding;
 import com.google.common.net.PercentEscaper;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
@@ -50,6 +49,7 @@ import java.util.stream.Collectors;
 public final class ObjectFields {
   private static final String META = "x-amz-meta-";
   private static final String ENCODING = "Content-Encoding";
+  private static final String EXPIRES = "Expires";
   private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/:@ ", false);
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
 
@@ -67,7 +67,7 @@ public final class ObjectFields {
           "Content-Language",
           "Content-Disposition",
           "Cache-Control",
-          "Expires");
+          EXPIRES);
 
   /** Fields of a value that S3 has in another form. */
   private static final Set<String> TRANSLATED =
@@ -79,7 +79,9 @@ public final class ObjectFields {
           RepresentationFields.MD5,
           RepresentationFields.PARTS_MD5,
           RepresentationFields.METADATA,
-          RepresentationFields.TAGS);
+          RepresentationFields.TAGS,
+          RepresentationFields.S3_EXPIRES,
+          RepresentationFields.S3_CHECKSUM);
 
   private ObjectFields() {}
 
@@ -177,6 +179,10 @@ public final class ObjectFields {
   /** The fields of a request that are stored with the value. */
   public static PutOptions stored(Exchange exchange) {
     Map<String, String> fields = storedFields(exchange);
+    put(
+        fields,
+        RepresentationFields.S3_EXPIRES,
+        new RequestFields(exchange).header(EXPIRES).orElse(""));
     fields.remove(RepresentationFields.MD5);
     fields.putIfAbsent(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES);
     RepresentationFields all = new RepresentationFields(fields);
@@ -206,6 +212,8 @@ public final class ObjectFields {
     put(fields, RepresentationFields.METADATA, metadata(request));
     put(fields, RepresentationFields.TAGS, Tags.of(exchange).text());
     fields.remove(RepresentationFields.PARTS_MD5);
+    fields.remove(RepresentationFields.S3_EXPIRES);
+    fields.remove(RepresentationFields.S3_CHECKSUM);
     return fields;
   }
 
@@ -271,8 +279,9 @@ public final class ObjectFields {
     if (parameters.has("partNumber") && isOnePart(value)) {
       exchange.header("x-amz-mp-parts-count", "1");
     }
-    if (exchange.header("x-amz-checksum-mode").isPresent() && asked.isEmpty()) {
-      sha256(value).ifPresent(it -> exchange.header("x-amz-checksum-sha256", it));
+    if (exchange.header("x-amz-checksum-mode").filter(mode -> !mode.isBlank()).isPresent()
+        && asked.isEmpty()) {
+      StoredChecksum.allOf(value).forEach(sum -> exchange.header(sum.header(), sum.text()));
     }
     writeMetadata(value, exchange::header);
   }
@@ -304,6 +313,7 @@ public final class ObjectFields {
                     ? Optional.empty()
                     : Optional.of(ValueHeaders.DEFAULT_CACHE_CONTROL))
         .ifPresent(it -> exchange.header(RepresentationFields.CACHE_CONTROL, it));
+    value.s3Expires().ifPresent(it -> exchange.header(EXPIRES, it));
     replaceAsAsked(exchange, parameters);
   }
 
@@ -331,11 +341,6 @@ public final class ObjectFields {
 
   private static Optional<String> replacement(Parameters parameters, String field) {
     return parameters.get("response-" + field.toLowerCase(Locale.ROOT));
-  }
-
-  /** The SHA-256 of a value, in Base64. */
-  static Optional<String> sha256(ValueInfo value) {
-    return value.digest().map(digest -> BaseEncoding.base64().encode(digest.asBytes()));
   }
 
   /** Fields of other clients that are not part of S3 are left out. */

@@ -61,6 +61,10 @@ public final class ObjectRoutes {
     return ObjectFields.stored(exchange).with(ObjectFields.ofPut(exchange, signer));
   }
 
+  private static PutOptions withChecksum(PutOptions options, CheckedBody body) {
+    return options.withFields(StoredChecksum.addTo(options.fields(), body));
+  }
+
   /** PUT with a small body that has arrived, without waiting; see {@link NonBlockingRoute}. */
   public CompletableFuture<Boolean> tryPut(Exchange exchange, Signer signer, Key key)
       throws IOException {
@@ -69,7 +73,7 @@ public final class ObjectRoutes {
       return NonBlockingRoute.NEEDS_THREAD;
     }
     return keys.forRequest(exchange.requestId())
-        .tryPut(key, options(exchange, signer), body.bytes())
+        .tryPut(key, withChecksum(options(exchange, signer), body), body.bytes())
         .thenApply(
             result -> {
               result.ifPresent(
@@ -90,7 +94,9 @@ public final class ObjectRoutes {
   public void put(Exchange exchange, Signer signer, Key key) throws IOException {
     PutOptions options = options(exchange, signer);
     CheckedBody body = CheckedBody.of(exchange, signer);
-    answerStored(exchange, keys.forRequest(exchange.requestId()).put(key, options, body).tags());
+    answerStored(
+        exchange,
+        keys.forRequest(exchange.requestId()).put(key, withChecksum(options, body), body).tags());
     announceExpiry(exchange, key);
   }
 
@@ -173,7 +179,9 @@ public final class ObjectRoutes {
     PutOptions options =
         isReplaced.test("metadata") ? ObjectFields.stored(exchange) : PutOptions.of(source);
     String tags = isReplaced.test("tagging") ? Tags.of(exchange).text() : source.tags().orElse("");
-    return PutOptions.of(options.fields().withTags(tags)).withMd5(options.wantsMd5());
+    RepresentationFields fields = options.fields().withTags(tags);
+    return PutOptions.of(StoredChecksum.of(source).map(sum -> sum.addTo(fields)).orElse(fields))
+        .withMd5(options.wantsMd5());
   }
 
   /** Reads, replaces or removes the tags of an object. */

@@ -42,9 +42,11 @@ public final class RequestFields implements RequestHeaders {
                 inUrl.put(Ascii.toLowerCase(name), asBytes(value));
               }
             });
-    if (inUrl.containsKey("content-type") && Parameters.of(exchange).isSignedWithV2(exchange)) {
+    if (!inUrl.isEmpty() && Parameters.of(exchange).isSignedWithV2(exchange)) {
       // Version 2 signs the header, and not the parameter.
       inUrl.remove("content-type");
+      // This is the end of its signature.
+      inUrl.remove("expires");
     }
   }
 

@@ -2,6 +2,7 @@ package io.kittenfs.s3.uploads;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
@@ -31,6 +32,7 @@ import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.operations.ObjectFields;
 import io.kittenfs.s3.operations.ObjectRoutes;
+import io.kittenfs.s3.operations.StoredChecksum;
 import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.Parameters;
@@ -52,7 +54,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -217,7 +218,12 @@ public final class MultipartUploads {
 
     Optional<String> done = etagOfComplete(id, target);
     if (done.isPresent()) {
-      completed(exchange, target, done.get()).write(exchange, 200);
+      Xml result = completed(exchange, target, done.get());
+      keys.head(target.key())
+          .filter(value -> ObjectFields.etag(value.validators()).equals(done.get()))
+          .flatMap(value -> StoredChecksum.of(value.fields()))
+          .ifPresent(sum -> sum.addTo(result));
+      result.write(exchange, 200);
       return;
     }
     RepresentationFields fields = fields(id, target).without(RepresentationFields.MD5);
@@ -228,7 +234,7 @@ public final class MultipartUploads {
     try {
       List<Part> uploaded = parts(id);
       List<Part> parts = chosen(uploaded, wanted);
-      PutOptions options = PutOptions.of(withMd5Of(parts, fields)).with(change);
+      RepresentationFields all = withMd5Of(parts, fields);
       long bytes = parts.stream().mapToLong(part -> part.entry().size()).sum();
       Optional<String> size = exchange.header("x-amz-mp-object-size");
       if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
@@ -236,23 +242,27 @@ public final class MultipartUploads {
       }
       objects.announceExpiry(exchange, target.key());
       String type = exchange.header("x-amz-checksum-type").orElse("");
-      Map<String, String> sums = new TreeMap<>();
+      // The last one is stored and answered: that of the request, or else that of its list.
+      List<StoredChecksum> sums = new ArrayList<>();
       String etag =
           answer.await(
               () -> {
                 List<ListingEntry> entries = parts.stream().map(Part::entry).toList();
                 PartChecksums.Saved saved = partChecksums.of(entries);
-                sums.putAll(ObjectChecksum.verifyListed(wanted, entries, saved, type));
+                sums.addAll(ObjectChecksum.verifyListed(wanted, entries, saved, type));
                 for (ObjectChecksum checksum : checksums) {
-                  checksum.verify(entries, saved);
+                  sums.add(checksum.verify(entries, saved));
                 }
+                PutOptions options =
+                    PutOptions.of(sums.isEmpty() ? all : Iterables.getLast(sums).addTo(all))
+                        .with(change);
                 String stored =
                     ObjectFields.etag(join(cluster, parts, bytes, target.key(), options));
                 finish(id, stored + target.text(), uploaded);
                 return stored;
               });
       Xml result = completed(exchange, target, etag);
-      sums.forEach(result::add);
+      Streams.findLast(sums.stream()).ifPresent(sum -> sum.addTo(result));
       answer.end(result);
     } catch (S3Error | KittenException e) {
       answer.refuse(S3Error.ofEither(e).about(target));

@@ -8,13 +8,13 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Crc;
 import io.kittenfs.s3.body.Checks;
+import io.kittenfs.s3.operations.StoredChecksum;
 import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The checksum with which a client completes an upload. It covers either all bytes, or the
@@ -26,21 +26,27 @@ record ObjectChecksum(String algorithm, String expected, String type) {
   /** The elements with the checksum of a part in the list of parts. */
   static final ImmutableList<String> ELEMENTS =
       ImmutableList.of(
-          "ChecksumCRC32", "ChecksumCRC32C", "ChecksumCRC64NVME", "ChecksumSHA1", "ChecksumSHA256");
+          "ChecksumCRC32",
+          "ChecksumCRC32C",
+          "ChecksumCRC64NVME",
+          "ChecksumMD5",
+          "ChecksumSHA1",
+          "ChecksumSHA256",
+          "ChecksumSHA512");
 
   /**
    * Compares the checksums in a list of parts with those of the parts.
    *
    * @param type as the request names it
-   * @return by element, the checksum of the whole for each algorithm that all parts have
+   * @return the checksum of the whole for each algorithm that all parts have
    */
-  static Map<String, String> verifyListed(
+  static List<StoredChecksum> verifyListed(
       List<Map<String, String>> listed,
       List<ListingEntry> parts,
       PartChecksums.Saved checksums,
       String type)
       throws IOException {
-    Map<String, String> ofWhole = new TreeMap<>();
+    List<StoredChecksum> ofWhole = new ArrayList<>();
     for (String element : ELEMENTS) {
       String algorithm = Ascii.toLowerCase(element.substring("Checksum".length()));
       List<byte[]> sums = new ArrayList<>();
@@ -62,12 +68,13 @@ record ObjectChecksum(String algorithm, String expected, String type) {
         }
       }
       if (!sums.isEmpty() && sums.size() == parts.size()) {
-        ofWhole.put(
-            element,
-            full(algorithm, parts, sums)
-                .filter(any -> type.equals("FULL_OBJECT") || algorithm.equals("crc64nvme"))
-                .map(ObjectChecksum::base64)
-                .orElse(composite(algorithm, sums) + "-" + sums.size()));
+        ofWhole.add(
+            new StoredChecksum(
+                algorithm,
+                full(algorithm, parts, sums)
+                    .filter(any -> type.equals("FULL_OBJECT") || algorithm.equals("crc64nvme"))
+                    .map(ObjectChecksum::base64)
+                    .orElse(composite(algorithm, sums) + "-" + sums.size())));
       }
     }
     return ofWhole;
@@ -104,15 +111,18 @@ record ObjectChecksum(String algorithm, String expected, String type) {
                         algorithm ->
                             new ObjectChecksum(
                                 algorithm, exchange.header(name).orElseThrow().strip(), type)))
+        .filter(checksum -> !checksum.expected.isEmpty())
         .toList();
   }
 
   /**
    * Compares it with that of these parts.
    *
+   * @return itself, with the number of parts if it is composite
    * @throws S3Error when they have another checksum
    */
-  void verify(List<ListingEntry> parts, PartChecksums.Saved checksums) throws IOException {
+  StoredChecksum verify(List<ListingEntry> parts, PartChecksums.Saved checksums)
+      throws IOException {
     List<byte[]> sums = new ArrayList<>();
     for (ListingEntry part : parts) {
       sums.add(checksums.of(part, algorithm));
@@ -121,7 +131,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
     String ofParts = composite(algorithm, sums);
     if (!type.equals("FULL_OBJECT")
         && (expected.equals(ofParts) || expected.equals(ofParts + "-" + parts.size()))) {
-      return;
+      return new StoredChecksum(algorithm, ofParts + "-" + parts.size());
     }
     if (type.equals("COMPOSITE")
         || !expected.equals(
@@ -129,6 +139,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
       throw new S3Error(
           400, "BadDigest", "The parts do not match their " + algorithm + ". Nothing was stored.");
     }
+    return new StoredChecksum(algorithm, expected);
   }
 
   private static String base64(byte[] sum) {

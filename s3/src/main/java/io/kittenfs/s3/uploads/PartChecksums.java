@@ -101,18 +101,7 @@ final class PartChecksums {
       Checksum sum = Checksum.of(algorithm);
       CopiedValues bytes = new CopiedValues(keys);
       parts.forEach(part -> bytes.add(Key.of(part.key()), part.etag(), part.size()));
-      bytes.writeTo(
-          new OutputStream() {
-            @Override
-            public void write(int value) {
-              write(new byte[] {(byte) value}, 0, 1);
-            }
-
-            @Override
-            public void write(byte[] piece, int offset, int length) {
-              sum.sink().update(piece, offset, length);
-            }
-          });
+      bytes.writeTo(sum.watching(OutputStream.nullOutputStream()));
       return sum.result().get();
     }
   }

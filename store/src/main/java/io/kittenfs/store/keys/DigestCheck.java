@@ -6,6 +6,7 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.PutOptions;
+import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
@@ -33,6 +34,7 @@ final class DigestCheck implements AutoCloseable {
   private final ValueWriter writer;
   private final Optional<HashCode> knownMd5;
   private final boolean wantsMd5;
+  private final Optional<Checksum> checksum;
   private final Semaphore cores;
 
   /** Null unless the request wants it. */
@@ -49,6 +51,7 @@ final class DigestCheck implements AutoCloseable {
     this.cores = cores;
     this.claims = options.digests();
     this.wantsMd5 = options.wantsMd5();
+    this.checksum = options.fields().wantedChecksum().map(Checksum::of);
   }
 
   /** Wraps the body to compute its digests. It must be read to its end. */
@@ -71,7 +74,7 @@ final class DigestCheck implements AutoCloseable {
 
   /** Wraps the destination of the value to compute the value's digests. */
   OutputStream value(OutputStream value) {
-    OutputStream watched = value;
+    OutputStream watched = checksum.map(sum -> sum.watching(value)).orElse(value);
     for (DigestClaims.Claim claim : claims.ofValue()) {
       if (claim.algorithm().equals("SHA-256")) {
         digests.put(claim, writer::sha256);
@@ -95,7 +98,7 @@ final class DigestCheck implements AutoCloseable {
   /**
    * Compares the digests, once everything has been read.
    *
-   * @return the fields of the value, with its MD5 if the request wants it
+   * @return the fields of the value, with its MD5 and its checksum if the request wants them
    * @throws KittenException INVALID_REQUEST when a digest differs from the claimed one
    */
   RepresentationFields verify(RepresentationFields fields) {
@@ -113,9 +116,11 @@ final class DigestCheck implements AutoCloseable {
                     + ". Nothing was stored; send them again.");
           }
         });
-    return wantsMd5
-        ? fields.withMd5(knownMd5.orElseGet(() -> HashCode.fromBytes(md5.digest())))
-        : fields;
+    RepresentationFields all =
+        wantsMd5
+            ? fields.withMd5(knownMd5.orElseGet(() -> HashCode.fromBytes(md5.digest())))
+            : fields;
+    return checksum.map(sum -> all.withChecksum(sum.result().get())).orElse(all);
   }
 
   @Override

@@ -150,6 +150,7 @@ public final class StoreKeys implements KeyOperations {
 
     boolean needsBytes =
         options.wantsMd5()
+            || options.fields().wantedChecksum().isPresent()
             || !options.digests().ofValue().isEmpty()
             || options.fields().contentType().isEmpty();
     Optional<Stored> linked =

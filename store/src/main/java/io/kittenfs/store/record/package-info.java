@@ -27,7 +27,8 @@
  * command that saves the registry, held values, and the fields for tags and the MD5 of parts. Those
  * move with their slots, so a store with one copy waits for the format, too. Format 4 adds trailers
  * and joined blobs, which never leave their worker, and the marks and horizons of the feed, which
- * wait for all. Format 5 adds the two indexes below.
+ * wait for all. Format 5 adds the two indexes below, and the fields for the Expires and the
+ * checksum of S3 objects.
  *
  * <h2>Indexes</h2>
  *

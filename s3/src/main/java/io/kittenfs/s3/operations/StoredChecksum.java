@@ -1,0 +1,85 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.base.Ascii;
+import com.google.common.hash.HashCode;
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.Xml;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The checksum that the upload of an object was acknowledged with. Readers get the same one.
+ *
+ * @param algorithm as in the header fields {@code x-amz-checksum-…}
+ * @param text in Base64; that of the checksums of parts ends in a hyphen and their number
+ */
+public record StoredChecksum(String algorithm, String text) {
+  private static final String FIELD = RepresentationFields.S3_CHECKSUM;
+  private static final String SHA256 = "sha256";
+  private static final Pattern STORED = Pattern.compile("([a-z0-9]+)=([A-Za-z0-9+/=]+(-[0-9]+)?)");
+
+  /** For the longest checksum with its name, and for the MD5 that the store adds. */
+  private static final int ROOM_BYTES = 101 + 32;
+
+  /** That of an object; empty also if a client of {@code /kv} has stored something else there. */
+  public static Optional<StoredChecksum> of(RepresentationFields fields) {
+    return Optional.ofNullable(fields.values().get(FIELD))
+        .map(STORED::matcher)
+        .filter(Matcher::matches)
+        .map(found -> new StoredChecksum(found.group(1), found.group(2)));
+  }
+
+  /** That one, and the SHA-256 that every value has unless it would take its place. */
+  static List<StoredChecksum> allOf(ValueInfo value) {
+    Map<String, StoredChecksum> all = new TreeMap<>();
+    value.digest().ifPresent(digest -> all.put(SHA256, new StoredChecksum(SHA256, base64(digest))));
+    of(value.fields()).ifPresent(stored -> all.put(stored.algorithm, stored));
+    return List.copyOf(all.values());
+  }
+
+  /**
+   * Adds the checksum of an upload in one request. If it follows a body that is still to be read,
+   * the owner of the key computes it, since the fields go there first.
+   */
+  static RepresentationFields addTo(RepresentationFields fields, CheckedBody body) {
+    return body.algorithms().stream()
+        .filter(algorithm -> !algorithm.equals(SHA256))
+        .findFirst()
+        .map(
+            algorithm ->
+                algorithm + body.expected(algorithm).map(sum -> "=" + base64(sum)).orElse(""))
+        .map(field -> ifThereIsRoom(fields, field))
+        .orElse(fields);
+  }
+
+  /** These fields with this checksum. */
+  public RepresentationFields addTo(RepresentationFields fields) {
+    return ifThereIsRoom(fields, algorithm + "=" + text);
+  }
+
+  public void addTo(Xml answer) {
+    answer.add("Checksum" + Ascii.toUpperCase(algorithm), text);
+  }
+
+  /** SDKs add checksums unasked, so one must not make an upload fail. */
+  private static RepresentationFields ifThereIsRoom(RepresentationFields fields, String field) {
+    return fields.size() + ROOM_BYTES > RepresentationFields.MAX_TOTAL_BYTES
+        ? fields
+        : fields.with(FIELD, field);
+  }
+
+  String header() {
+    return "x-amz-checksum-" + algorithm;
+  }
+
+  private static String base64(HashCode sum) {
+    return BaseEncoding.base64().encode(sum.asBytes());
+  }
+}
