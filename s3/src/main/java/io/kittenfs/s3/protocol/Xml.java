@@ -93,7 +93,7 @@ public final class Xml {
   }
 
   /** The document without its declaration. */
-  String element() {
+  public String element() {
     return end(root).text.toString();
   }
 

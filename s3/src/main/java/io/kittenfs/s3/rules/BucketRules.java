@@ -52,12 +52,14 @@ public final class BucketRules {
         throw new S3Error(
             404, "NoSuchLifecycleConfiguration", "This bucket has no lifecycle rules.");
       }
-      Lifecycle.of(bucket, rules).write(exchange, 200);
+      Lifecycle.of(rules).xml(bucket).write(exchange, 200);
       return;
     }
     boolean isPut = exchange.method().equals("PUT");
     List<PrefixRules.Expiry> rules =
-        isPut ? Lifecycle.parse(bucket, CheckedBody.document(exchange, signer)) : List.of();
+        isPut
+            ? Lifecycle.parse(bucket, CheckedBody.document(exchange, signer)).onlyExpirations()
+            : List.of();
     change(exchange, signer, new PrefixRules.Change(bucket.text(), null, rules), isPut ? 200 : 204);
   }
 

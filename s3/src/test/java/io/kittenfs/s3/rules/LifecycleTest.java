@@ -1,0 +1,88 @@
+package io.kittenfs.s3.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.common.base.Splitter;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A lifecycle is read back as it was sent, and says when things end. */
+class LifecycleTest {
+  private static final Target BUCKET = Target.ofPath("box");
+
+  /** Each rule is a prefix and the days of its three actions; one in brackets is disabled. */
+  private static String document(String rules) {
+    StringBuilder xml = new StringBuilder();
+    for (String rule : Splitter.on(';').trimResults().split(rules)) {
+      List<String> words = Splitter.on(' ').splitToList(rule.replaceAll("[()]", ""));
+      xml.append(
+          "<Rule><ID>%s</ID><Status>%s</Status><Filter><Prefix>%s</Prefix></Filter>%s%s%s</Rule>"
+              .formatted(
+                  rule,
+                  rule.startsWith("(") ? "Disabled" : "Enabled",
+                  words.get(0).replace("*", ""),
+                  action("Expiration", "Days", words.get(1)),
+                  action("NoncurrentVersionExpiration", "NoncurrentDays", words.get(2)),
+                  action("AbortIncompleteMultipartUpload", "DaysAfterInitiation", words.get(3))));
+    }
+    return "<LifecycleConfiguration xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">"
+        + xml
+        + "</LifecycleConfiguration>";
+  }
+
+  private static String action(String element, String unit, String days) {
+    return days.equals("-") ? "" : "<%1$s><%2$s>%3$s</%2$s></%1$s>".formatted(element, unit, days);
+  }
+
+  private static Lifecycle parse(String rules) {
+    return Lifecycle.parse(BUCKET, document(rules).getBytes(StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "* - - 7, 0, 0, 7",
+    "* 30 - 1, 1, 0, 1",
+    "* 30 3 -, 1, 3, 0",
+    "tmp/ 30 3 7, 1, 0, 0",
+    "* - 5 3; * - 4 2; tmp/ 1 - 9, 1, 4, 2",
+    "(* 1 1 1); (tmp/ - - 30), 1, 0, 0"
+  })
+  void accepted(String rules, int expirations, int noncurrentDays, int abortUploadsAfterDays) {
+    Lifecycle lifecycle = parse(rules);
+
+    assertThat(lifecycle.xml(BUCKET).element()).isEqualTo(document(rules));
+    assertThat(lifecycle.expirations()).hasSize(expirations);
+    assertThat(lifecycle.noncurrentDays()).isEqualTo(noncurrentDays);
+    assertThat(lifecycle.abortUploadsAfterDays()).isEqualTo(abortUploadsAfterDays);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "* - - -, MalformedXML",
+    "* - - 0, InvalidArgument",
+    "* - x -, InvalidArgument",
+    "* - - 8, NotImplemented",
+    "tmp/ - - 8, NotImplemented",
+    "tmp/ - - 1, NotImplemented",
+    "* - - 3; tmp/ - - 2, NotImplemented"
+  })
+  void refused(String rules, String code) {
+    assertThatExceptionOfType(S3Error.class)
+        .isThrownBy(() -> parse(rules))
+        .extracting(S3Error::code)
+        .isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"* - - 7", "* 30 - 1", "* 30 3 -"})
+  void whatIsNotStoredIsRefused(String rules) {
+    assertThatExceptionOfType(S3Error.class).isThrownBy(parse(rules)::onlyExpirations);
+    assertThat(parse("tmp/ 30 - 7").onlyExpirations()).hasSize(1);
+  }
+}
