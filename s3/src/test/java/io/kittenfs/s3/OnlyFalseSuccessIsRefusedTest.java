@@ -70,6 +70,7 @@ class OnlyFalseSuccessIsRefusedTest {
     "PUT, x-amz-server-side-encryption, 200",
     "PUT, x-amz-object-lock-mode, 200",
     "DELETE, If-None-Match, 204",
+    "PUT, x-amz-checksum-crc32, 200",
     "PUT, If-Match, 400",
     "DELETE, If-Match, 400"
   })
@@ -78,6 +79,24 @@ class OnlyFalseSuccessIsRefusedTest {
 
     assertThat(reply.status()).isEqualTo(status);
     assertThat(reply.text().contains("<Code>")).isEqualTo(status == 400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "x-amz-server-side-encryption-customer-key: a, 501",
+    "x-amz-object-lock-event-hold: ON, 501",
+    "x-amz-checksum-algorithm: XXHASH64, 400",
+    "x-amz-checksum-algorithm: CRC32, 200",
+    "x-amz-server-side-encryption-bucket-key-enabled: false, 200"
+  })
+  void fieldsThatAClientReliesOn(String field, int status) {
+    assertThat(SERVER.send("POST", "/demo/a?uploads", "", field).status()).isEqualTo(status);
+  }
+
+  @Test
+  void anotherOperationIsNotTakenForAList() {
+    assertThat(SERVER.send("GET", "/demo?session", "").status()).isEqualTo(501);
+    assertThat(SERVER.send("GET", "/demo/a?session=1", "").text()).isEqualTo("x");
   }
 
   @Test

@@ -7,8 +7,10 @@ import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Refuses requests for features of S3 that KittenFS lacks, and that it must not just ignore. */
 public final class Unsupported {
@@ -27,7 +29,6 @@ public final class Unsupported {
   /** Parameters that ask for something that there is not. */
   private static final List<String> UNKNOWN =
       List.of(
-          "abac",
           "accelerate",
           "acl",
           "analytics",
@@ -39,8 +40,6 @@ public final class Unsupported {
           "legal-hold",
           "lifecycle",
           "logging",
-          "metadataConfiguration",
-          "metadataTable",
           "metrics",
           "notification",
           "policy",
@@ -52,23 +51,25 @@ public final class Unsupported {
           "restore",
           "retention",
           "select",
-          "session",
           "torrent");
 
-  /** Header fields that a client relies on. */
+  /** The same only for a bucket: a link to an object may have them for its own purposes. */
+  private static final Set<String> UNKNOWN_OF_BUCKETS =
+      Set.of("abac", "metadataConfiguration", "metadataTable", "session");
+
+  /** How the names of header fields begin that a client relies on. */
   private static final List<String> DEMANDS =
       List.of(
           "x-amz-server-side-encryption",
-          "x-amz-server-side-encryption-customer-algorithm",
-          "x-amz-copy-source-server-side-encryption-customer-algorithm",
-          "x-amz-server-side-encryption-aws-kms-key-id",
-          "x-amz-object-lock-mode",
-          "x-amz-object-lock-retain-until-date",
-          "x-amz-object-lock-legal-hold",
+          "x-amz-copy-source-server-side-encryption",
+          "x-amz-object-lock-",
           "x-amz-write-offset-bytes",
           "x-amz-meta-snowball-auto-extract",
           "x-minio-extract",
           "x-minio-fanout-list");
+
+  /** This asks for no encryption by itself. */
+  private static final String BUCKET_KEY = "x-amz-server-side-encryption-bucket-key-enabled";
 
   /** The parameters that a request may have if it changes something. */
   private static final Set<String> WRITE_PARAMETERS =
@@ -87,7 +88,7 @@ public final class Unsupported {
   public static void refuse(
       Exchange exchange, Parameters parameters, Operation operation, Target target) {
     RequestFields fields = new RequestFields(exchange);
-    refuseDemands(name -> fields.nonEmpty(name).isPresent());
+    refuseDemands(fields.names(), name -> fields.nonEmpty(name).isPresent());
     if (fields.inUrl(ObjectRoutes.SOURCE).isPresent()) {
       throw S3Error.notImplemented("?" + ObjectRoutes.SOURCE);
     }
@@ -111,6 +112,7 @@ public final class Unsupported {
         continue;
       }
       if (UNKNOWN.contains(name)
+          || (!target.isObject() && UNKNOWN_OF_BUCKETS.contains(name))
           || (isChange && !WRITE_PARAMETERS.contains(name) && !Parameters.isPlain(name))) {
         throw S3Error.notImplemented("?" + name);
       }
@@ -138,14 +140,20 @@ public final class Unsupported {
   /**
    * Checks the fields of a request or a form.
    *
-   * @param isSent whether it has a field of this name that is not empty
+   * @param names in lower case
+   * @param hasValue whether the field of this name is not empty
    */
-  public static void refuseDemands(Predicate<String> isSent) {
-    for (String name : DEMANDS) {
-      if (isSent.test(name)) {
-        throw S3Error.notImplemented(name);
-      }
+  public static void refuseDemands(Stream<String> names, Predicate<String> hasValue) {
+    Optional<String> demand = names.filter(Unsupported::isDemand).filter(hasValue).findFirst();
+    if (demand.isPresent()) {
+      throw S3Error.notImplemented(demand.get());
     }
+  }
+
+  private static boolean isDemand(String name) {
+    return name.startsWith("x-")
+        && !name.equals(BUCKET_KEY)
+        && DEMANDS.stream().anyMatch(name::startsWith);
   }
 
   /** MinIO's administration looks like requests for objects of a bucket. */

@@ -1,5 +1,6 @@
 package io.kittenfs.s3.uploads;
 
+import com.google.common.base.Ascii;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
@@ -63,7 +64,9 @@ public final class FormUploads {
     Signer signer = signatures.of(exchange, form);
     Target target = names.resolve(named);
     signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
-    Unsupported.refuseDemands(name -> form.field(name).filter(it -> !it.isBlank()).isPresent());
+    Unsupported.refuseDemands(
+        form.fields().keySet().stream().map(Ascii::toLowerCase),
+        name -> form.field(name).filter(it -> !it.isBlank()).isPresent());
     buckets.require(exchange, bucket);
     FormExchange put = new FormExchange(exchange, form, allowedLengths(form, named));
     objects.put(put, signer, target.key());

@@ -23,6 +23,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -36,6 +37,7 @@ import io.kittenfs.s3.operations.StoredChecksum;
 import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
@@ -81,6 +83,7 @@ public final class MultipartUploads {
   /** More than a key and an ETag take. */
   private static final int MAX_TEXT_BYTES = 4096;
 
+  private static final String ALGORITHM = "x-amz-checksum-algorithm";
   private static final int MAX_PARTS = 10_000;
 
   private final ClusterKeys keys;
@@ -132,11 +135,15 @@ public final class MultipartUploads {
 
   /** Begins an upload. */
   public void begin(Exchange exchange, Signer signer, Target target) throws IOException {
+    Optional<String> algorithm = new RequestFields(exchange).nonEmpty(ALGORITHM);
+    // Refuses one that no part could have.
+    var unused = algorithm.map(Ascii::toLowerCase).map(Checksum::of);
     String id = UploadIds.next(random, signer);
     keys.put(
         Key.of(PLACE + id),
         ObjectFields.stored(exchange).withTtl(A_WEEK),
         ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
+    algorithm.ifPresent(name -> exchange.header(ALGORITHM, name));
     Xml.of("InitiateMultipartUploadResult")
         .add("Bucket", target.bucket())
         .add("Key", target.object())

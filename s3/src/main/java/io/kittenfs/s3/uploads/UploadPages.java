@@ -42,6 +42,9 @@ final class UploadPages {
             .add("Prefix", scope.prefix())
             .add("MaxUploads", limit)
             .add("IsTruncated", rest.size() > limit);
+    if (!scope.delimiter().isEmpty()) {
+      answer.add("Delimiter", scope.delimiter());
+    }
     if (rest.size() > limit) {
       answer
           .add("NextKeyMarker", page.get(limit - 1).key().text())
