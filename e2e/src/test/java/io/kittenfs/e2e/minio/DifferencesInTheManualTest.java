@@ -14,4 +14,9 @@ class DifferencesInTheManualTest {
     assertThat(Files.readAllLines(Path.of("..", "docs", "minio.md")))
         .containsSequence(AllowedDifferences.read().reasons());
   }
+
+  @Test
+  void eachNamesItsCases() throws IOException {
+    assertThat(AllowedDifferences.read().tooWide()).isEmpty();
+  }
 }

@@ -15,7 +15,8 @@ final class S3Request {
   enum Way {
     HEADERS,
     URL,
-    FORM
+    FORM,
+    ANONYMOUS
   }
 
   final String method;
@@ -26,12 +27,15 @@ final class S3Request {
   final Map<String, String> fields = new TreeMap<>();
 
   /** Signed headers, whatever the way. */
-  final Map<String, String> headers = new TreeMap<>();
+  final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
   final Map<String, String> unsigned = new TreeMap<>();
 
-  /** The operation, and what is unusual. The list of differences refers to these words. */
-  final List<String> labels = new ArrayList<>();
+  /** The operation, and what sets it apart from others of its case. */
+  String label;
+
+  /** False for a request about all buckets. */
+  boolean isForBucket = true;
 
   Way way = Way.HEADERS;
   String body = "";
@@ -40,7 +44,7 @@ final class S3Request {
   S3Request(String operation, String method, String key) {
     this.method = method;
     this.key = key;
-    labels.add(operation);
+    this.label = operation;
   }
 
   @CanIgnoreReturnValue
@@ -50,9 +54,15 @@ final class S3Request {
   }
 
   @CanIgnoreReturnValue
-  S3Request label(String word) {
-    labels.add(word);
+  S3Request label(String text) {
+    label = text;
     return this;
+  }
+
+  @CanIgnoreReturnValue
+  S3Request anonymous() {
+    way = Way.ANONYMOUS;
+    return label("anonymous " + label);
   }
 
   @CanIgnoreReturnValue
@@ -63,7 +73,7 @@ final class S3Request {
 
   @Override
   public String toString() {
-    return Stream.of(labels, way, key, parameters, fields, headers, unsigned, body)
+    return Stream.of(label, way, key, parameters, fields, headers, unsigned, body)
         .map(it -> Ascii.truncate(it.toString(), 150, "…"))
         .collect(Collectors.joining(" "));
   }

@@ -56,7 +56,9 @@ record S3Sender(RawClient client, String bucket) {
           .forEach(more -> query.addAll(more.entrySet()));
     }
     String path =
-        "/" + bucket + (request.key.isEmpty() ? "" : "/" + PercentEncoding.encodePath(request.key));
+        "/"
+            + (request.isForBucket ? bucket : "")
+            + (request.key.isEmpty() ? "" : "/" + PercentEncoding.encodePath(request.key));
     String parameters =
         query.stream()
             .sorted(Map.Entry.comparingByKey())
@@ -81,7 +83,7 @@ record S3Sender(RawClient client, String bucket) {
                 String.join("\n", request.method, path, parameters, signed, names, payload), UTF_8);
     String signature =
         sign(time, String.join("\n", ALGORITHM, time, scope(time), canonical.toString()));
-    if (!inUrl) {
+    if (request.way == S3Request.Way.HEADERS) {
       headers.put(
           "Authorization",
           "%s Credential=%s/%s, SignedHeaders=%s, Signature=%s"
