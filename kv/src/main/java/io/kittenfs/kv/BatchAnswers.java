@@ -30,11 +30,19 @@ final class BatchAnswers {
       return WireJson.write(of(line.key(), found));
     }
     if (outcome instanceof KeyOutcome.Written written) {
-      Map<String, Object> answer = answer(line.key(), written.isNew() ? 201 : 200);
+      Map<String, Object> answer = answer(line.key(), status(outcome));
       answer.put("etag", written.etag());
       return WireJson.write(answer);
     }
-    return WireJson.write(answer(line.key(), 204));
+    return WireJson.write(answer(line.key(), status(outcome)));
+  }
+
+  /** The status of a line that has succeeded. */
+  static int status(KeyOutcome outcome) {
+    if (outcome instanceof KeyOutcome.Written written) {
+      return written.isNew() ? 201 : 200;
+    }
+    return outcome instanceof KeyOutcome.Found ? 200 : 204;
   }
 
   /** The answer to a line that failed. */
@@ -53,7 +61,7 @@ final class BatchAnswers {
               + BatchLine.VALUE_BYTES
               + " bytes, too many for a batch. Read it with GET /kv/KEY.");
     }
-    Map<String, Object> answer = answer(key, 200);
+    Map<String, Object> answer = answer(key, status(value));
     answer.put("etag", value.info().etag());
     value.info().fields().contentType().ifPresent(type -> answer.put("content_type", type));
     addValue(answer, value.bytes().get());

@@ -4,6 +4,7 @@ import com.google.common.collect.Streams;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
+import io.kittenfs.http.Problem;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /**
  * Runs the lines of one batch in rounds, each with at most one line of a key, and writes their
@@ -46,13 +48,17 @@ final class BatchRun {
     private final BatchLine line;
     private final ChangeOptions change;
 
+    /** Takes its status for the access log. */
+    private final IntConsumer logged;
+
     /** The memory that its value gets, if that has turned out not to be small. */
     private int largeBytes;
 
     /** Null until it has run. */
     private byte[] answer;
 
-    Pending(BatchLine line, ChangeOptions change) {
+    Pending(BatchLine line, ChangeOptions change, IntConsumer logged) {
+      this.logged = logged;
       this.line = line;
       this.change = change;
     }
@@ -70,7 +76,8 @@ final class BatchRun {
               new Precondition.None(),
               once.map(key -> key.forLine(pending.size())),
               !exchange.mayDestroy());
-      pending.add(new Pending(line, change));
+      pending.add(
+          new Pending(line, change, exchange.notes().list(line.method(), line.key().text())));
     }
   }
 
@@ -126,12 +133,15 @@ final class BatchRun {
     }
     try {
       done.answer = BatchAnswers.of(done.line, outcome);
+      done.logged.accept(BatchAnswers.status(outcome));
     } catch (KittenException e) {
       fail(done, e);
     }
   }
 
   private void fail(Pending failed, KittenException why) {
-    failed.answer = BatchAnswers.failed(failed.line.key(), Failures.problem(exchange, why));
+    Problem problem = Failures.problem(exchange, why);
+    failed.answer = BatchAnswers.failed(failed.line.key(), problem);
+    failed.logged.accept(problem.status());
   }
 }

@@ -9,6 +9,7 @@ import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.server.AccessLogFile;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
@@ -202,6 +203,10 @@ public final class Serve implements Callable<Integer> {
    */
   Plan plan() throws IOException, GeneralSecurityException {
     environment.putAll(NodeSettings.flagsAsVariables(command));
+    if (AccessLogFile.STANDARD_OUTPUT.toString().equals(environment.get("KITTEN_ACCESS_LOG"))) {
+      // Programs read it, and expect only JSON.
+      command.commandLine().setOut(command.commandLine().getErr());
+    }
     if (isMinio) {
       replaceMinio();
     }

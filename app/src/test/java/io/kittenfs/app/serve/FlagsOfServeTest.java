@@ -84,6 +84,8 @@ class FlagsOfServeTest {
     "--min-free=much, --min-free",
     "--move-rate=1, --move-rate must",
     "--tls-cert=cert.pem, --tls-cert cannot be used alone",
+    "--access-log=no/such/place, The access log cannot be opened: no such directory",
+    "--access-log=., --access-log cannot be '.'. The access log must be a regular file",
     "--cluster-secret-file=, --cluster-secret-file needs a value"
   })
   void anErrorNamesTheFlag(String flag, String message) {

@@ -53,7 +53,8 @@ class NoFixedWaitsTest {
         DAY,
         http.secret(),
         http.tls(),
-        http.s3());
+        http.s3(),
+        http.accessLog());
   }
 
   private static WorkerSettings slow(WorkerSettings worker) {

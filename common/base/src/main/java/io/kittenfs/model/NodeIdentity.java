@@ -17,6 +17,12 @@ public record NodeIdentity(Optional<UUID> cluster, Optional<UUID> worker) {
   /** Header field of requests: the worker that is meant. */
   public static final String WORKER = "Kitten-Worker";
 
+  /**
+   * Header field of a request that a node forwards with the credentials of its client: those of the
+   * node.
+   */
+  public static final String FORWARDER = "Kitten-Forwarder";
+
   /** The remedy when a worker contacts the master of another cluster. */
   public static final String HOW_TO_JOIN =
       "Keep the worker's data, which may be a needed copy, and start it with its own master. If this"

@@ -4,6 +4,7 @@ import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
+import io.kittenfs.http.server.AccessLogFile;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.leveldb.EngineChoice;
@@ -150,6 +151,14 @@ public final class NodeOptions {
           "PEM file with the authorities that this node trusts to certify other nodes. Default:"
               + " those that Java trusts. [KITTEN_TLS_CA]")
   private Path tlsAuthorities;
+
+  @Option(
+      names = "--access-log",
+      paramLabel = "FILE",
+      description =
+          "File that gets a line of JSON for each request; - is standard output."
+              + " [KITTEN_ACCESS_LOG]")
+  private Path accessLog;
 
   @Mixin private S3Options s3;
 
@@ -318,7 +327,24 @@ public final class NodeOptions {
       names.addAll(AllowedHosts.parse(String.join(",", allowedHosts)));
     }
     advertisedHost.ifPresent(names::add);
-    return new HttpSettings(host, port, names).withSecret(secret()).withTls(tls()).withS3(s3());
+    return new HttpSettings(host, port, names)
+        .withSecret(secret())
+        .withTls(tls())
+        .withS3(s3())
+        .withAccessLog(accessLog());
+  }
+
+  private Optional<Path> accessLog() {
+    return Optional.ofNullable(accessLog)
+        .map(
+            file ->
+                parse(
+                    "--access-log",
+                    file.toString(),
+                    text -> {
+                      AccessLogFile.prepare(file);
+                      return file;
+                    }));
   }
 
   private S3Settings s3() {

@@ -125,6 +125,7 @@ class NodeOptionsTest {
             "KITTEN_DATA",
             "KITTEN_ADVERTISE",
             "KITTEN_ALLOWED_HOST",
+            "KITTEN_ACCESS_LOG",
             "KITTEN_FSYNC",
             "KITTEN_MIN_FREE",
             "KITTEN_ENGINE",

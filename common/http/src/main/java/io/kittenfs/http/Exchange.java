@@ -63,6 +63,11 @@ public interface Exchange extends RequestHeaders {
    */
   String requestId();
 
+  /** Takes what the access log should say about this request. */
+  default RequestNotes notes() {
+    return RequestNotes.NONE;
+  }
+
   /**
    * Whether the sender may destroy values. If not, those that it deletes or replaces must be held.
    */

@@ -75,6 +75,11 @@ public abstract class ForwardingExchange implements Exchange {
   }
 
   @Override
+  public RequestNotes notes() {
+    return exchange.notes();
+  }
+
+  @Override
   public long contentLength() {
     return exchange.contentLength();
   }

@@ -14,6 +14,7 @@ import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.transport.NodeHttp;
@@ -171,6 +172,7 @@ public final class MasterProxy implements Closeable {
             RequestTarget.of(exchange.rawPath() + (query.isEmpty() ? "" : "?" + query)));
     request.headers(
         fields -> {
+          fields.put(NodeIdentity.FORWARDER, fields.get("Authorization"));
           // Without a value, this removes the field, and with it the credentials of this node.
           REQUEST_FIELDS.forEach(name -> fields.put(name, exchange.header(name).orElse(null)));
           fields.put(RequestId.HEADER, exchange.requestId());

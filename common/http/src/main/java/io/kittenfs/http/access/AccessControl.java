@@ -7,6 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.LogText;
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
@@ -159,13 +160,22 @@ public final class AccessControl {
     if (callers == null) {
       return true;
     }
-    Caller caller = callers.of(exchange);
+    Caller caller = identified(exchange);
     return caller.has(Right.READ) && caller.mayUse(key);
   }
 
   /** Whether a request has the credentials of a node, as far as the cluster has any. */
   public boolean isOfNode(Exchange exchange) {
-    return callers == null || callers.isNode(exchange);
+    return callers == null || areOfNode(exchange.header("Authorization").orElse(null));
+  }
+
+  /**
+   * Whether these are the credentials of a node, in a cluster with a secret.
+   *
+   * @param credentials null for none
+   */
+  public boolean areOfNode(String credentials) {
+    return callers != null && credentials != null && callers.areOfNode(credentials);
   }
 
   /** Whether a request lacks a valid token in a cluster with a secret. A signed URL is no token. */
@@ -174,7 +184,7 @@ public final class AccessControl {
       return false;
     }
     try {
-      Caller unused = callers.of(exchange);
+      Caller unused = identified(exchange);
       return false;
     } catch (KittenException e) {
       return true;
@@ -216,7 +226,7 @@ public final class AccessControl {
 
   /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
   public Optional<AccessToken> tokenOf(Exchange exchange) {
-    return callers == null ? Optional.empty() : callers.of(exchange).token();
+    return callers == null ? Optional.empty() : identified(exchange).token();
   }
 
   /** Counts a request with an invalid signature. */
@@ -226,7 +236,7 @@ public final class AccessControl {
 
   /** Whether the sender of a request, which has been allowed, may do the same with all keys. */
   public boolean isForAllKeys(Exchange exchange) {
-    return callers == null || callers.of(exchange).mayUse("");
+    return callers == null || identified(exchange).mayUse("");
   }
 
   private static Right rightFor(String method) {
@@ -245,6 +255,7 @@ public final class AccessControl {
       }
       throw e;
     }
+    signer.token().ifPresent(token -> noteUse(exchange, token));
     require(signer, rightFor(method), key);
     SignedRequests.requireAsSigned(exchange);
     return signer;
@@ -278,9 +289,25 @@ public final class AccessControl {
             + " the master, and send that.");
   }
 
+  /** As {@link Callers#of}. */
+  private Caller identified(Exchange exchange) {
+    Caller caller = callers.of(exchange);
+    if (caller.token().isPresent()) {
+      noteUse(exchange, caller.token().get());
+    } else {
+      exchange.notes().sentBy(RequestNotes.Sender.SECRET);
+    }
+    return caller;
+  }
+
+  /** Notes that a request has a token, or a valid signature by it. */
+  public void noteUse(Exchange exchange, AccessToken token) {
+    exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
+  }
+
   private Caller callerOf(Exchange exchange) {
     try {
-      return callers.of(exchange);
+      return identified(exchange);
     } catch (KittenException e) {
       // A request without credentials is no attempt: browsers begin with one.
       if (e.code() == ErrorCode.UNAUTHENTICATED && exchange.header("Authorization").isPresent()) {
@@ -324,7 +351,7 @@ public final class AccessControl {
       return Optional.empty();
     }
     try {
-      Caller caller = callers.of(exchange);
+      Caller caller = identified(exchange);
       boolean isPerson = !caller.equals(Caller.NODE) && caller.has(Right.ADMIN);
       return isPerson ? Optional.of(caller.name()) : Optional.empty();
     } catch (KittenException e) {

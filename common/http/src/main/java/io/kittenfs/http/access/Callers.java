@@ -95,8 +95,8 @@ final class Callers {
     throw unknown();
   }
 
-  boolean isNode(Exchange exchange) {
-    return exchange.header("Authorization").filter(secret::isOfNode).isPresent();
+  boolean areOfNode(String credentials) {
+    return secret.isOfNode(credentials);
   }
 
   /** The token with this access key, if it is valid now. */

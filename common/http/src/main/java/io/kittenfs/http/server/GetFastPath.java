@@ -1,11 +1,13 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.jetty.http.HttpField;
@@ -52,6 +54,7 @@ final class GetFastPath {
 
   private final KeyRouter keys;
   private final RequestMetrics metrics;
+  private final Optional<LoggedRequests> log;
   private final Http1Connections.SingleReaderConnection connection;
 
   /** The fields of the request that was last handed to Jetty; null unless it is a plain read. */
@@ -64,9 +67,13 @@ final class GetFastPath {
   private record Known(byte[] sent, HttpFields fields) {}
 
   GetFastPath(
-      KeyRouter keys, RequestMetrics metrics, Http1Connections.SingleReaderConnection connection) {
+      KeyRouter keys,
+      RequestMetrics metrics,
+      Optional<LoggedRequests> log,
+      Http1Connections.SingleReaderConnection connection) {
     this.keys = keys;
     this.metrics = metrics;
+    this.log = log;
     this.connection = connection;
   }
 
@@ -142,7 +149,11 @@ final class GetFastPath {
         new String(sent, method, fields - VERSION.length - method, StandardCharsets.US_ASCII);
     EndPoint client = connection.getEndPoint();
     ReadExchange exchange =
-        new ReadExchange(target, same.fields(), client.getRemoteSocketAddress());
+        new ReadExchange(
+            target,
+            same.fields(),
+            client.getRemoteSocketAddress(),
+            log.isPresent() ? new RequestNotes() : RequestNotes.NONE);
     if (!keys.read(exchange, route.path())) {
       // Jetty's way may find that the fields are no longer accepted.
       known = null;
@@ -214,10 +225,12 @@ final class GetFastPath {
         Callback.from(
             () -> {
               response.release();
+              log.ifPresent(requests -> requests.log(exchange, begun, true));
               connection.awaitNext();
             },
             failure -> {
               response.release();
+              log.ifPresent(requests -> requests.log(exchange, begun, false));
               client.close(failure);
             }),
         out);

@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.tasks.RequestThread;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.Connection;
@@ -20,11 +21,17 @@ final class Http1Connections extends HttpConnectionFactory {
   private final boolean isOff = Boolean.getBoolean(OFF);
   private final KeyRouter keys;
   private final RequestMetrics metrics;
+  private final Optional<LoggedRequests> log;
 
-  Http1Connections(HttpConfiguration http, KeyRouter keys, RequestMetrics metrics) {
+  Http1Connections(
+      HttpConfiguration http,
+      KeyRouter keys,
+      RequestMetrics metrics,
+      Optional<LoggedRequests> log) {
     super(http);
     this.keys = keys;
     this.metrics = metrics;
+    this.log = log;
   }
 
   @Override
@@ -64,7 +71,7 @@ final class Http1Connections extends HttpConnectionFactory {
             return InvocationType.NON_BLOCKING;
           }
         };
-    private final GetFastPath reads = new GetFastPath(keys, metrics, this);
+    private final GetFastPath reads = new GetFastPath(keys, metrics, log, this);
 
     private SingleReaderConnection(HttpConfiguration http, Connector connector, EndPoint endPoint) {
       super(http, connector, endPoint);

@@ -14,7 +14,9 @@ import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,8 +35,11 @@ public final class HttpService implements Port.Service {
   private final ListeningPort port;
   private final NodeTls tls;
   private final Javalin javalin;
+  private final Optional<LoggedRequests> log;
 
-  private HttpService(ListeningPort port, NodeTls tls, Javalin javalin) {
+  private HttpService(
+      ListeningPort port, NodeTls tls, Javalin javalin, Optional<LoggedRequests> log) {
+    this.log = log;
     this.port = port;
     this.tls = tls;
     this.javalin = javalin;
@@ -72,10 +77,20 @@ public final class HttpService implements Port.Service {
             new HostNames(settings.allowedHosts(), settings.s3().domains()),
             !control.isOpen(),
             self);
+    RequestThreads threads = new RequestThreads();
+    KeyRouter keys = new KeyRouter(guards, threads);
+    Metrics metrics = new Metrics();
+    Optional<LoggedRequests> log = Optional.empty();
     try {
+      log =
+          settings
+              .accessLog()
+              .map(
+                  file -> new LoggedRequests(file, keys, control, metrics, InstantSource.system()));
+      Parts parts = new Parts(threads, keys, metrics, log);
       Javalin javalin =
-          Javalin.create(config -> configure(config, settings, port, tls, guards, control, routes));
-      HttpService service = new HttpService(port, tls, javalin);
+          Javalin.create(config -> configure(config, settings, port, tls, parts, control, routes));
+      HttpService service = new HttpService(port, tls, javalin, log);
       try {
         javalin.start();
         return service;
@@ -86,16 +101,21 @@ public final class HttpService implements Port.Service {
     } catch (RuntimeException e) {
       port.close();
       tls.close();
+      log.ifPresent(LoggedRequests::close);
       throw e;
     }
   }
+
+  /** What exists before Javalin does. */
+  private record Parts(
+      RequestThreads threads, KeyRouter keys, Metrics metrics, Optional<LoggedRequests> log) {}
 
   private static void configure(
       JavalinConfig config,
       HttpSettings settings,
       ListeningPort port,
       NodeTls tls,
-      Guards guards,
+      Parts parts,
       AccessControl control,
       Consumer<Routes> routes) {
     config.startup.showJavalinBanner = false;
@@ -109,19 +129,19 @@ public final class HttpService implements Port.Service {
     config.unsafe.servlet =
         LazyKt.lazy(() -> new ServletEntry(null, new JavalinServlet(config.unsafe)));
 
-    RequestThreads threads = new RequestThreads();
+    RequestThreads threads = parts.threads();
     UnreadBody unread = new UnreadBody();
-    KeyRouter keys = new KeyRouter(guards, threads);
+    KeyRouter keys = parts.keys();
     config.events.serverStopping(keys::stop);
-    Metrics metrics = new Metrics();
+    Metrics metrics = parts.metrics();
     AwsRequests aws =
         new AwsRequests(
             new KeyHandler(keys, threads, unread), control, settings.s3().strictBuckets());
-    JettySetup.apply(config, settings, port, tls, threads, aws, metrics.requests());
+    JettySetup.apply(config, settings, port, tls, threads, aws, metrics.requests(), parts.log());
     config.routes.before(
         context -> {
           Exchange exchange = new JavalinExchange(context);
-          guards.check(exchange, "");
+          keys.guards().check(exchange, "");
           // Javalin fails on a segment that it cannot decode.
           String unused = PercentDecoding.decode(exchange.rawPath(), "path");
         });
@@ -180,6 +200,7 @@ public final class HttpService implements Port.Service {
       LOG.warn("Requests that did not finish in time were aborted when this node stopped");
     } finally {
       tls.close();
+      log.ifPresent(LoggedRequests::close);
     }
   }
 }

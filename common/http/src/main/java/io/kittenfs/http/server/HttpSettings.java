@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,7 @@ import java.util.Set;
  * @param secret the secret of the cluster, with which clients need a token; empty when requests
  *     need none
  * @param tls the files of the node for TLS; with a certificate, it accepts only TLS
+ * @param accessLog the file of the access log, or {@link AccessLogFile#STANDARD_OUTPUT}
  */
 public record HttpSettings(
     String host,
@@ -34,7 +36,8 @@ public record HttpSettings(
     Duration stopSilence,
     Optional<ClusterSecret> secret,
     TlsFiles tls,
-    S3Settings s3) {
+    S3Settings s3,
+    Optional<Path> accessLog) {
   /** Copies the set. */
   public HttpSettings {
     allowedHosts = Set.copyOf(allowedHosts);
@@ -54,25 +57,50 @@ public record HttpSettings(
         Duration.ofMillis(300),
         Optional.empty(),
         TlsFiles.NONE,
-        S3Settings.DEFAULT);
+        S3Settings.DEFAULT,
+        Optional.empty());
   }
 
   /** The same settings with this secret. */
   public HttpSettings withSecret(Optional<ClusterSecret> other) {
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, other, tls, s3);
+        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, other, tls, s3, accessLog);
   }
 
   /** The same with these files for TLS. */
   public HttpSettings withTls(TlsFiles files) {
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, files, s3);
+        host,
+        port,
+        allowedHosts,
+        idleTimeout,
+        stopTimeout,
+        stopSilence,
+        secret,
+        files,
+        s3,
+        accessLog);
   }
 
   /** The same with these settings for S3. */
   public HttpSettings withS3(S3Settings other) {
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, tls, other);
+        host,
+        port,
+        allowedHosts,
+        idleTimeout,
+        stopTimeout,
+        stopSilence,
+        secret,
+        tls,
+        other,
+        accessLog);
+  }
+
+  /** The same with this access log. */
+  public HttpSettings withAccessLog(Optional<Path> file) {
+    return new HttpSettings(
+        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, tls, s3, file);
   }
 
   /** The same for a service that closes connections without a request as soon as it stops. */
@@ -80,7 +108,7 @@ public record HttpSettings(
     // Jetty takes zero for no limit.
     Duration least = Duration.ofMillis(1);
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, least, secret, tls, s3);
+        host, port, allowedHosts, idleTimeout, stopTimeout, least, secret, tls, s3, accessLog);
   }
 
   /** The scheme in the URL of this service. */

@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import io.javalin.http.Context;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.RequestId;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -26,12 +27,14 @@ final class JavalinExchange implements Exchange {
   private final HttpServletRequest request;
   private final HttpServletResponse response;
   private final Query query;
+  private final RequestNotes notes;
 
   JavalinExchange(Context context) {
     this.context = context;
     this.request = context.req();
     this.response = context.res();
     this.query = new Query(request.getQueryString());
+    this.notes = LoggedRequests.notesOf(jetty());
     if (!response.isCommitted()) {
       response.setContentType(
           null); // Javalin starts with text/plain; a 204 or 304 has no type at all
@@ -79,6 +82,11 @@ final class JavalinExchange implements Exchange {
       request.setAttribute(RequestId.HEADER, RequestId.make());
     }
     return (String) request.getAttribute(RequestId.HEADER);
+  }
+
+  @Override
+  public RequestNotes notes() {
+    return notes;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.http.Query;
-import io.kittenfs.model.RequestId;
+import io.kittenfs.http.RequestNotes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -125,10 +125,14 @@ final class JettyExchange implements ServedExchange {
   @Override
   public String requestId() {
     if (requestId == null) {
-      String given = response.getHeaders().get(RequestId.HEADER);
-      requestId = given == null ? RequestId.make() : given;
+      requestId = LastingFields.requestId(request, response);
     }
     return requestId;
+  }
+
+  @Override
+  public RequestNotes notes() {
+    return LoggedRequests.notesOf(request);
   }
 
   @Override

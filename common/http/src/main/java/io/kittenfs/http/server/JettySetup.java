@@ -6,9 +6,11 @@ import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
+import java.util.Optional;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.RequestLog;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
@@ -26,9 +28,17 @@ final class JettySetup {
       NodeTls tls,
       RequestThreads threads,
       AwsRequests handler,
-      RequestMetrics requests) {
-    config.unsafe.jettyInternal.server = server(settings, threads, handler, requests);
-    config.jetty.modifyHttpConfiguration(JettySetup::configure);
+      RequestMetrics requests,
+      Optional<LoggedRequests> log) {
+    RequestLog ended = log.isPresent() ? new RequestLog.Collection(requests, log.get()) : requests;
+    config.unsafe.jettyInternal.server = server(settings, threads, handler, ended);
+    config.jetty.modifyHttpConfiguration(
+        http -> {
+          configure(http);
+          if (log.isPresent()) {
+            http.addCustomizer((request, fields) -> LoggedRequests.withNotes(request));
+          }
+        });
     config.jetty.modifyServletContextHandler(
         context -> {
           context.setErrorHandler(new ServerErrors());
@@ -36,7 +46,7 @@ final class JettySetup {
         });
     config.jetty.addConnector(
         (server, http) -> {
-          Http1Connections http1 = new Http1Connections(http, handler.router(), requests);
+          Http1Connections http1 = new Http1Connections(http, handler.router(), requests, log);
           ConnectionFactory[] connections =
               tls.isServed()
                   ? TlsConnections.of(tls, http, http1)
@@ -66,7 +76,7 @@ final class JettySetup {
   }
 
   private static Server server(
-      HttpSettings settings, RequestThreads threads, AwsRequests handler, RequestMetrics requests) {
+      HttpSettings settings, RequestThreads threads, AwsRequests handler, RequestLog requests) {
     Server server = new Server(threads);
     server.setRequestLog(requests);
     // Javalin puts its own handler below the last of these.

@@ -33,6 +33,22 @@ final class LastingFields {
     return Optional.ofNullable(answered);
   }
 
+  /** The id of a request. One that is made here stays with the request. */
+  static String requestId(Request request, Response response) {
+    String id = knownRequestId(request, response);
+    if (id == null) {
+      id = RequestId.make();
+      request.setAttribute(RequestId.HEADER, id);
+    }
+    return id;
+  }
+
+  /** The same; null if the client gave none, and none was made. */
+  static String knownRequestId(Request request, Response response) {
+    String given = response.getHeaders().get(RequestId.HEADER);
+    return given == null ? (String) request.getAttribute(RequestId.HEADER) : given;
+  }
+
   /**
    * Those of these fields that a reset keeps: the ids of the request and of the cluster, how long
    * it could wait, and which sites may read the response.

@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import com.google.common.base.Suppliers;
 import io.kittenfs.http.InternalExchange;
 import io.kittenfs.http.Query;
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.RequestId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,13 +24,19 @@ final class ReadExchange extends InternalExchange {
   /** More than the fields of any response take. */
   private static final int MAX_HEAD_BYTES = 16 << 10;
 
+  private final HttpFields fields;
+  private final SocketAddress client;
+  private final RequestNotes notes;
   private boolean isTooLarge;
 
   /**
    * @param target path and query
    */
-  ReadExchange(String target, HttpFields fields, SocketAddress client) {
+  ReadExchange(String target, HttpFields fields, SocketAddress client, RequestNotes notes) {
     super(head(target, fields, client), new ByteArrayOutputStream());
+    this.fields = fields;
+    this.client = client;
+    this.notes = notes;
   }
 
   private static Head head(String target, HttpFields fields, SocketAddress client) {
@@ -45,6 +52,15 @@ final class ReadExchange extends InternalExchange {
                 ? address.getAddress().getHostAddress()
                 : client.toString(),
         Suppliers.memoize(RequestId::make));
+  }
+
+  /** The header fields of the request. */
+  HttpFields fields() {
+    return fields;
+  }
+
+  SocketAddress client() {
+    return client;
   }
 
   /** Whether the response is a whole value in memory. */
@@ -73,6 +89,11 @@ final class ReadExchange extends InternalExchange {
     // With the empty line that ends them.
     HttpGenerator.putTo(answered(), out);
     out.put(answeredBody().toByteArray());
+  }
+
+  @Override
+  public RequestNotes notes() {
+    return notes;
   }
 
   @Override

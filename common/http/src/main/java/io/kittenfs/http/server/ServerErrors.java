@@ -5,7 +5,6 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.RequestId;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -28,6 +27,13 @@ final class ServerErrors extends ErrorHandler {
   /** In place of the query: the request target may be unreadable. */
   private static final Query UNREADABLE = new Query(null);
 
+  private static final String ANSWERED = ServerErrors.class.getName();
+
+  /** Whether a request got its response here. For Jetty it has failed all the same. */
+  static boolean hasAnswered(Request request) {
+    return request.getAttribute(ANSWERED) != null;
+  }
+
   @Override
   public boolean errorPageForMethod(String method) {
     return true;
@@ -41,12 +47,15 @@ final class ServerErrors extends ErrorHandler {
       String message,
       Throwable cause,
       Callback callback) {
-    String requestId = LastingFields.addRequestId(request, response).orElseGet(RequestId::make);
+    String requestId =
+        LastingFields.addRequestId(request, response)
+            .orElseGet(() -> LastingFields.requestId(request, response));
     // A client that hangs up is no error of this node.
     if (status == HttpStatus.INTERNAL_SERVER_ERROR_500 && !(cause instanceof EofException)) {
       LOG.error("a request failed in the HTTP server (request {})", requestId, cause);
     }
     byte[] body = body(status, message, response.getHeaders(), requestId);
+    request.setAttribute(ANSWERED, true);
     response.setStatus(status);
     if (!request.getConnectionMetaData().isPersistent()) {
       // The method of a request that could not be parsed is unknown. The sender of a HEAD expects

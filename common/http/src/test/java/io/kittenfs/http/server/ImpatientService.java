@@ -27,7 +27,8 @@ final class ImpatientService {
             Duration.ofMillis(20),
             Optional.empty(),
             tls,
-            S3Settings.DEFAULT),
+            S3Settings.DEFAULT,
+            Optional.empty()),
         () -> NodeIdentity.ofMaster(Optional.empty()),
         routes);
   }

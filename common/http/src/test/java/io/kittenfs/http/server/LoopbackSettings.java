@@ -29,6 +29,7 @@ public final class LoopbackSettings {
         Duration.ofMillis(20),
         Optional.empty(),
         TlsFiles.NONE,
-        S3Settings.DEFAULT);
+        S3Settings.DEFAULT,
+        Optional.empty());
   }
 }

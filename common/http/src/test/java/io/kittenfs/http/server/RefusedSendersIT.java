@@ -41,7 +41,8 @@ class RefusedSendersIT {
             Duration.ofMillis(20),
             Optional.empty(),
             TlsFiles.NONE,
-            S3Settings.DEFAULT);
+            S3Settings.DEFAULT,
+            Optional.empty());
     List<Socket> senders = new ArrayList<>();
     try (HttpService service =
         HttpService.start(

@@ -1,0 +1,172 @@
+package io.kittenfs.http.server;
+
+import com.google.common.base.CaseFormat;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.PercentDecoding;
+import io.kittenfs.http.Query;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.model.RequestId;
+import io.kittenfs.wire.KvProtocol;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The format of the access log: a line of JSON for each request. Of a query it shows only the
+ * parameters named here, and of the header fields none, so that no secret can reach it. Written by
+ * hand, since it must keep up with reads from memory. Used by one thread at a time.
+ */
+final class AccessLines {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  /** They tell which keys a request is about, and what happens to these. */
+  private static final List<String> PARAMETERS =
+      List.of("prefix", "since", "dry_run", "replaced", KvProtocol.FOREVER, KvProtocol.HELD);
+
+  private static final List<String> PARAMETERS_OF_S3 = List.of("prefix");
+
+  /** Anything longer than the id of a token may be the token itself. */
+  private static final Pattern MISTAKEN_ID = Pattern.compile("/tokens/.{13,}", Pattern.DOTALL);
+
+  private static final String S3 = "s3";
+
+  private final Function<String, Optional<String>> keyRoutes;
+  private long lastMillis = Long.MIN_VALUE;
+  private String lastTime;
+
+  /**
+   * @param keyRoutes as {@link KeyRouter#prefix}
+   */
+  AccessLines(Function<String, Optional<String>> keyRoutes) {
+    this.keyRoutes = keyRoutes;
+  }
+
+  /** Adds the line of a request, with its end. */
+  void append(AnsweredRequest request, StringBuilder out) {
+    AnsweredRequest.End end = request.end();
+    out.append("{\"time\":\"").append(time(end.millis())).append('"');
+    text(out, "request_id", request.id() == null ? RequestId.make() : request.id());
+    request.notes().sender().ifPresent(sender -> sender(out, sender));
+    if (request.client() instanceof InetSocketAddress client) {
+      text(out, "address", client.getAddress().getHostAddress());
+    }
+    text(out, "method", request.method());
+    subject(out, request);
+    out.append(",\"status\":").append(end.status());
+    if (!end.isWhole()) {
+      out.append(",\"broken_off\":true");
+    }
+    out.append(",\"bytes_received\":").append(end.received());
+    out.append(",\"bytes_sent\":").append(end.sent());
+    long micros = end.nanos() / 1000;
+    out.append(",\"duration_ms\":").append(micros / 1000).append('.');
+    out.append(micros / 100 % 10).append(micros / 10 % 10).append(micros % 10);
+    listed(out, request.notes().listed());
+    out.append("}\n");
+  }
+
+  private String time(long millis) {
+    if (millis != lastMillis) {
+      lastMillis = millis;
+      lastTime = TIME.format(Instant.ofEpochMilli(millis));
+    }
+    return lastTime;
+  }
+
+  private static void sender(StringBuilder out, RequestNotes.Sender sender) {
+    text(out, "token", sender.id());
+    if (sender.name() != null) {
+      text(out, "token_name", sender.name());
+    }
+  }
+
+  private void subject(StringBuilder out, AnsweredRequest request) {
+    String path = request.path();
+    Query query = new Query(request.query());
+    Optional<String> route = request.isForS3() ? Optional.of("") : keyRoutes.apply(path);
+    Optional<String> key;
+    List<String> shown = PARAMETERS;
+    if (route.isEmpty()) {
+      text(out, "operation", MISTAKEN_ID.matcher(path).matches() ? "/tokens/{id}" : path);
+      key = Optional.empty();
+    } else if (request.isForS3() || route.get().equals(Routes.AWS)) {
+      RequestNotes notes = request.notes();
+      text(out, "operation", notes.operation().map(AccessLines::ofS3).orElse(S3));
+      key = notes.key().or(() -> keyIn(path, route.get()));
+      shown = PARAMETERS_OF_S3;
+    } else {
+      text(out, "operation", route.get());
+      key = keyIn(path, route.get()).or(() -> parameter(query, "key"));
+    }
+    key.filter(text -> !text.isEmpty()).ifPresent(text -> text(out, "key", text));
+    if (!request.query().isEmpty()) {
+      shown.forEach(name -> parameter(query, name).ifPresent(it -> text(out, name, it)));
+    }
+  }
+
+  private static String ofS3(String operation) {
+    return S3 + ":" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, operation);
+  }
+
+  /** A key that cannot be decoded stays as it was sent. */
+  private static Optional<String> keyIn(String path, String route) {
+    String raw = KeyPath.rawKey(path, route);
+    try {
+      return raw.isEmpty() ? Optional.empty() : Optional.of(PercentDecoding.decode(raw, "key"));
+    } catch (KittenException e) {
+      return Optional.of(raw);
+    }
+  }
+
+  /** Empty also if the query is malformed; such a request was refused. */
+  private static Optional<String> parameter(Query query, String name) {
+    try {
+      return query.get(name);
+    } catch (KittenException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static void listed(StringBuilder out, List<RequestNotes.NamedKey> keys) {
+    String before = ",\"keys\":[";
+    for (RequestNotes.NamedKey key : keys) {
+      out.append(before).append("{\"method\":\"").append(key.method()).append('"');
+      text(out, "key", key.key());
+      if (key.status() != 0) {
+        out.append(",\"status\":").append(key.status());
+      }
+      out.append('}');
+      before = ",";
+    }
+    if (!keys.isEmpty()) {
+      out.append(']');
+    }
+  }
+
+  /** Also escapes what JSON allows, but terminals obey or some programs take for a line end. */
+  private static void text(StringBuilder out, String name, String value) {
+    out.append(",\"").append(name).append("\":\"");
+    int start = 0;
+    for (int i = 0; i < value.length(); i++) {
+      char next = value.charAt(i);
+      if (next == '"' || next == '\\') {
+        out.append(value, start, i).append('\\');
+        start = i;
+      } else if (Character.isISOControl(next) || next == 0x2028 || next == 0x2029) {
+        out.append(value, start, i).append("\\u").append(HexFormat.of().toHexDigits(next));
+        start = i + 1;
+      }
+    }
+    out.append(start == 0 ? value : value.substring(start)).append('"');
+  }
+}

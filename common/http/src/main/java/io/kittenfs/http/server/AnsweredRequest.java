@@ -1,0 +1,46 @@
+package io.kittenfs.http.server;
+
+import io.kittenfs.http.RequestNotes;
+import java.net.SocketAddress;
+
+/**
+ * A request that has ended, as it waits for its line in the access log.
+ *
+ * @param id null if nobody has needed one
+ * @param path as it was sent
+ * @param query as it was sent, so it may hold a signature; empty for none
+ */
+record AnsweredRequest(
+    String id,
+    SocketAddress client,
+    String method,
+    String path,
+    String query,
+    boolean isForS3,
+    RequestNotes notes,
+    End end) {
+
+  /** About what the objects of a request take, without its texts. */
+  private static final int OBJECT_BYTES = 400;
+
+  /** The same for each key that it lists. */
+  private static final int KEY_BYTES = 100;
+
+  /**
+   * How a request has ended.
+   *
+   * @param millis when, since 1970
+   * @param nanos how long it took
+   * @param isWhole false if its response broke off
+   */
+  record End(long millis, long nanos, int status, long received, long sent, boolean isWhole) {}
+
+  /** About how many bytes of memory it takes. */
+  int memory() {
+    int bytes = OBJECT_BYTES + 2 * (method.length() + path.length() + query.length());
+    for (RequestNotes.NamedKey listed : notes.listed()) {
+      bytes += KEY_BYTES + 2 * listed.key().length();
+    }
+    return bytes + 2 * notes.key().orElse("").length();
+  }
+}

@@ -1,0 +1,123 @@
+package io.kittenfs.http.server;
+
+import com.google.common.base.Strings;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.tasks.SystemScheduler;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Set;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.RequestLog;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.NanoTime;
+
+/**
+ * Gives the requests of clients to the access log when they end. Those of other nodes are left out,
+ * so that a request appears only at the node that its client has asked. Safe for use by many
+ * threads.
+ */
+final class LoggedRequests implements RequestLog, AutoCloseable {
+  private static final String NOTES = RequestNotes.class.getName();
+
+  /** What nodes keep asking each other. These routes change nothing, and show no key. */
+  private static final Set<String> POLLED = Set.of("/health", "/map", "/stats");
+
+  private final SystemScheduler scheduler = new SystemScheduler();
+  private final AccessControl control;
+  private final InstantSource clock;
+  private final AccessLog log;
+
+  /** Opens the log, and adds its metric. Throws as {@link AccessLogFile#prepare}. */
+  LoggedRequests(
+      Path file, KeyRouter keys, AccessControl control, Metrics metrics, InstantSource clock) {
+    this.control = control;
+    this.clock = clock;
+    this.log =
+        new AccessLog(AccessLogFile.open(file, clock), new AccessLines(keys::prefix), scheduler);
+    metrics.add(log);
+  }
+
+  /** Lets the routes of a request take notes. */
+  static Request withNotes(Request request) {
+    request.setAttribute(NOTES, new RequestNotes());
+    return request;
+  }
+
+  /** The notes of a request. */
+  static RequestNotes notesOf(Request request) {
+    return request.getAttribute(NOTES) instanceof RequestNotes notes ? notes : RequestNotes.NONE;
+  }
+
+  @Override
+  public void log(Request request, Response response) {
+    HttpURI target = request.getHttpURI();
+    String path = Strings.nullToEmpty(target.getPath());
+    boolean isForS3 = AwsRequests.wasForS3(request);
+    if (!isForS3 && isOfNode(path, request.getHeaders())) {
+      return;
+    }
+    log.add(
+        new AnsweredRequest(
+            LastingFields.knownRequestId(request, response),
+            request.getConnectionMetaData().getRemoteSocketAddress(),
+            request.getMethod(),
+            path,
+            Strings.nullToEmpty(target.getQuery()),
+            isForS3,
+            notesOf(request),
+            new AnsweredRequest.End(
+                clock.millis(),
+                NanoTime.since(request.getBeginNanoTime()),
+                response.getStatus(),
+                Request.getContentBytesRead(request),
+                request.getMethod().equals("HEAD") ? 0 : Response.getContentBytesWritten(response),
+                response.isCompletedSuccessfully() || ServerErrors.hasAnswered(request))));
+  }
+
+  /**
+   * Logs a read that Jetty did not see.
+   *
+   * @param begun when it arrived, by {@link System#nanoTime}
+   */
+  void log(ReadExchange read, long begun, boolean isWhole) {
+    if (!isOfNode(read.rawPath(), read.fields())) {
+      log.add(
+          new AnsweredRequest(
+              null,
+              read.client(),
+              read.method(),
+              read.rawPath(),
+              read.query().raw(),
+              false,
+              read.notes(),
+              new AnsweredRequest.End(
+                  clock.millis(), NanoTime.since(begun), 200, 0, read.length(), isWhole)));
+    }
+  }
+
+  /**
+   * Nodes prove who they are with the cluster's secret. Without one, any client could claim the
+   * same, so it is the route that tells.
+   */
+  private boolean isOfNode(String path, HttpFields fields) {
+    if (control.isOpen()) {
+      return path.startsWith("/local/")
+          || path.equals("/heartbeat")
+          || (POLLED.contains(path) && fields.contains(NodeIdentity.CLUSTER));
+    }
+    return control.areOfNode(fields.get(HttpHeader.AUTHORIZATION))
+        || control.areOfNode(fields.get(NodeIdentity.FORWARDER));
+  }
+
+  /** As {@link AccessLog#close}. */
+  @Override
+  public void close() {
+    log.close();
+    scheduler.releaseThreads();
+  }
+}
