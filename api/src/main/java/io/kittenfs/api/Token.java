@@ -2,6 +2,7 @@ package io.kittenfs.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param accessKey for S3; in a list, null unless its owner chose it
  * @param secretKey for S3, or null
  * @param configurations by program, if the request names an endpoint; else null
+ * @param lastUsedOn the last day, in UTC, on which a request had it; null if none is known
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Token(
@@ -27,7 +29,9 @@ public record Token(
     String token,
     String accessKey,
     String secretKey,
-    Map<String, String> configurations) {
+    Map<String, String> configurations,
+    LocalDate lastUsedOn) {
+
   /** Without the secrets, so that they reach no log. */
   @Override
   public String toString() {

@@ -1016,6 +1016,7 @@ components:
         prefixes: {type: array, items: {type: string}}
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
+        last_used_on: {type: string, format: date, description: "in UTC; missing if no use is known"}
         token: {type: string, description: shown once}
         access_key: {type: string, description: "for S3; listed only if it was chosen"}
         secret_key: {type: string, description: "for S3, shown once"}

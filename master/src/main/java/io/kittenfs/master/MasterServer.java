@@ -7,6 +7,7 @@ import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.RoutedKeys;
+import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
@@ -48,6 +49,7 @@ import io.kittenfs.master.routes.RuleRoutes;
 import io.kittenfs.master.routes.SettingsRoutes;
 import io.kittenfs.master.routes.StandbyRoutes;
 import io.kittenfs.master.routes.TokenRoutes;
+import io.kittenfs.master.routes.TokenUseRoutes;
 import io.kittenfs.master.routes.WorkerFanOut;
 import io.kittenfs.master.routes.WorkerListRoutes;
 import io.kittenfs.master.standby.Role;
@@ -199,6 +201,8 @@ public final class MasterServer implements Closeable {
     ExpirySweep expiry =
         parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, scheduler));
     RuleRoutes rules = new RuleRoutes(node, proxy, propagation, expiry::wake);
+    TokenUseRoutes useRoutes = new TokenUseRoutes(node, client.http());
+    TokenUses uses = parts.register(new TokenUses(useRoutes::report, clock, scheduler));
     Port.Service http =
         parts.register(
             port.serve(
@@ -209,6 +213,7 @@ public final class MasterServer implements Closeable {
                     settings.http().s3().root(),
                     node::tokens,
                     node::rules,
+                    uses::add,
                     clock),
                 routes -> {
                   traffic.set(routes.traffic());
@@ -235,6 +240,7 @@ public final class MasterServer implements Closeable {
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
                   new TokenRoutes(node, new NewTokens(machine.random()), propagation, settings)
                       .addTo(forwarded);
+                  useRoutes.addTo(forwarded);
                   new EventRoutes(history, ofEvents).addTo(forwarded);
                   rules.addTo(forwarded);
                   new SettingsRoutes(

@@ -74,9 +74,9 @@ class TokensTest {
     assertThat(token).matches("kfs_[A-Za-z0-9_-]{43}");
     assertThat(made.path("name").asText()).isEqualTo("ci");
     assertThat(made.path("expires_at").asText()).isNotEmpty();
-    assertThat(statusFor(token)).isEqualTo(200);
 
     JsonNode listed = send("GET", "/tokens").json().path(0);
+    assertThat(statusFor(token)).isEqualTo(200);
     Set<String> names = new HashSet<>();
     listed.fieldNames().forEachRemaining(names::add);
     assertThat(names)

@@ -3,6 +3,7 @@ package io.kittenfs.worker;
 import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.PrivateDirectory;
 import io.kittenfs.files.SpaceGuard;
@@ -167,6 +168,16 @@ public final class WorkerServer implements Closeable {
                 masters ->
                     new Registration(identity, client, masters, hooks, pace, clock, scheduler)));
     WorkerFacts facts = new WorkerFacts(identity, url, registration.get(), stores, clock.instant());
+    TokenUses uses =
+        parts.register(
+            new TokenUses(
+                report ->
+                    cluster
+                        .masters()
+                        .ifPresent(
+                            masters -> TokenUses.send(client.http(), masters.current(), report)),
+                clock,
+                scheduler));
     Port.Service http =
         parts.register(
             port.serve(
@@ -177,6 +188,7 @@ public final class WorkerServer implements Closeable {
                     settings.http().s3().root(),
                     identity::tokens,
                     identity::rules,
+                    uses::add,
                     clock),
                 routes -> {
                   ApiDescription.addTo(routes);

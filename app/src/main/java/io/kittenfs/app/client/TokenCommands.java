@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -127,9 +128,9 @@ public final class TokenCommands {
     }
   }
 
-  @Command(name = "ls", description = "Lists the tokens.")
+  @Command(name = "ls", description = "Lists the tokens, with the day on which each was last used.")
   private static final class Show extends ClientCommand {
-    private static final String ROW = "%-12s  %-16s  %-15s  %-20s  %s%n";
+    private static final String ROW = "%-12s  %-16s  %-15s  %-20s  %-20s  %s%n";
 
     Show(CommandContext context) {
       super(context);
@@ -138,7 +139,7 @@ public final class TokenCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       List<Token> tokens = keys.use(KittenClient::tokens);
-      out().printf(ROW, "id", "name", "rights", "expires", "keys");
+      out().printf(ROW, "id", "name", "rights", "expires", "keys", "last used");
       for (Token token : tokens) {
         out()
             .printf(
@@ -147,7 +148,8 @@ public final class TokenCommands {
                 token.name(),
                 joined(token.rights()),
                 Optional.ofNullable(token.expiresAt()).map(Ls::seconds).orElse("never"),
-                token.prefixes() != null ? joined(token.prefixes()) : "all");
+                token.prefixes() != null ? joined(token.prefixes()) : "all",
+                Objects.toString(token.lastUsedOn(), "-"));
       }
       return ExitCode.OK;
     }

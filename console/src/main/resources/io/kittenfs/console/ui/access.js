@@ -54,12 +54,13 @@ const create = (tokens, caller, draw) => {
 };
 
 /** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => HTMLElement} */
-const list = (tokens, caller, draw) => table([['Token', 'name'], ['Access key'], ['Permissions'], ['Files'], ['Created'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
+const list = (tokens, caller, draw) => table([['Token', 'name'], ['Access key'], ['Permissions'], ['Files'], ['Created'], ['Last used'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
   h('div.row', {}, h('strong', {}, token.name), token.id === caller.id && badge('info', 'this login')),
   h('code', {}, token.access_key ?? token.id),
   h('div.row', {}, token.rights.map(right => badge(right === 'admin' ? 'warn' : 'neutral', right))),
   token.prefixes?.map(visible).join(', ') ?? 'All',
   time(token.created_at),
+  token.last_used_on ?? '–',
   time(token.expires_at) ?? 'Never',
   button('Delete', () => confirm({
     title: `Delete the token ${token.name}`,

@@ -3,7 +3,7 @@
 interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string; held?: boolean }
 interface KeyPage { keys: Value[]; prefixes?: string[]; next: string | null }
 interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; buckets: string[]; version: string }
-interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string }
+interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
 interface Problem { type: string; text: string; remedy: string; planned?: boolean }
 interface ClusterStatus { replicas: number | null; problems: Problem[]; usable_bytes?: number; keep_deleted_seconds?: number }

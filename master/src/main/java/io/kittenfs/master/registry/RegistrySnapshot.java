@@ -18,6 +18,7 @@ import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.Masters;
 import io.kittenfs.wire.SlotReport;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -175,7 +176,8 @@ public final class RegistrySnapshot {
     if (row.equals(tokens)) {
       return this;
     }
-    ClusterRow after = cluster.settled() ? cluster.changed() : cluster;
+    boolean isInView = cluster.settled() && !row.tokens().equals(tokens.tokens());
+    ClusterRow after = isInView ? cluster.changed() : cluster;
     return new RegistrySnapshot(after, members, groups, slots, rebalance, row, masters, rules);
   }
 
@@ -279,6 +281,11 @@ public final class RegistrySnapshot {
   /** The tokens, tombstones included. */
   TokenRow tokens() {
     return tokens;
+  }
+
+  /** The last day on which a token was used; empty if none is known. */
+  public Optional<LocalDate> lastUseOf(String token) {
+    return Optional.ofNullable(tokens.lastUsed().get(token));
   }
 
   /** The view of the cluster that workers get. Its version orders snapshots. */

@@ -1,11 +1,14 @@
 package io.kittenfs.master.registry;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.AccessToken;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +17,14 @@ import java.util.TreeMap;
 /**
  * The access tokens of the cluster, including tombstones, in the order of their creation.
  * Immutable.
+ *
+ * @param lastUsed the last day of use, by the id of a token that is not deleted; not written while
+ *     it is empty
  */
-record TokenRow(List<AccessToken> tokens) {
-  static final TokenRow NONE = new TokenRow(List.of());
+record TokenRow(
+    List<AccessToken> tokens,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LocalDate> lastUsed) {
+  static final TokenRow NONE = new TokenRow(List.of(), Map.of());
 
   /** The largest number of valid tokens. Limited because every worker gets all of them. */
   static final int MAX_TOKENS = 1_000;
@@ -44,6 +52,25 @@ record TokenRow(List<AccessToken> tokens) {
         tokens.stream()
             .sorted(Comparator.comparing(AccessToken::createdAt).thenComparing(AccessToken::id))
             .toList();
+    Map<String, LocalDate> ofLiving = new TreeMap<>();
+    for (AccessToken token : tokens) {
+      if (lastUsed != null && !token.wasDeleted() && lastUsed.containsKey(token.id())) {
+        ofLiving.put(token.id(), lastUsed.get(token.id()));
+      }
+    }
+    lastUsed = Collections.unmodifiableMap(ofLiving);
+  }
+
+  /** Returns the row with later days of use. See {@link RecordTokenUses}. */
+  TokenRow usedOn(Map<String, LocalDate> days, LocalDate today) {
+    Map<String, LocalDate> all = new TreeMap<>(lastUsed);
+    days.forEach(
+        (id, day) ->
+            all.merge(
+                id,
+                day.isAfter(today) ? today : day,
+                (known, told) -> known.isAfter(told) && !known.isAfter(today) ? known : told));
+    return new TokenRow(tokens, all);
   }
 
   /**
@@ -122,7 +149,7 @@ record TokenRow(List<AccessToken> tokens) {
     return all;
   }
 
-  private static TokenRow of(Map<String, AccessToken> all) {
-    return new TokenRow(List.copyOf(all.values()));
+  private TokenRow of(Map<String, AccessToken> all) {
+    return new TokenRow(List.copyOf(all.values()), lastUsed);
   }
 }

@@ -17,6 +17,7 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.Map;
 
 /** The routes with which admins list, create and delete access tokens. */
@@ -44,7 +45,7 @@ public final class TokenRoutes {
   }
 
   private static Token document(
-      AccessToken known, String token, Map<String, String> configurations) {
+      AccessToken known, String token, Map<String, String> configurations, LocalDate lastUsedOn) {
     return new Token(
         known.id(),
         known.name(),
@@ -55,7 +56,8 @@ public final class TokenRoutes {
         token,
         token == null && known.keys() == null ? null : known.accessKey(),
         token == null ? null : known.secretKey(),
-        configurations);
+        configurations,
+        lastUsedOn);
   }
 
   private void list(Exchange exchange) throws IOException {
@@ -65,7 +67,7 @@ public final class TokenRoutes {
         200,
         now.view().tokens().stream()
             .filter(token -> !token.wasDeleted())
-            .map(token -> document(token, null, null))
+            .map(token -> document(token, null, null, now.lastUseOf(token.id()).orElse(null)))
             .toList());
   }
 
@@ -83,7 +85,7 @@ public final class TokenRoutes {
     Json.write(
         exchange,
         201,
-        document(made.known(), made.token(), configurations(exchange.query(), made)));
+        document(made.known(), made.token(), configurations(exchange.query(), made), null));
   }
 
   private static Map<String, String> configurations(Query query, NewTokens.Made made) {

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class AccessControl {
 
   private final FailedAttempts failed;
   private final Supplier<PrefixRules> rules;
+  private final Consumer<AccessToken> uses;
 
   /** That of a node without a root user and without rules. */
   public AccessControl(
@@ -48,17 +50,30 @@ public final class AccessControl {
     this(secret, Optional.empty(), tokens, () -> PrefixRules.NONE, clock);
   }
 
-  /**
-   * @param secret the secret of the cluster; empty when it has none
-   * @param tokens the current tokens, in an immutable list
-   */
+  /** That of a node that tells nobody which tokens are used. */
   public AccessControl(
       Optional<ClusterSecret> secret,
       Optional<ChosenKeys> root,
       Supplier<List<AccessToken>> tokens,
       Supplier<PrefixRules> rules,
       InstantSource clock) {
+    this(secret, root, tokens, rules, token -> {}, clock);
+  }
+
+  /**
+   * @param secret the secret of the cluster; empty when it has none
+   * @param tokens the current tokens, in an immutable list
+   * @param uses learns of each use of a token; must not wait
+   */
+  public AccessControl(
+      Optional<ClusterSecret> secret,
+      Optional<ChosenKeys> root,
+      Supplier<List<AccessToken>> tokens,
+      Supplier<PrefixRules> rules,
+      Consumer<AccessToken> uses,
+      InstantSource clock) {
     this.rules = rules;
+    this.uses = uses;
     this.callers =
         secret
             .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, clock))
@@ -303,6 +318,7 @@ public final class AccessControl {
   /** Notes that a request has a token, or a valid signature by it. */
   public void noteUse(Exchange exchange, AccessToken token) {
     exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
+    uses.accept(token);
   }
 
   private Caller callerOf(Exchange exchange) {

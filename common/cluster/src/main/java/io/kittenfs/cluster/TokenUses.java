@@ -1,0 +1,115 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.RequestTarget;
+import java.io.Closeable;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.eclipse.jetty.client.Request;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the master the days on which this node sees tokens: each token once a day, and again until
+ * the master has taken it. Requests never wait for that. Safe for use by many threads.
+ */
+public final class TokenUses implements Closeable {
+  /** The route on masters. Those of release 1.0.0 lack it. */
+  public static final String PATH = "/local/token-uses";
+
+  private static final Logger LOG = LoggerFactory.getLogger(TokenUses.class);
+  private static final Duration DEADLINE = Duration.ofSeconds(10);
+  private static final Duration RETRY = Duration.ofSeconds(10);
+  private static final long MILLIS_PER_DAY = Duration.ofDays(1).toMillis();
+
+  private final Consumer<Report> master;
+  private final InstantSource clock;
+  private final Scheduler scheduler;
+
+  /** The day of the last use, in days since 1970, by the id of the token. */
+  private final Map<String, Long> seen = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private final Map<String, LocalDate> unreported = new TreeMap<>();
+  private boolean isReporting;
+  private boolean isClosed;
+
+  /** The last days of use, in UTC, by the id of the token. */
+  public record Report(Map<String, LocalDate> days) {
+    /** Checks what arrives from other nodes. */
+    public Report {
+      days = Map.copyOf(days);
+    }
+  }
+
+  /**
+   * @param master takes a report, or throws; may wait
+   */
+  public TokenUses(Consumer<Report> master, InstantSource clock, Scheduler scheduler) {
+    this.master = master;
+    this.clock = clock;
+    this.scheduler = scheduler;
+  }
+
+  /** Sends a report to another node. Throws as {@link NodeHttp#call}. */
+  public static void send(NodeHttp http, NodeUrl master, Report report) {
+    Request request = http.request(NodeAddress.ofMaster(master), "POST", RequestTarget.of(PATH));
+    byte[] unused = http.call(request.body(http.body(report)), DEADLINE);
+  }
+
+  /** Notes that a token is used now. */
+  public void add(AccessToken token) {
+    long today = Math.floorDiv(clock.millis(), MILLIS_PER_DAY);
+    Long last = seen.get(token.id());
+    if (last == null || last != today) {
+      addFirstOfDay(token.id(), today);
+    }
+  }
+
+  private synchronized void addFirstOfDay(String id, long today) {
+    seen.values().removeIf(day -> day != today);
+    seen.put(id, today);
+    unreported.put(id, LocalDate.ofEpochDay(today));
+    if (!isReporting) {
+      isReporting = true;
+      reportSoon();
+    }
+  }
+
+  private void reportSoon() {
+    scheduler.threads("token-uses").execute(this::report);
+  }
+
+  private void report() {
+    try {
+      for (Report next = next(Map.of()); !next.days().isEmpty(); next = next(next.days())) {
+        master.accept(next);
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("The master did not take the days on which tokens were used", e);
+      Scheduler.Timer unused = scheduler.after(RETRY, this::reportSoon);
+    }
+  }
+
+  /** Forgets what was reported, and returns the rest. If that is empty, reporting has ended. */
+  private synchronized Report next(Map<String, LocalDate> reported) {
+    reported.forEach(unreported::remove);
+    isReporting = !isClosed && !unreported.isEmpty();
+    return new Report(isReporting ? unreported : Map.of());
+  }
+
+  /** Begins no further report. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+  }
+}

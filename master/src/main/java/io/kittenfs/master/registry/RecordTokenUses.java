@@ -1,0 +1,25 @@
+package io.kittenfs.master.registry;
+
+import java.time.LocalDate;
+import java.util.Map;
+
+/**
+ * Saves the last days on which tokens were used. Answers whether anything was new.
+ *
+ * @param days by the id of the token; unknown tokens are ignored
+ * @param today no later day is believed, so that a wrong clock cannot hide later uses
+ */
+public record RecordTokenUses(Map<String, LocalDate> days, LocalDate today)
+    implements RegistryCommand<Boolean> {
+
+  /** Whether it would change this registry. Of the nodes that report a day, only the first does. */
+  public boolean changes(RegistrySnapshot now) {
+    return applyTo(now).answer();
+  }
+
+  @Override
+  public Applied<Boolean> applyTo(RegistrySnapshot now) {
+    TokenRow after = now.tokens().usedOn(days, today);
+    return now.with(after).answer(!after.equals(now.tokens()));
+  }
+}
