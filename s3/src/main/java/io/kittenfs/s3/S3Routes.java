@@ -189,6 +189,7 @@ public final class S3Routes {
       target = objectNames.resolve(named);
     }
     Operation operation = Operation.of(exchange, parameters, target);
+    exchange.notes().about(operation.name(), target.bucket().isEmpty() ? "" : target.text());
     permissions.require(exchange, signer, operation, target, parameters);
     return new Admitted(signer, operation, target);
   }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -151,6 +152,7 @@ public final class Deletions {
     private final Target named;
     private final Map<String, String> elements;
     private Wanted wanted;
+    private IntConsumer logged;
     private Optional<KeyCall> call = Optional.empty();
     private Optional<S3Error> refusal = Optional.empty();
 
@@ -176,6 +178,8 @@ public final class Deletions {
         names.resolveAll(objects.stream().map(object -> object.named).toList());
     for (Listed object : objects) {
       object.attempt(() -> object.wanted = admit(exchange, signer, object, resolved));
+      String key = object.wanted == null ? object.named.text() : object.wanted.key().text();
+      object.logged = exchange.notes().list("DELETE", key);
     }
     Map<Key, KeyOutcome> present =
         cluster.headAll(
@@ -196,6 +200,8 @@ public final class Deletions {
         deleted.stream(),
         outcomes.stream(),
         (object, outcome) -> object.attempt(() -> requireGone(outcome)));
+    objects.forEach(
+        object -> object.logged.accept(object.refusal.map(S3Error::status).orElse(204)));
   }
 
   private Wanted admit(

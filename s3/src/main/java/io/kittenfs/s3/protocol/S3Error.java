@@ -120,6 +120,10 @@ public final class S3Error extends RuntimeException {
     }
   }
 
+  public int status() {
+    return status;
+  }
+
   public String code() {
     return code;
   }

@@ -78,14 +78,17 @@ public final class Signatures {
                         "No valid token has the access key \""
                             + signature.accessKey()
                             + "\". `kittenfs token create` makes one, with its keys for S3."));
-    return signature
-        .signer(token)
-        .orElseThrow(
-            () ->
-                counted(
-                    exchange,
-                    "SignatureDoesNotMatch",
-                    "The request was changed, or signed with another secret key."));
+    Signer signer =
+        signature
+            .signer(token)
+            .orElseThrow(
+                () ->
+                    counted(
+                        exchange,
+                        "SignatureDoesNotMatch",
+                        "The request was changed, or signed with another secret key."));
+    control.noteUse(exchange, token);
+    return signer;
   }
 
   private S3Error counted(Exchange exchange, String code, String message) {

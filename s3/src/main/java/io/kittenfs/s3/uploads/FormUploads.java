@@ -63,6 +63,7 @@ public final class FormUploads {
     }
     Signer signer = signatures.of(exchange, form);
     Target target = names.resolve(named);
+    exchange.notes().about("POST_OBJECT", target.text());
     signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
     Unsupported.refuseDemands(
         form.fields().keySet().stream().map(Ascii::toLowerCase),
