@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Set;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.RequestLog;
@@ -61,6 +62,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     if (!isForS3 && isOfNode(path, request.getHeaders())) {
       return;
     }
+    boolean isHead = request.getMethod().equals("HEAD");
     log.add(
         new AnsweredRequest(
             LastingFields.knownRequestId(request, response),
@@ -75,8 +77,20 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
                 NanoTime.since(request.getBeginNanoTime()),
                 response.getStatus(),
                 Request.getContentBytesRead(request),
-                request.getMethod().equals("HEAD") ? 0 : Response.getContentBytesWritten(response),
-                response.isCompletedSuccessfully() || ServerErrors.hasAnswered(request))));
+                isHead ? 0 : Response.getContentBytesWritten(response),
+                isHead || isWhole(request, response))));
+  }
+
+  /**
+   * Jetty also calls a request failed if it has refused it itself, or if the client hangs up as
+   * soon as it has the last byte.
+   */
+  private static boolean isWhole(Request request, Response response) {
+    return response.isCompletedSuccessfully()
+        || ServerErrors.hasAnswered(request)
+        || HttpStatus.hasNoBody(response.getStatus())
+        || response.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH)
+            == Response.getContentBytesWritten(response);
   }
 
   /**

@@ -26,6 +26,7 @@ import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -97,6 +98,12 @@ class AccessLogLinesTest {
     routes
         .openTo(Access.READERS)
         .get("/plain", exchange -> write(exchange, "plain"))
+        .get(
+            "/sign",
+            exchange ->
+                write(
+                    exchange,
+                    routes.control().sign(exchange, "GET", "a", Duration.ofDays(1)).query()))
         .get("/broken", AccessLogLinesTest::breakOff)
         .getLater("/later", exchange -> exchange.sendPiece(new byte[7]))
         .getMetrics("/metrics", () -> null)
@@ -202,6 +209,13 @@ class AccessLogLinesTest {
         .map(line -> values(line, "request_id", "status", "token", "broken_off"))
         .containsExactlyInAnyOrderElementsOf(
             refusals.stream().map(it -> values(it.json(), "request_id", "status")).toList());
+  }
+
+  @Test
+  void aSignedUrlNamesItsSigner() {
+    client.send("GET", "/kv/a?" + client.send("GET", "/sign", BEARER).text());
+
+    assertThat(lines(2)).map(AccessLogLinesTest::summary).contains("laptop GET /kv a 200");
   }
 
   @Test
