@@ -304,7 +304,9 @@ final class PrefixOperations {
         try {
           // Only an undo has a condition that may fail.
           KeyOutcome outcome =
-              calls.get(i) instanceof KeyCall.Undo ? outcomes.get(i) : outcomes.get(i).orThrow();
+              calls.get(i) instanceof KeyCall.Undo
+                  ? outcomes.get(i).ignoringUnmet()
+                  : outcomes.get(i);
           changed += outcome.hasChanged() ? 1 : 0;
         } catch (KittenException e) {
           failures.add(naming(step.get(i).key(), e));

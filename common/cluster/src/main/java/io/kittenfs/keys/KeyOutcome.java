@@ -60,14 +60,16 @@ public sealed interface KeyOutcome {
     return this;
   }
 
-  /**
-   * Whether a write has changed its key. One whose condition does not hold has not; any other
-   * failure is thrown.
-   */
+  /** This outcome, with a condition that does not hold taken as nothing to do. */
+  default KeyOutcome ignoringUnmet() {
+    return this instanceof Failed failed && failed.failure() instanceof PreconditionFailedException
+        ? new Missing()
+        : this;
+  }
+
+  /** Whether a write has changed its key. A failure is thrown. */
   default boolean hasChanged() {
-    boolean isUnmet =
-        this instanceof Failed failed && failed.failure() instanceof PreconditionFailedException;
-    return !isUnmet && !(orThrow() instanceof Missing);
+    return !(orThrow() instanceof Missing);
   }
 
   /** What is known of the value that a read has found. A failure is thrown. */

@@ -151,9 +151,7 @@ public final class ExpirySweep implements Closeable {
     List<KeyOutcome> outcomes = keys.runAll(due);
     due.clear();
     deleted.add(outcomes.stream().filter(KeyOutcome.Removed.class::isInstance).count());
-    for (KeyOutcome outcome : outcomes) {
-      boolean unused = outcome.hasChanged();
-    }
+    outcomes.forEach(outcome -> outcome.ignoringUnmet().orThrow());
   }
 
   private void report(PrefixRules.Expiry rule, long deleted) {

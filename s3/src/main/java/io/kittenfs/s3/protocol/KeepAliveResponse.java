@@ -30,7 +30,7 @@ public final class KeepAliveResponse {
   }
 
   /** Sends a space if nothing was sent for a while. Called often. */
-  public void keepAlive() throws IOException {
+  private void keepAlive() throws IOException {
     if (scheduler.nanoTime() - lastSent < PAUSE.toNanos()) {
       return;
     }
