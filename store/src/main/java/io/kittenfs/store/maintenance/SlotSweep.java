@@ -233,14 +233,9 @@ final class SlotSweep {
 
   /** Submits the commands of all batches before it waits, so that they share their syncs. */
   private void submit(List<List<byte[]>> batches, Removal removal) {
-    List<CompletableFuture<?>> results = new ArrayList<>();
-    for (List<byte[]> batch : batches) {
-      Optional<Command<?>> command = removal.of(batch);
-      results.add(
-          command.isPresent()
-              ? log.submit(command.get())
-              : CompletableFuture.completedFuture(null));
-    }
+    List<Optional<Command<?>>> commands = batches.stream().map(removal::of).toList();
+    List<CompletableFuture<?>> results =
+        log.submitTogether(() -> commands.stream().<CompletableFuture<?>>map(this::begin).toList());
     for (int i = 0; i < batches.size(); i++) {
       try {
         CommandLog.await(scheduler, results.get(i));
@@ -256,6 +251,12 @@ final class SlotSweep {
         }
       }
     }
+  }
+
+  private CompletableFuture<?> begin(Optional<Command<?>> command) {
+    return command.isPresent()
+        ? log.submit(command.get())
+        : CompletableFuture.completedFuture(null);
   }
 
   private boolean isOver(byte[] changeKey) {

@@ -1,5 +1,6 @@
 package io.kittenfs.store.runtime;
 
+import com.google.common.collect.Maps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
@@ -58,8 +59,8 @@ public final class Submitter {
    * @throws KittenException the first other failure, as {@link CommandLog#submit} completes
    */
   public <T, R> Map<T, R> submitAll(Collection<T> each, Function<T, Command<R>> command) {
-    Map<T, CompletableFuture<R>> submitted = new LinkedHashMap<>();
-    each.forEach(one -> submitted.put(one, log.submit(command.apply(one))));
+    Map<T, CompletableFuture<R>> submitted =
+        log.submitTogether(() -> Maps.toMap(each, one -> log.submit(command.apply(one))));
     Map<T, R> answers = new LinkedHashMap<>();
     submitted.forEach(
         (one, answer) -> {
