@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -72,7 +72,7 @@ final class ModelOperation {
   }
 
   /** All operations by name. */
-  static SortedMap<String, ModelOperation> all() throws ReflectiveOperationException {
+  static NavigableMap<String, ModelOperation> all() throws ReflectiveOperationException {
     AwsXmlProtocolFactory protocol =
         AwsS3ProtocolFactory.builder()
             .clientConfiguration(
@@ -82,7 +82,7 @@ final class ModelOperation {
                         ClientEndpointProvider.forEndpointOverride(URI.create("http://localhost")))
                     .build())
             .build();
-    SortedMap<String, ModelOperation> all = new TreeMap<>();
+    NavigableMap<String, ModelOperation> all = new TreeMap<>();
     for (Method method : S3Client.class.getMethods()) {
       for (Class<?> parameter : method.getParameterTypes()) {
         String name = nameOf(parameter);

@@ -10,13 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.http.SdkHttpFullRequest;
 
 /** Makes requests of the SDK's model, and varies what should make no difference. */
-record ModelRequests(SortedMap<String, ModelOperation> model, Random random) {
+record ModelRequests(NavigableMap<String, ModelOperation> model, Random random) {
   /** The header fields that travel in the URL if that is signed. */
   private static final Pattern STORED =
       Pattern.compile(

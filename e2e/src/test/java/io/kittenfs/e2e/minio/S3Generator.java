@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -87,7 +88,7 @@ final class S3Generator {
       return cases;
     }
     for (Field field : operation.fields()) {
-      if (!CHOSEN.contains(field.path()) && isDrawn(field)) {
+      if (!CHOSEN.contains(field.path()) && isDrawn(operation, field)) {
         for (Value value : FieldValues.toTry(field, requests.random())) {
           // The name of the document adds nothing to that of the operation.
           String label =
@@ -112,14 +113,24 @@ final class S3Generator {
     return cases;
   }
 
-  /** Without more effort, a field of many operations is tried with a few of them. */
-  private boolean isDrawn(Field field) {
+  /**
+   * Without more effort, a field of many operations is tried with a few of them, and an upload in
+   * parts, which takes many requests, with every third field.
+   */
+  private boolean isDrawn(ModelOperation operation, Field field) {
     long operations =
         supported.stream()
             .map(requests.model()::get)
             .filter(other -> other != null && other.has(field.path()))
             .count();
-    return Effort.times(1) > 1 || requests.random().nextLong(operations) < MOST_OF_A_FIELD;
+    Random random = requests.random();
+    return Effort.times(1) > 1
+        || (random.nextLong(operations) < MOST_OF_A_FIELD
+            && (!isOfUpload(operation) || random.nextInt(3) == 0));
+  }
+
+  private static boolean isOfUpload(ModelOperation operation) {
+    return operation.has("UploadId") || operation.name().equals("CreateMultipartUpload");
   }
 
   private static S3Case alone(String name, String bucket, S3Request request) {
@@ -131,7 +142,7 @@ final class S3Generator {
   }
 
   private S3Case caseOf(ModelOperation operation, String name, Map<String, String> values) {
-    if (operation.has("UploadId") || operation.name().equals("CreateMultipartUpload")) {
+    if (isOfUpload(operation)) {
       return ofUpload(operation, name, values);
     } else if (operation.has("UploadIdMarker")) {
       return ofListOfUploads(operation, name, values);
