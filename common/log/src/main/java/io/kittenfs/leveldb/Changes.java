@@ -1,10 +1,13 @@
 package io.kittenfs.leveldb;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -54,6 +57,18 @@ public final class Changes {
   OptionalInt sizeBefore(ByteBuffer key) {
     Integer size = sizesBefore.get(key);
     return size == null ? OptionalInt.empty() : OptionalInt.of(size);
+  }
+
+  /** A sorted copy of the changes of keys with a prefix, as {@link #get} returns them. */
+  public NavigableMap<byte[], Optional<byte[]>> within(byte[] prefix) {
+    NavigableMap<byte[], Optional<byte[]>> found = new TreeMap<>(Arrays::compareUnsigned);
+    forEach(
+        (key, value) -> {
+          if (Cursor.startsWith(key, prefix)) {
+            found.put(key, value);
+          }
+        });
+    return found;
   }
 
   /** Whether there is nothing to write. */

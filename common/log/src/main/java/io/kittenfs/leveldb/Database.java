@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -285,6 +286,11 @@ public final class Database implements Closeable {
     } finally {
       use.unlock();
     }
+  }
+
+  /** As {@link Cursor#versionOf}, for the rows of now. */
+  public OptionalLong versionOf(byte family) {
+    return versions.since(versions.now()).apply(family);
   }
 
   /**

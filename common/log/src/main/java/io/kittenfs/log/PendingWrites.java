@@ -1,11 +1,15 @@
 package io.kittenfs.log;
 
 import io.kittenfs.leveldb.Changes;
+import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The changes of one batch, kept in memory until they are written. The changes of a refused command
@@ -54,6 +58,26 @@ final class PendingWrites implements Transaction {
       changes.noteStored(key, stored);
     }
     return stored;
+  }
+
+  @Override
+  public void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
+    NavigableMap<byte[], Optional<byte[]>> ahead = changes.within(prefix).tailMap(from, true);
+    try (Cursor cursor = database.cursor()) {
+      cursor.seek(from);
+      boolean hasStored = cursor.nextWithin(prefix);
+      while (hasStored || !ahead.isEmpty()) {
+        if (hasStored
+            && (ahead.isEmpty() || Arrays.compareUnsigned(cursor.key(), ahead.firstKey()) <= 0)) {
+          ahead.putIfAbsent(cursor.key(), Optional.of(cursor.value()));
+          hasStored = cursor.nextWithin(prefix);
+        }
+        Map.Entry<byte[], Optional<byte[]>> first = ahead.pollFirstEntry();
+        if (first.getValue().isPresent() && !row.test(first.getKey(), first.getValue().get())) {
+          return;
+        }
+      }
+    }
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.kittenfs.log;
 
 import java.util.NavigableMap;
+import java.util.function.BiPredicate;
 
 /**
  * The data that a command reads and changes: the pending writes of its batch, and the database
@@ -12,6 +13,14 @@ public interface Transaction {
 
   /** The rows that the database keeps in memory, as this command sees them, sorted by key. */
   NavigableMap<byte[], byte[]> residentRows();
+
+  /**
+   * Reads the rows with a prefix in the order of their keys, as they are when this is called.
+   *
+   * @param from the first key that is wanted
+   * @param row receives a key and its value, and returns whether it wants the next row
+   */
+  void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row);
 
   /** Sets the value of a key when the batch commits. */
   void put(byte[] key, byte[] value);
