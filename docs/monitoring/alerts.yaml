@@ -31,6 +31,13 @@ groups:
         annotations:
           summary: Worker {{ $labels.worker }} will soon refuse writes.
           description: Its disk has less than twice --min-free. Free space, or add a worker.
+      - alert: KittenFSBucketNearlyFull
+        expr: >-
+          max without (instance) (kittenfs_bucket_bytes >= 0.9 * kittenfs_bucket_quota_bytes
+          or kittenfs_bucket_objects >= 0.9 * kittenfs_bucket_quota_objects)
+        annotations:
+          summary: The bucket {{ $labels.bucket }} has used 90 % of its quota.
+          description: Delete files, or raise the quota with kittenfs bucket set.
       - alert: KittenFSCopiesDiffer
         expr: kittenfs_groups_divergent_slots > 0
         for: 10m
@@ -47,4 +54,4 @@ groups:
         for: 5m
         annotations:
           summary: "{{ $labels.instance }} fails requests."
-          description: Its log has the reason. After a 504 a write may have been stored; 507 means a full disk.
+          description: Its log has the reason. After a 504 a write may have been stored; 507 means a full disk or bucket.

@@ -43,7 +43,15 @@ class MonitoringFilesIT {
           String dashboard = Files.readString(FILES.resolve("grafana.json"));
           assertThat(new ObjectMapper().readTree(dashboard).path("panels")).isNotEmpty();
           assertThat(names(alerts + dashboard)).hasSizeGreaterThan(10);
-          test.put("monitored", "x");
+          test.put("monitored/a", "x");
+          assertThat(
+                  test.client()
+                      .ask(
+                          test.cluster().nodes().get(0),
+                          "PUT",
+                          "/kv:buckets/monitored/quota?quota_bytes=9&quota_objects=9")
+                      .status())
+              .isEqualTo(204);
 
           String metrics =
               test.cluster().nodes().stream()

@@ -550,11 +550,13 @@ class PackageArrowsTest {
             "error",
             "http",
             "http.access",
+            "keys",
             "master.membership",
             "master.rebalance",
             "master.registry",
             "master.standby",
             "model",
+            "tasks",
             "tls",
             "transport",
             "wire")

@@ -6,6 +6,7 @@ import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.kv.zip.ZipRoute;
@@ -15,7 +16,8 @@ import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /**
- * The ways in which every node offers the keys of the cluster: {@code /kv}, public folders and S3.
+ * The ways in which every node offers the keys of the cluster: {@code /kv}, buckets, public folders
+ * and S3.
  *
  * @param data the node's directory, for temporary files: containers may have no other that is
  *     writable
@@ -42,7 +44,7 @@ public record KeyProtocols(
         RandomGenerator random);
   }
 
-  /** Adds all three, with limits that they share. */
+  /** Adds all of them, with limits that they share. */
   public void addTo(Routes routes, S3 s3Routes) {
     Scheduler scheduler = client.scheduler();
     Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
@@ -50,6 +52,11 @@ public record KeyProtocols(
     new KvRoutes(keys, client.feeds(), new Explanation(client)::document, limits, clock, scheduler)
         .addTo(routes);
     PublicRoutes.addTo(routes, rules, limits.forwarding());
+    new BucketRoutes(
+            new BucketDirectory(keys, s3.buckets(), routes.control()::rules, rules),
+            routes.control(),
+            limits.lists())
+        .addTo(routes);
     new ZipRoute(keys, routes.control(), limits, data).addTo(routes);
     s3Routes.addTo(routes, keys, rules, limits, s3, clock, scheduler, random);
   }

@@ -123,6 +123,52 @@ paths:
       responses:
         "204": {description: it is gone}
         default: {$ref: "#/components/responses/Problem"}
+  /kv:buckets:
+    get:
+      tags: [keys]
+      summary: List the buckets, each with its usage and its settings
+      parameters:
+        - {name: after, in: query, description: the member next of the last page, schema: {type: string}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}}
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:buckets/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}, example: photos}
+    get:
+      tags: [keys]
+      summary: The usage and the settings of a bucket
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [keys]
+      summary: Create a bucket; with a quota, that needs the admin right
+      parameters:
+        - {name: quota_bytes, in: query, description: "a number, or none", schema: {type: string}, example: "50000000000"}
+        - {name: quota_objects, in: query, description: "a number, or none", schema: {type: string}, example: none}
+      responses:
+        "201": {description: it exists}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [keys]
+      summary: Delete an empty bucket with all its settings
+      responses:
+        "204": {description: it is gone}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:buckets/{name}/quota:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}, example: photos}
+    put:
+      tags: [keys]
+      summary: Change one limit of a bucket's quota, or both
+      parameters:
+        - {name: quota_bytes, in: query, description: "a number, or none", schema: {type: string}, example: "50000000000"}
+        - {name: quota_objects, in: query, description: "a number, or none", schema: {type: string}, example: none}
+      responses:
+        "204": {description: every later write obeys it}
+        default: {$ref: "#/components/responses/Problem"}
   /kv:public:
     get:
       tags: [keys]
@@ -647,7 +693,7 @@ paths:
     post:
       tags: [cluster]
       x-node: master
-      summary: Add saved tokens, public folders and lifecycle rules
+      summary: Add saved tokens and bucket settings
       parameters:
         - {name: force, in: query, description: also in a cluster that is in use, schema: {type: boolean}}
         - {name: dry_run, in: query, description: change nothing, schema: {type: boolean}}

@@ -49,6 +49,7 @@ import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.UsagePage;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -234,6 +235,11 @@ class KeysOfReplicatedGroupsTest {
 
   /** Worker 0 with this copy of every slot, which explains nothing. */
   private record OneCopy(boolean answers, StoreKeys copy) implements LocalWorker {
+    @Override
+    public UsagePage usage(int group, String from, int limit) {
+      throw new UnsupportedOperationException();
+    }
+
     @Override
     public FeedPage changes(int group, FeedRequest request) {
       throw new UnsupportedOperationException();

@@ -24,6 +24,7 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.health.ConnectionFaults;
 import io.kittenfs.master.health.Readiness;
 import io.kittenfs.master.membership.WorkerProbe;
@@ -44,6 +45,7 @@ import io.kittenfs.master.routes.MasterProxy;
 import io.kittenfs.master.routes.MembershipRoutes;
 import io.kittenfs.master.routes.NewTokens;
 import io.kittenfs.master.routes.NodeLocalKeyRoutes;
+import io.kittenfs.master.routes.QuotaConfirmation;
 import io.kittenfs.master.routes.RebalanceRoutes;
 import io.kittenfs.master.routes.RuleRoutes;
 import io.kittenfs.master.routes.SettingsRoutes;
@@ -200,7 +202,11 @@ public final class MasterServer implements Closeable {
     ViewPropagation propagation = new ViewPropagation(client, scheduler);
     ExpirySweep expiry =
         parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, scheduler));
-    RuleRoutes rules = new RuleRoutes(node, proxy, propagation, expiry::wake);
+    QuotaConfirmation quotas = new QuotaConfirmation(node, new RoutedKeys(keys), scheduler);
+    RuleRoutes rules = new RuleRoutes(node, proxy, propagation, quotas, expiry::wake);
+    BucketWatch buckets =
+        parts.register(
+            new BucketWatch(() -> node.view().prefixRules(), new RoutedKeys(keys), scheduler));
     TokenUseRoutes useRoutes = new TokenUseRoutes(node, client.http());
     TokenUses uses = parts.register(new TokenUses(useRoutes::report, clock, scheduler));
     Port.Service http =
@@ -225,7 +231,8 @@ public final class MasterServer implements Closeable {
                   new CredentialRoutes(routes.control(), tls, settings.http().s3().buckets())
                       .addTo(routes);
                   new StandbyRoutes(node, figures).addTo(routes, forwarded);
-                  new AdminRoutes(node, proxy, figures, clock, engine.name(), fsync).addTo(routes);
+                  new AdminRoutes(node, proxy, figures, buckets, clock, engine.name(), fsync)
+                      .addTo(routes);
                   routes
                       .openTo(Access.EVERYBODY)
                       .getReadyHere(
@@ -248,6 +255,7 @@ public final class MasterServer implements Closeable {
                           settings,
                           new RoutedKeys(keys),
                           propagation,
+                          quotas,
                           expiry::wake,
                           machine.random())
                       .addTo(forwarded);

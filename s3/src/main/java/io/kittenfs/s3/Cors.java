@@ -1,42 +1,96 @@
 package io.kittenfs.s3;
 
 import com.google.common.net.HttpHeaders;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
+import io.kittenfs.http.access.CrossOrigin;
+import io.kittenfs.http.server.HostNames;
+import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * What pages of other sites may do (CORS). With a secret they may use signed URLs and forms: the
- * signature gives the right, not the visitor's browser. Without one, any signature is accepted, so
- * they may not change anything or read a response.
+ * What pages of other sites may do (CORS): what the rules of the bucket allow. For a bucket without
+ * rules, that depends on the secret. With one they may use signed URLs and forms: the signature
+ * gives the right, not the visitor's browser. Without one, any signature is accepted, so they may
+ * not change anything or read a response.
  */
-final class Cors {
-  private Cors() {}
-
+record Cors(AccessControl control, HostNames names) {
   /** Lets a page read the response, or refuses its request. */
-  static void admit(Exchange exchange, AccessControl control) {
-    if (control.isOpen()) {
+  void admit(Exchange exchange) {
+    List<CorsRule> rules = rules(exchange);
+    if (rules.isEmpty() && !control.isOpen()) {
+      CrossOrigin.share(exchange, rules);
+      return;
+    }
+    boolean isAllowed = !rules.isEmpty() && apply(exchange, rules);
+    // Without a secret, nothing else keeps a page from other buckets and from the settings.
+    if (control.isOpen() && !(isAllowed && isAboutObjects(exchange))) {
       BrowserGuard.refuseForeignOrigin(exchange);
-    } else {
-      // Also without an Origin: a browser uses the answer for a picture again when a script fetches
-      // it.
-
-      BrowserGuard.shareWithAllSites(exchange);
     }
   }
 
+  private boolean isAboutObjects(Exchange exchange) {
+    return exchange.header(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD).isEmpty()
+        && !ObjectRoutes.isCopy(exchange)
+        && (exchange.method().equals("POST") || Target.of(exchange, names).isObject());
+  }
+
   /** Answers the OPTIONS with which a browser asks whether it may send a request. */
-  static void answerPreflight(Exchange exchange, AccessControl control) {
-    if (exchange.header(HttpHeaders.ORIGIN).isEmpty()) {
-      throw new S3Error(400, "BadRequest", "OPTIONS needs an Origin.");
+  void answerPreflight(Exchange exchange) {
+    List<CorsRule> rules = rules(exchange);
+    if (exchange.header(HttpHeaders.ORIGIN).isEmpty()
+        || (!rules.isEmpty()
+            && exchange.header(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD).isEmpty())) {
+      throw new S3Error(
+          400, "BadRequest", "OPTIONS needs an Origin and an Access-Control-Request-Method.");
     }
-    if (control.isOpen()) {
-      throw S3Error.denied("Pages of other sites can use only a cluster with a secret.");
+    if (!rules.isEmpty()) {
+      if (!apply(exchange, rules)) {
+        throw new S3Error(
+            403,
+            "AccessForbidden",
+            "No CORS rule of this bucket allows this origin, method and headers.");
+      }
+    } else if (control.isOpen()) {
+      throw S3Error.denied(
+          "Pages of other sites can use only a cluster with a secret, or a bucket with CORS rules.");
+    } else {
+      exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, "*");
+      // The star does not cover Authorization.
+      exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, "*, Authorization");
     }
-    exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, "*");
-    // The star does not cover Authorization.
-    exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, "*, Authorization");
     exchange.status(200);
+  }
+
+  /** Pages may send the visitor's credentials, as at AWS: S3 uses none but signatures. */
+  private static boolean apply(Exchange exchange, List<CorsRule> rules) {
+    Optional<CorsRule> rule = CrossOrigin.apply(exchange, rules);
+    if (rule.filter(it -> !it.origins().contains("*")).isPresent()) {
+      exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_CREDENTIALS, "true");
+    }
+    return rule.isPresent();
+  }
+
+  private List<CorsRule> rules(Exchange exchange) {
+    PrefixRules all = control.rules();
+    if (all.buckets().isEmpty()) {
+      return List.of();
+    }
+    try {
+      // The preflight for a public key of /kv comes here, too.
+      return Target.path(exchange).startsWith("/kv/")
+          ? all.of(Target.path(exchange).substring("/kv/".length())).cors()
+          : all.ofBucket(Target.of(exchange, names).bucket()).cors();
+    } catch (S3Error | KittenException e) {
+      // The request names no bucket, and is refused for that.
+      return List.of();
+    }
   }
 }

@@ -12,6 +12,7 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
@@ -54,6 +55,7 @@ public final class S3Routes {
   private final ObjectNames objectNames;
   private final Permissions permissions;
   private final BucketRules rules;
+  private final Cors cors;
   private final Signatures signatures;
   private final Downloads downloads;
   private final ObjectRoutes objects;
@@ -83,15 +85,19 @@ public final class S3Routes {
     this.permissions = new Permissions(control, settings);
     this.rules = new BucketRules(control, changes, settings.likeMinio());
     this.signatures = new Signatures(control, clock);
-    this.buckets = new Buckets(keys, settings, names, rules);
+    this.cors = new Cors(control, names);
+    BucketDirectory directory =
+        new BucketDirectory(keys, settings.buckets(), control::rules, changes);
+    this.buckets = new Buckets(directory, settings, names);
     this.downloads = new Downloads(keys, buckets, settings, new Expirations(control));
     this.objects = new ObjectRoutes(keys, objectNames, buckets, control, clock, scheduler);
 
     this.deletions = new Deletions(keys, objectNames, control, scheduler);
-    this.bucketList = new BucketList(keys, settings);
+    this.bucketList = new BucketList(directory);
     this.uploadList = new UploadList(keys);
     this.listings = new Listings(keys);
-    this.uploads = new MultipartUploads(keys, objects, random, clock, scheduler, limits.cleanup());
+    this.uploads =
+        new MultipartUploads(directory, objects, random, clock, scheduler, limits.cleanup());
     this.forms = new FormUploads(objects, objectNames, buckets, signatures, control, clock);
     this.descriptions = new Descriptions(keys, settings);
     this.forwarding = limits.forwarding();
@@ -175,7 +181,7 @@ public final class S3Routes {
 
   private void begin(Exchange exchange) {
     exchange.header(S3Error.REQUEST_ID, exchange.requestId());
-    Cors.admit(exchange, control);
+    cors.admit(exchange);
   }
 
   private Admitted admit(Exchange exchange, Parameters parameters, Target named) {
@@ -199,7 +205,7 @@ public final class S3Routes {
     try {
       begin(exchange);
       if (exchange.method().equals("OPTIONS")) {
-        Cors.answerPreflight(exchange, control);
+        cors.answerPreflight(exchange);
         return;
       }
       target = Target.of(exchange, names);
@@ -247,6 +253,8 @@ public final class S3Routes {
       case FIXED_SETTING -> FixedSettings.answer(exchange, signer);
       case POLICY -> rules.policy(exchange, signer, target);
       case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
+      case CORS -> rules.cors(exchange, signer, target);
+      case BUCKET_TAGS -> rules.tags(exchange, signer, target);
       case LIST_OBJECTS, LIST_VERSIONS -> listings.objects(exchange, target);
       case LIST_UPLOADS -> uploadList.list(exchange, target);
       case DELETE_OBJECTS -> deletions.deleteListed(exchange, signer, target);

@@ -3,6 +3,7 @@ package io.kittenfs.store;
 import com.google.common.hash.Hashing;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.record.StagedValue;
@@ -21,6 +22,7 @@ import java.util.Optional;
  *     returns the same result again. Empty if that does not matter
  * @param times those that the client gives
  * @param holds whether a value that it replaces is held; see {@link Store#deleteAndHold}
+ * @param joins the key of a part, if the value is the object of its upload
  */
 public record PutRequest(
     StagedValue value,
@@ -29,7 +31,20 @@ public record PutRequest(
     Optional<Duration> ttl,
     Optional<IdempotencyKey> once,
     GivenTimes times,
-    boolean holds) {
+    boolean holds,
+    Optional<Key> joins) {
+  /** A value that joins no parts. */
+  public PutRequest(
+      StagedValue value,
+      RepresentationFields fields,
+      Precondition condition,
+      Optional<Duration> ttl,
+      Optional<IdempotencyKey> once,
+      GivenTimes times,
+      boolean holds) {
+    this(value, fields, condition, ttl, once, times, holds, Optional.empty());
+  }
+
   /** A value whose request is not recognised when it is repeated. */
   public PutRequest(
       StagedValue value,

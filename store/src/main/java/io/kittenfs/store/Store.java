@@ -130,6 +130,11 @@ public final class Store implements Closeable {
     return parts.feed;
   }
 
+  /** The usage and the quotas of its buckets. */
+  public StoreBuckets buckets() {
+    return parts.buckets;
+  }
+
   /** The slots of this store, and the steps of their moves. */
   public Slots slots() {
     return parts.slots;
@@ -262,6 +267,11 @@ public final class Store implements Closeable {
    */
   public void checkPut(Key key, Precondition condition) {
     parts.writer.checkPut(key, condition);
+  }
+
+  /** Whether this copy has the result of an earlier request with this idempotency key. */
+  public boolean remembers(Key key, IdempotencyKey once) {
+    return parts.writer.remembers(key, once);
   }
 
   /**

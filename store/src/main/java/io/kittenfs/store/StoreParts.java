@@ -23,9 +23,11 @@ import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.database.ExportPins;
+import io.kittenfs.store.database.OwnedSlots;
 import io.kittenfs.store.database.PinnedCursor;
 import io.kittenfs.store.database.SavedDeadBytes;
 import io.kittenfs.store.database.SlotReader;
+import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.database.WatchedMachine;
 import io.kittenfs.store.feed.Horizons;
@@ -35,7 +37,9 @@ import io.kittenfs.store.maintenance.IndexBuilder;
 import io.kittenfs.store.maintenance.Janitor;
 import io.kittenfs.store.maintenance.LiveMoves;
 import io.kittenfs.store.maintenance.Reclaimer;
+import io.kittenfs.store.maintenance.RuleUpdates;
 import io.kittenfs.store.maintenance.StoreReserve;
+import io.kittenfs.store.maintenance.UsageCount;
 import io.kittenfs.store.maintenance.Verification;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.StoreView;
@@ -74,6 +78,8 @@ final class StoreParts implements Closeable {
   final StoreWriter writer;
   final UploadDigests uploads;
   final StoreFeed feed;
+  final StoreBuckets buckets;
+  private final UsageCount usage;
   private final RecentChanges recent;
   final SlotReader slotReader;
   final Slots slots;
@@ -136,7 +142,15 @@ final class StoreParts implements Closeable {
     this.keeper =
         new BlobKeeper(peers, values, reaper, new BlobScan(database, files), damage, time, upkeep);
     this.verification =
-        new Verification(database, databases::liveTables, files, keeper, damage, clock, options);
+        new Verification(
+            database,
+            databases::liveTables,
+            files,
+            keeper,
+            damage,
+            this::verifyUsage,
+            clock,
+            options);
     this.recent = new RecentChanges(database);
     this.log =
         logs.open(
@@ -154,14 +168,25 @@ final class StoreParts implements Closeable {
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
     IndexBuilder indexes = new IndexBuilder(database, log, options.commonFormat(), space);
-    this.janitor = new Janitor(slotReader, options, log, pins, moves, horizons, indexes, clock);
+    this.usage = new UsageCount(database, log, options.commonFormat(), space);
+    RuleUpdates rules = new RuleUpdates(database, log, options.buckets());
+    SlotStatesCache slotStates = new SlotStatesCache(options.slots());
+    this.buckets =
+        new StoreBuckets(
+            rules,
+            usage,
+            new QuotaGuard(view, log, new OwnedSlots(slotReader), options, scheduler, random),
+            slotStates);
+    this.janitor =
+        new Janitor(slotReader, options, log, pins, moves, horizons, indexes, usage, clock);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
         new StoreReserve(database, log, janitor, reaper, reclaimer, peers, space, upkeep);
     this.staleness = new Staleness(log, peers, view, clock);
 
     this.submitter = new Submitter(log, clock, janitor::wake);
-    this.reader = new StoreReader(options.slots(), database, view, keeper, log, clock, damage);
+    this.reader =
+        new StoreReader(options.slots(), slotStates, database, view, keeper, log, clock, damage);
     this.blobs = new SharedBlobs(database, files, values, reaper, reader);
     this.uploads = new UploadDigests(reader, scheduler);
     this.writer = new StoreWriter(options, view, reader, values, submitter, space, reclaimer);
@@ -173,7 +198,8 @@ final class StoreParts implements Closeable {
             view,
             submitter,
             new OutgoingMoves(submitter, moves, this::export),
-            new IncomingMoves(submitter, values, view));
+            new IncomingMoves(submitter, values, view),
+            rules);
   }
 
   /** As {@link Store#open}. */
@@ -220,6 +246,10 @@ final class StoreParts implements Closeable {
   /** As {@link CommandLog#makeDurable}. A method, because the reaper is created before the log. */
   void makeDurable() {
     log.makeDurable();
+  }
+
+  private void verifyUsage() {
+    usage.verify(damage);
   }
 
   private void reached(CheckpointCommand command, Checkpoint answer) {

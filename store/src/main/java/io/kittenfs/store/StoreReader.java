@@ -54,6 +54,7 @@ final class StoreReader {
    */
   StoreReader(
       int slots,
+      SlotStatesCache slotStates,
       Database database,
       StoreView view,
       BlobKeeper blobs,
@@ -67,7 +68,7 @@ final class StoreReader {
     this.log = log;
     this.clock = clock;
     this.damage = damage;
-    this.slotStates = new SlotStatesCache(slots);
+    this.slotStates = slotStates;
     this.quick = new QuickReads(clock.steady());
   }
 

@@ -25,6 +25,7 @@ import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.HoldingCommand;
 import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.IdempotentPut;
+import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;
@@ -96,6 +97,16 @@ final class StoreWriter {
       Optional<Metadata> present = reader.record(hash).map(StoredRecord::metadata);
       condition.require(present);
     }
+  }
+
+  /** As {@link Store#remembers}. */
+  boolean remembers(Key key, IdempotencyKey once) {
+    int slot = key.hash().slot(slots);
+    long oldest = submitter.nowMillis() - IdempotentPut.REMEMBERED.toMillis();
+    return view.record(
+            Layer.ANSWERS, slot, view.slot(slot).generation(), once.id(key.hash()).hash())
+        .filter(result -> result.metadata().written().toEpochMilli() > oldest)
+        .isPresent();
   }
 
   /** As {@link Store#put}. */
@@ -207,9 +218,13 @@ final class StoreWriter {
                 now));
     StoreCommand<Stored> put = holds ? holding(plain) : keeping(plain);
     // Without a time, other copies may not know the command yet.
-    return request.once().isPresent() && keepDeleted.get().isPresent()
-        ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
-        : put;
+    StoreCommand<Stored> remembered =
+        request.once().isPresent() && keepDeleted.get().isPresent()
+            ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
+            : put;
+    return request.joins().isPresent() && view.counted().hasBegun()
+        ? new JoinCommand(request.joins().get(), key, remembered)
+        : remembered;
   }
 
   private StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {

@@ -14,7 +14,6 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.record.BlobId;
-import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SnapshotFormat;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -69,7 +68,7 @@ class FailedInstallsTest {
 
   private static InputStream rows(String... keys) throws IOException {
     ByteArrayOutputStream stream = new ByteArrayOutputStream();
-    SnapshotFormat.Writer out = new SnapshotFormat.Writer(stream, IndexState.NONE);
+    SnapshotFormat.Writer out = new SnapshotFormat.Writer(stream, false);
     for (String key : keys) {
       out.write(key.getBytes(StandardCharsets.US_ASCII), new byte[] {1});
     }

@@ -13,6 +13,7 @@ import io.kittenfs.model.SlotRange;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
+import io.kittenfs.store.command.CountCommand;
 import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DeleteCommand;
 import io.kittenfs.store.command.DissolveCommand;
@@ -26,6 +27,7 @@ import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.IndexCommand;
+import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
@@ -37,6 +39,7 @@ import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TouchCommand;
 import io.kittenfs.store.command.UndoCommand;
+import io.kittenfs.store.command.WriteRulesCommand;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.InlineValue;
@@ -148,6 +151,12 @@ public final class RandomCommands {
     add(IndexCommand.Begin.class, IndexCommand.Begin::new);
     add(IndexCommand.Add.class, () -> new IndexCommand.Add(many(this::key), many(this::key)));
     add(IndexCommand.End.class, IndexCommand.End::new);
+    add(CountCommand.Begin.class, () -> new CountCommand.Begin(flag()));
+    add(CountCommand.Step.class, CountCommand.Step::new);
+    add(
+        WriteRulesCommand.class,
+        () -> new WriteRulesCommand(anyLong(), many(this::key), many(() -> choices.bytes(17))));
+    add(JoinCommand.class, () -> new JoinCommand(key(), key(), put()));
     add(CheckpointCommand.class, () -> new CheckpointCommand(anyLong(), flag()));
   }
 

@@ -105,14 +105,14 @@ class ReadsPerRequestTest {
   }
 
   @Test
-  void aPutOfANewKeyReadsItsRecordAndItsName() {
+  void aPutOfANewKeyReadsItsRecordItsNameAndTheCountersOfItsBucket() {
     assertThat(
             readsOf(
                 () -> {
                   store.checkPut(Key.of("key"), new Precondition.None());
                   TestStores.put(store, "key", "value");
                 }))
-        .isEqualTo(2);
+        .isEqualTo(3);
   }
 
   @Test

@@ -11,7 +11,9 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Usage;
 import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.ByteArrayOutputStream;
@@ -162,6 +164,36 @@ class VerificationTest {
     await().until(() -> copies.store(FOLLOWER).damage().isPresent());
     assertThat(copies.store(FOLLOWER).damage().orElseThrow())
         .startsWith("slot " + slotOf("key5") + ", generation 0: ");
+    assertThat(copies.leader().damage()).isEmpty();
+  }
+
+  private void miscount(int copy) throws IOException {
+    TestStores.put(copies.leader(), "box/a", "purr");
+    change(
+        copy,
+        db ->
+            write(
+                db,
+                changes -> changes.put(RowKeys.usage("box"), BucketRows.encode(Usage.of(2, 4)))));
+  }
+
+  @Test
+  void aFollowerWithAWrongCounterIsDamaged() throws IOException {
+    miscount(FOLLOWER);
+
+    copies.leader().newCheckpoint(true);
+
+    await().until(() -> copies.store(FOLLOWER).damage().isPresent());
+    assertThat(copies.store(FOLLOWER).damage().orElseThrow()).startsWith("buckets count 23 keys");
+  }
+
+  @Test
+  void aLeaderWithAWrongCounterCountsAgain() throws IOException {
+    miscount(StoreCopies.LEADER);
+
+    copies.leader().newCheckpoint(true);
+
+    await().until(() -> copies.leader().buckets().usage("box", 1).of("box").equals(Usage.of(1, 4)));
     assertThat(copies.leader().damage()).isEmpty();
   }
 

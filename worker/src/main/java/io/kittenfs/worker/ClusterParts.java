@@ -308,6 +308,11 @@ final class ClusterParts implements Closeable {
         .toList();
   }
 
+  /** Its way to the keys of other workers. */
+  ClusterClient client() {
+    return client;
+  }
+
   /** The check whether it can serve keys. */
   ServingCheck serving() {
     return client.serving();

@@ -20,6 +20,7 @@ import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.UsagePage;
 import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
@@ -160,6 +161,13 @@ record KeysOfWorker(
         : Stream.concat(keys, listing.prefixes().stream().map(ListedKey::ofPrefix))
             .sorted(Comparator.comparing(ListedKey::key))
             .toList();
+  }
+
+  @Override
+  public UsagePage usage(int group, String from, int limit) throws IOException {
+    return replicas
+        .ofGroup(OptionalInt.of(group))
+        .call(store -> store.buckets().usage(from, limit));
   }
 
   @Override

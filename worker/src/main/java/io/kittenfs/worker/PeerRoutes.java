@@ -32,6 +32,7 @@ import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
@@ -99,6 +100,7 @@ final class PeerRoutes {
             answering((exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
         .post(KvProtocol.MANY_VALUES, exchange -> answer(exchange, this::runAll), "key")
         .get(KvProtocol.UPLOADS, exchange -> answer(exchange, this::listUploads))
+        .get(KvProtocol.USAGE, exchange -> answer(exchange, this::usage))
         .getKey("/local/explain", answering(this::explain))
         .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
         .getLater("/local/hints", this::hints)
@@ -261,6 +263,15 @@ final class PeerRoutes {
         .map(Long::parseLong)
         .filter(bytes -> bytes < MAX_PAGE_BYTES)
         .orElse(MAX_PAGE_BYTES);
+  }
+
+  /** Not among the {@link #pages}: writes wait for this, and must not wait for lists. */
+  private void usage(Exchange exchange) throws IOException {
+    String from = exchange.query().get("from").orElse("");
+    int limit = exchange.query().number("limit", 1, 1, UsagePage.MAX_BUCKETS);
+    keys.replicas()
+        .ofGroup(NamedIds.group(exchange))
+        .with(store -> Json.write(exchange, 200, store.buckets().usage(from, limit)));
   }
 
   private void explain(Exchange exchange, Key key) throws IOException {

@@ -2,6 +2,7 @@ package io.kittenfs.worker;
 
 import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
+import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.error.KittenException;
@@ -12,6 +13,7 @@ import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
+import io.kittenfs.store.runtime.ClusterBuckets;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
@@ -128,6 +130,8 @@ public final class WorkerServer implements Closeable {
                 settings.http().secret(),
                 machine.base().connect(tls),
                 scheduler));
+    // Stores and the client need each other. This is set before a store of cluster keys opens.
+    AtomicReference<ClusterClient> keys = new AtomicReference<>();
     StoreOpener stores =
         new StoreOpener(
             data,
@@ -138,6 +142,7 @@ public final class WorkerServer implements Closeable {
             new SpaceGuard(() -> machine.usableBytes().applyAsLong(data), settings.minFree()),
             identity::keepDeleted,
             identity::commonFormat,
+            new ClusterBuckets(identity::rules, bucket -> keys.get().usage(bucket, 1)),
             new LogMetrics(),
             scheduler,
             machine.base().random());
@@ -150,6 +155,7 @@ public final class WorkerServer implements Closeable {
     ClusterParts cluster =
         parts.register(
             new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine));
+    keys.set(cluster.client());
     cluster.manager().open();
     parts.register(machine.local().add(cluster.keys()));
     RegistrationHooks hooks =

@@ -120,6 +120,8 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /health",
             "GET /kv",
             "GET /kv/{key}",
+            "GET /kv:buckets",
+            "GET /kv:buckets/{name}",
             "GET /kv:changes",
             "GET /kv:zip",
             "GET /map",
@@ -144,6 +146,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "DELETE /delete/{key}",
             "DELETE /kv",
             "DELETE /kv/{key}",
+            "DELETE /kv:buckets/{name}",
             "GET /health",
             "GET /minio/health/cluster",
             "GET /minio/health/cluster/read",
@@ -163,6 +166,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "LOCK /kv/{key}",
             "PATCH /kv/{key}",
             BATCH,
+            "POST /kv:buckets/{name}",
             SIGN,
             "POST /kv:undo",
             "POST /kv:undo/{key}",
@@ -193,7 +197,15 @@ class RoutesOfAWorkerAreGuardedTest {
         .containsExactlyInAnyOrder(
             ObjectArrays.concat(
                 FOR_EVERYBODY,
-                new String[] {"DELETE /kv", "DELETE /kv/{key}", "PUT /kv/{key}", BATCH, SIGN},
+                new String[] {
+                  "DELETE /kv",
+                  "DELETE /kv/{key}",
+                  "DELETE /kv:buckets/{name}",
+                  "POST /kv:buckets/{name}",
+                  "PUT /kv/{key}",
+                  BATCH,
+                  SIGN
+                },
                 String.class));
     nothingHappened();
   }

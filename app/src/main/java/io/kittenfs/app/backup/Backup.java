@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Writes all keys of the cluster or of a folder to a tar file, while clients read and write.",
-      "With the admin right also held values, tokens, public folders and lifecycle rules.",
+      "With the admin right also held values, tokens and bucket settings.",
       "A key that changes meanwhile is saved with one of its values. Restore: kittenfs restore."
     })
 public final class Backup extends ClientCommand {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param folder the prefix of its keys
  * @param excluded the patterns of its {@code --exclude}; none in backups of 1.0.0 and earlier
  * @param continues whether it was made with {@code --since}
- * @param settings tokens, public folders and lifecycle rules, as the master has sent them
+ * @param settings tokens and bucket settings, as the master has sent them
  * @param omissions what it lacks, and other backups may have
  */
 record Manifest(

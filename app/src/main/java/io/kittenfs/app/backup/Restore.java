@@ -10,6 +10,7 @@ import io.kittenfs.app.client.ExcludePattern;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
+import io.kittenfs.wire.SavedSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class Restore extends ClientCommand {
       names = "--settings",
       negatable = true,
       description =
-          "Add the tokens, public folders and lifecycle rules also to a cluster in use; or not even"
+          "Add the tokens and bucket settings also to a cluster in use; or not even"
               + " to an empty one.")
   private Boolean wantsSettings;
 
@@ -90,8 +91,12 @@ public final class Restore extends ClientCommand {
       if (isCheck) {
         check(chain, contents, failures);
       } else {
-        restoreSettings(keys, chain.last(), failures);
+        Settings settings = new Settings(keys, failures, omissions);
+        Optional<SavedSettings> quotas = restoreSettings(settings, chain.last());
         restore(keys, chain, failures);
+        if (quotas.isPresent()) {
+          settings.restoreQuotas(quotas.get(), selection.isDryRun(), messages());
+        }
       }
       Manifest manifest = chain.last().manifest().orElse(Manifest.DAMAGED);
       messages().println(printable(manifest.notIncluded(omissions)));
@@ -200,7 +205,7 @@ public final class Restore extends ClientCommand {
             unlessZero(failures.count(), "failed"));
   }
 
-  private void restoreSettings(RemoteKeys keys, Archive backup, FailureLog failures)
+  private Optional<SavedSettings> restoreSettings(Settings settings, Archive backup)
       throws IOException {
     Optional<SettingsDocument> saved = backup.manifest().flatMap(Manifest::settings);
     boolean isForced = wantsSettings != null && wantsSettings;
@@ -209,11 +214,11 @@ public final class Restore extends ClientCommand {
         throw new CommandFailure(backup + " has no " + Settings.NAME + ". Nothing was restored.");
       }
     } else if (isForced || (wantsSettings == null && only == null)) {
-      new Settings(keys, failures, omissions)
-          .restore(saved.get(), isForced, selection.isDryRun(), messages());
+      return settings.restore(saved.get(), isForced, selection.isDryRun(), messages());
     } else {
       omissions.add(Settings.NAME);
     }
+    return Optional.empty();
   }
 
   private void restore(RemoteKeys keys, Chain chain, FailureLog failures) throws IOException {

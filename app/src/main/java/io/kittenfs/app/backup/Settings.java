@@ -8,6 +8,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.master.registry.RestoreSettings;
+import io.kittenfs.wire.SavedSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -15,12 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Saves and restores the tokens, public folders and lifecycle rules of a cluster.
+ * Saves and restores the tokens and bucket settings of a cluster.
  *
  * @param omissions receives what is left out
  */
 record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
-  static final String NAME = "tokens, public folders and lifecycle rules";
+  static final String NAME = "tokens and bucket settings";
 
   /**
    * Whether a request is beyond this token, or beyond this node: a worker, or an earlier release.
@@ -55,20 +56,29 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   }
 
   /**
+   * Restores all but the quotas: a bucket may have been above its own, and must get all its keys.
+   *
    * @param isForced whether the cluster may be in use
+   * @return the quotas that are due after the keys
    * @throws CommandFailure if a repetition may succeed; with keys, the cluster would be in use then
    */
-  void restore(SettingsDocument saved, boolean isForced, boolean isDryRun, PrintWriter messages)
+  Optional<SavedSettings> restore(
+      SettingsDocument saved, boolean isForced, boolean isDryRun, PrintWriter messages)
       throws IOException {
     if (saved.isEmpty()) {
-      return;
+      return Optional.empty();
     }
-    Call call =
-        Transport.post("/settings:restore", saved).with("force", Boolean.toString(isForced));
-    RestoreSettings.Report report;
+    Optional<SavedSettings> quotas = saved.quotas();
     try {
-      report =
-          keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreSettings.Report.class);
+      if (quotas.isPresent()) {
+        RestoreSettings.Report planned = send(quotas.get(), isForced, true);
+        if (!planned.needsForce().isEmpty()) {
+          tell(planned, true, messages);
+          quotas = Optional.empty();
+        }
+      }
+      tell(send(saved.withoutQuotas(), isForced, isDryRun), isDryRun, messages);
+      return quotas;
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
         throw e;
@@ -79,8 +89,29 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
         throw e;
       }
       omissions.add(NAME + " (" + remedy(e) + "; then add --settings)");
-      return;
+      return Optional.empty();
     }
+  }
+
+  /** Restores what {@link #restore} has left for now. */
+  void restoreQuotas(SavedSettings quotas, boolean isDryRun, PrintWriter messages)
+      throws IOException {
+    try {
+      tell(send(quotas, true, isDryRun), isDryRun, messages);
+    } catch (CommandFailure e) {
+      failures.add("Quotas", e.getMessage() + " Then repeat this with --settings.");
+      omissions.add("quotas");
+    }
+  }
+
+  private RestoreSettings.Report send(Object settings, boolean isForced, boolean isDryRun)
+      throws IOException {
+    Call call =
+        Transport.post("/settings:restore", settings).with("force", Boolean.toString(isForced));
+    return keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreSettings.Report.class);
+  }
+
+  private void tell(RestoreSettings.Report report, boolean isDryRun, PrintWriter messages) {
     List<String> restored = report.restored();
     if (!restored.isEmpty()) {
       messages.println(

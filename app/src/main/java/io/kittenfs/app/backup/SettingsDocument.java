@@ -2,9 +2,15 @@ package io.kittenfs.app.backup;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.collect.Maps;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Quota;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,6 +35,31 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
     return known().map(SavedSettings::sealedTokens).isPresent();
   }
 
+  /** Only the quotas in this, if it has any. */
+  Optional<SavedSettings> quotas() {
+    return known()
+        .filter(SavedSettings::hasQuotas)
+        .map(
+            it ->
+                new SavedSettings(
+                    null,
+                    PublicPrefixes.NONE,
+                    List.of(),
+                    Maps.transformValues(
+                        it.buckets(), bucket -> BucketSettings.NONE.with(bucket.quota()))));
+  }
+
+  /** All the rest. */
+  SettingsDocument withoutQuotas() {
+    Map<String, Object> rest = new LinkedHashMap<>(members);
+    if (quotas().isPresent()) {
+      rest.put(
+          "buckets",
+          Maps.transformValues(known().orElseThrow().buckets(), bucket -> bucket.with(Quota.NONE)));
+    }
+    return new SettingsDocument(rest);
+  }
+
   boolean isEmpty() {
     return known()
         .filter(
@@ -36,7 +67,8 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
                 it.sealedTokens() == null
                     && it.publicFolders().read().isEmpty()
                     && it.publicFolders().list().isEmpty()
-                    && it.lifecycleRules().isEmpty())
+                    && it.lifecycleRules().isEmpty()
+                    && it.buckets().isEmpty())
         .isPresent();
   }
 }

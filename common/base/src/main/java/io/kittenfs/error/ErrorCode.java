@@ -62,7 +62,9 @@ public enum ErrorCode {
   /** The outcome is unknown: the write may or may not have been stored. */
   OUTCOME_UNKNOWN(504),
   /** The disk is nearly full; nothing was stored. Reads and deletes go on. */
-  DISK_FULL(507);
+  DISK_FULL(507),
+  /** The write would take its bucket beyond its quota; nothing was stored. */
+  QUOTA_EXCEEDED(507, "quota-exceeded");
 
   private final int status;
   private final String reason;

@@ -1,5 +1,8 @@
 package io.kittenfs.model;
 
+import com.google.common.base.CharMatcher;
+import io.kittenfs.error.KittenException;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The names that the buckets of S3 can have. */
@@ -8,12 +11,44 @@ public final class BucketName {
   public static final String RULE =
       "A bucket has 3 to 63 lower-case letters, digits, dots and hyphens";
 
-  private static final Pattern VALID = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
+  private static final int MIN_LENGTH = 3;
+  private static final int MAX_LENGTH = 63;
+  private static final CharMatcher END =
+      CharMatcher.inRange('a', 'z').or(CharMatcher.inRange('0', '9')).precomputed();
+  private static final CharMatcher INNER = END.or(CharMatcher.anyOf(".-")).precomputed();
+
+  /** Two dots, a dot beside a hyphen, or an IP address. */
+  private static final Pattern NOT_NEW = Pattern.compile(".*(\\.[.-]|-\\.).*|\\d+(\\.\\d+){3}");
 
   private BucketName() {}
 
   /** Whether a bucket can have this name. */
   public static boolean isValid(String name) {
-    return VALID.matcher(name).matches();
+    return name.length() >= MIN_LENGTH
+        && name.length() <= MAX_LENGTH
+        && INNER.matchesAllOf(name)
+        && END.matches(name.charAt(0))
+        && END.matches(name.charAt(name.length() - 1));
+  }
+
+  /** Whether other S3 servers would create it, too. Objects can be stored in any valid one. */
+  public static boolean canBeCreated(String name) {
+    return isValid(name) && !NOT_NEW.matcher(name).matches();
+  }
+
+  /** Returns a valid name, and refuses any other with INVALID_REQUEST. */
+  public static String require(String name) {
+    if (!isValid(name)) {
+      throw KittenException.invalid(RULE + ". Nothing was changed.");
+    }
+    return name;
+  }
+
+  /** The bucket of a key: its first segment, if a bucket can have that name. */
+  public static Optional<String> of(Key key) {
+    int slash = key.text().indexOf('/');
+    return slash < 0
+        ? Optional.empty()
+        : Optional.of(key.text().substring(0, slash)).filter(BucketName::isValid);
   }
 }

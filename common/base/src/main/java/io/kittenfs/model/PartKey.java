@@ -17,6 +17,8 @@ public record PartKey(String upload, int number) {
   /** The prefix of all keys of uploads. */
   public static final String PREFIX = ".s3/";
 
+  private static final String TYPE = "application/octet-stream; bucket=";
+
   private static final Pattern FORM = Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
 
   /** The part that has this key, if it is one. Earlier releases gave parts no N. */
@@ -24,6 +26,18 @@ public record PartKey(String upload, int number) {
     Matcher form = FORM.matcher(key.text());
     return form.matches()
         ? Optional.of(new PartKey(form.group(1), Integer.parseInt(form.group(2))))
+        : Optional.empty();
+  }
+
+  /** The content type of a part. Its key does not name the bucket that it counts towards. */
+  public static String typeFor(String bucket) {
+    return TYPE + bucket;
+  }
+
+  /** The bucket in such a type. Parts of earlier releases have none. */
+  public static Optional<String> bucketIn(String contentType) {
+    return contentType.startsWith(TYPE)
+        ? Optional.of(contentType.substring(TYPE.length())).filter(BucketName::isValid)
         : Optional.empty();
   }
 

@@ -1,34 +1,147 @@
 package io.kittenfs.model;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.*;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What administrators have set for prefixes of keys. Immutable.
+ * The settings of all buckets. Immutable.
  *
  * @param version rises with each change; also a time in milliseconds, so that it does so after a
  *     master has lost its disk
+ * @param writeVersion that of the last change of the {@link WriteRules}; 0 if there was none
+ * @param buckets those that have any, by the first segment of their keys
  */
-public record PrefixRules(long version, PublicPrefixes open, List<Expiry> expiries) {
+public record PrefixRules(
+    long version, long writeVersion, NavigableMap<String, BucketSettings> buckets) {
   /** Those of a new cluster. */
-  public static final PrefixRules NONE = new PrefixRules(0, PublicPrefixes.NONE, List.of());
+  public static final PrefixRules NONE = new PrefixRules(0, 0, ImmutableSortedMap.of());
 
-  /** Copies the list. */
+  /** Copies the map. */
   public PrefixRules {
-    expiries = List.copyOf(expiries);
+    buckets =
+        ImmutableSortedMap.copyOf(
+            Maps.filterValues(buckets, it -> !it.equals(BucketSettings.NONE)));
+  }
+
+  /** Only public folders and lifecycle rules. */
+  public PrefixRules(long version, PublicPrefixes open, List<Expiry> expiries) {
+    this(version, 0, byBucket(open, expiries, Map.of()));
+  }
+
+  /** Earlier releases read the first three members. */
+  record Json(
+      long version,
+      PublicPrefixes open,
+      List<Expiry> expiries,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          long writeVersion,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, BucketSettings> buckets) {}
+
+  @JsonValue
+  Json json() {
+    return new Json(version, open(), expiries(), writeVersion, further());
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static PrefixRules fromJson(Json json) {
+    return new PrefixRules(
+        json.version(),
+        json.writeVersion(),
+        byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()));
+  }
+
+  /** All lifecycle rules, from what {@link #expiries} and {@link #further} return. */
+  public static List<Expiry> allRules(List<Expiry> expiries, Map<String, BucketSettings> further) {
+    return Stream.concat(
+            expiries.stream()
+                .filter(
+                    rule ->
+                        further
+                            .getOrDefault(top(rule.prefix()), BucketSettings.NONE)
+                            .expiries()
+                            .isEmpty()),
+            further.values().stream().flatMap(it -> it.expiries().stream()))
+        .toList();
+  }
+
+  /** Those of all buckets, with any action. */
+  public List<Expiry> allRules() {
+    return buckets.values().stream().flatMap(it -> it.expiries().stream()).toList();
+  }
+
+  /** Settings by bucket: these public folders and lifecycle rules, and the rest of the others. */
+  public static NavigableMap<String, BucketSettings> byBucket(
+      PublicPrefixes open, List<Expiry> expiries, Map<String, BucketSettings> others) {
+    ListMultimap<String, String> read = Multimaps.index(open.read(), PrefixRules::top);
+    ListMultimap<String, String> list = Multimaps.index(open.list(), PrefixRules::top);
+    ListMultimap<String, Expiry> rules = Multimaps.index(expiries, rule -> top(rule.prefix()));
+    NavigableMap<String, BucketSettings> all = new TreeMap<>();
+    Stream.of(read.keySet(), list.keySet(), rules.keySet(), others.keySet())
+        .flatMap(Set::stream)
+        .distinct()
+        .forEach(
+            name ->
+                all.put(
+                    name,
+                    others
+                        .getOrDefault(name, BucketSettings.NONE)
+                        .with(
+                            new PublicPrefixes(read.get(name), list.get(name)), rules.get(name))));
+    return all;
+  }
+
+  private static String top(String prefix) {
+    return prefix.substring(0, Math.max(0, prefix.indexOf('/')));
   }
 
   /**
-   * Deletes the keys with a prefix some days after they were stored.
+   * A lifecycle rule: deletes the keys with a prefix some days after they were stored. A number of
+   * days is 0 for an action that it does not have.
    *
    * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it
    *     again
+   * @param noncurrentDays the same for old versions, of which there are none
+   * @param abortUploadsAfterDays see {@link BucketSettings#uploadDays}
    */
-  public record Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
+  public record Expiry(
+      String id,
+      String prefix,
+      int days,
+      boolean enabled,
+      boolean inFilter,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          int noncurrentDays,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          int abortUploadsAfterDays) {
+    /** One that only deletes keys. */
+    public Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
+      this(id, prefix, days, enabled, inFilter, 0, 0);
+    }
+
+    /** Whether earlier releases know all that it says. */
+    boolean onlyDeletes() {
+      return noncurrentDays == 0 && abortUploadsAfterDays == 0;
+    }
+
     /**
      * When a value goes that was stored at this time: as in S3, at the midnight (UTC) after its
      * days.
@@ -39,36 +152,162 @@ public record PrefixRules(long version, PublicPrefixes open, List<Expiry> expiri
   }
 
   /**
-   * Replaces the rules for all prefixes that begin with a scope.
+   * Replaces some settings. A null leaves its setting as it is.
    *
-   * @param open null to leave these as they are
-   * @param expiries likewise
+   * @param scope the next two replace those of all prefixes that begin with this. For the others it
+   *     is the name of a bucket and a slash
+   * @param quotaBytes may be {@link Quota#UNLIMITED}
+   * @param quotaObjects likewise
    */
-  public record Change(String scope, PublicPrefixes open, List<Expiry> expiries) {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Change(
+      String scope,
+      PublicPrefixes open,
+      List<Expiry> expiries,
+      Long quotaBytes,
+      Long quotaObjects,
+      List<CorsRule> cors,
+      Map<String, String> tags) {
     /** Checks what arrives from other nodes. */
     public Change {
       Objects.requireNonNull(scope, "scope");
     }
+
+    /** A change of public folders, lifecycle rules, or both. */
+    public Change(String scope, PublicPrefixes open, List<Expiry> expiries) {
+      this(scope, open, expiries, null, null, null, null);
+    }
+
+    /** A change of one limit of a bucket, or both. */
+    public static Change ofQuota(String bucket, Long bytes, Long objects) {
+      return new Change(bucket + "/", null, null, bytes, objects, null, null);
+    }
+
+    /** Replaces the rules for CORS of a bucket. */
+    public static Change ofCors(String bucket, List<CorsRule> cors) {
+      return new Change(bucket + "/", null, null, null, null, cors, null);
+    }
+
+    /** Replaces the tags of a bucket. */
+    public static Change ofTags(String bucket, Map<String, String> tags) {
+      return new Change(bucket + "/", null, null, null, null, null, tags);
+    }
+
+    /**
+     * Removes these settings of a bucket. It names no kind that earlier releases would refuse in
+     * vain.
+     */
+    public static Change removing(String bucket, BucketSettings now) {
+      Long unlimited = now.quota().equals(Quota.NONE) ? null : Quota.UNLIMITED;
+      return new Change(
+          bucket + "/",
+          PublicPrefixes.NONE,
+          List.of(),
+          unlimited,
+          unlimited,
+          now.cors().isEmpty() ? null : List.of(),
+          now.tags().isEmpty() ? null : Map.of());
+    }
+
+    /** Whether it is about the {@link WriteRules}. */
+    public boolean concernsWrites() {
+      return quotaBytes != null || quotaObjects != null;
+    }
+
+    /** Whether it is about the settings of {@link PrefixRules#further}. */
+    public boolean concernsFurther() {
+      return concernsWrites()
+          || cors != null
+          || tags != null
+          || (expiries != null && !expiries.stream().allMatch(Expiry::onlyDeletes));
+    }
+
+    private BucketSettings appliedTo(BucketSettings now) {
+      return now.with(
+              new Quota(
+                  Objects.requireNonNullElse(quotaBytes, now.quota().maxBytes()),
+                  Objects.requireNonNullElse(quotaObjects, now.quota().maxObjects())))
+          .with(
+              Objects.requireNonNullElse(cors, now.cors()),
+              Objects.requireNonNullElse(tags, now.tags()));
+    }
   }
 
-  /** The rules of expiry for prefixes that begin with a scope. */
-  public List<Expiry> expiriesWithin(String scope) {
-    return expiries.stream().filter(rule -> rule.prefix().startsWith(scope)).toList();
+  /** The settings that apply to a key, or to a prefix. */
+  public BucketSettings of(String start) {
+    return buckets.isEmpty() || start.indexOf('/') < 0 ? BucketSettings.NONE : ofBucket(top(start));
+  }
+
+  /** The settings of the bucket with this name. */
+  public BucketSettings ofBucket(String name) {
+    return buckets.getOrDefault(name, BucketSettings.NONE);
+  }
+
+  /** All public folders. Takes a look at each bucket; requests for keys use {@link #of}. */
+  public PublicPrefixes open() {
+    return new PublicPrefixes(
+        buckets.values().stream().flatMap(it -> it.open().read().stream()).toList(),
+        buckets.values().stream().flatMap(it -> it.open().list().stream()).toList());
+  }
+
+  /** The lifecycle rules that delete keys. Earlier releases would take 0 days for one. */
+  public List<Expiry> expiries() {
+    return allRules().stream().filter(rule -> rule.days() > 0).toList();
+  }
+
+  /**
+   * What those two leave out, by bucket; earlier releases do not know it. It has all lifecycle
+   * rules of a bucket, or none.
+   */
+  public Map<String, BucketSettings> further() {
+    Map<String, BucketSettings> rest =
+        new TreeMap<>(
+            Maps.transformValues(
+                buckets,
+                it ->
+                    it.with(
+                        PublicPrefixes.NONE,
+                        it.expiries().stream().allMatch(Expiry::onlyDeletes)
+                            ? List.of()
+                            : it.expiries())));
+    rest.values().removeIf(BucketSettings.NONE::equals);
+    return rest;
+  }
+
+  /** What each write must obey. */
+  public WriteRules writeRules() {
+    return new WriteRules(
+        writeVersion,
+        Maps.filterValues(
+            Maps.transformValues(buckets, BucketSettings::quota), it -> !it.equals(Quota.NONE)));
   }
 
   /** The rules after a change; these if it changes nothing. */
   public PrefixRules with(Change change, Instant now) {
     PublicPrefixes nextOpen =
-        change.open() == null ? open : open.replacing(change.scope(), change.open());
+        change.open() == null ? open() : open().replacing(change.scope(), change.open());
     List<Expiry> nextExpiries =
         change.expiries() == null
-            ? expiries
+            ? allRules()
             : Stream.concat(
-                    expiries.stream().filter(rule -> !rule.prefix().startsWith(change.scope())),
+                    allRules().stream().filter(rule -> !rule.prefix().startsWith(change.scope())),
                     change.expiries().stream())
                 .toList();
-    return nextOpen.equals(open) && nextExpiries.equals(expiries)
-        ? this
-        : new PrefixRules(Math.max(version + 1, now.toEpochMilli()), nextOpen, nextExpiries);
+    Map<String, BucketSettings> others = new TreeMap<>(buckets);
+    if (change.concernsFurther()) {
+      String bucket = BucketName.require(top(change.scope()));
+      others.put(bucket, change.appliedTo(ofBucket(bucket)));
+    }
+    return with(byBucket(nextOpen, nextExpiries, others), now);
+  }
+
+  /** The next version with these settings; this one if they are the same. */
+  public PrefixRules with(NavigableMap<String, BucketSettings> others, Instant now) {
+    long next = Math.max(version + 1, now.toEpochMilli());
+    PrefixRules after = new PrefixRules(next, writeVersion, others);
+    if (after.buckets.equals(buckets)) {
+      return this;
+    }
+    return after.writeRules().equals(writeRules()) ? after : new PrefixRules(next, next, others);
   }
 }

@@ -98,13 +98,6 @@ public record PublicPrefixes(List<String> read, List<String> list) {
     return Stream.concat(read.stream(), list.stream()).anyMatch(prefix -> prefix.startsWith(scope));
   }
 
-  /** Those that begin with a scope. */
-  public PublicPrefixes within(String scope) {
-    return new PublicPrefixes(
-        read.stream().filter(it -> it.startsWith(scope)).toList(),
-        list.stream().filter(it -> it.startsWith(scope)).toList());
-  }
-
   PublicPrefixes replacing(String scope, PublicPrefixes others) {
     return new PublicPrefixes(
         replacing(read, scope, others.read), replacing(list, scope, others.list));

@@ -10,7 +10,7 @@ public final class ThreadBudget {
    * All request threads of a node. Each may hold a body's buffers; together they stay far below the
    * smallest heap, 128 MB.
    */
-  public static final int REQUESTS = 544;
+  public static final int REQUESTS = 608;
 
   /** Threads that receive large bodies from clients, which may be slow. */
   public static final int CLIENT_BODIES = 64;
@@ -32,6 +32,9 @@ public final class ThreadBudget {
 
   /** Threads that wait for slots in the last step of their move. On a worker only. */
   public static final int FROZEN_SLOTS = 32;
+
+  /** Threads that wait to learn how much of a quota other groups have used. On a worker only. */
+  public static final int QUOTA_CHECKS = 64;
 
   /** Threads that stream events or the state of the rebalance. On a master only. */
   public static final int FEEDS = 32;

@@ -14,6 +14,9 @@ public final class KvProtocol {
   /** The route of an owner for its list of uploads. Earlier releases do not have it. */
   public static final String UPLOADS = "/local/uploads";
 
+  /** The route of a leader for a {@link UsagePage}. Earlier releases do not have it. */
+  public static final String USAGE = "/local/usage";
+
   /** Route on which owners report to other nodes what they know of a key. */
   public static final String EXPLAIN = "/local/explain";
 
@@ -79,6 +82,9 @@ public final class KvProtocol {
    * milliseconds.
    */
   public static final String WAITED = "Kitten-Wait-Ms";
+
+  /** The path of the list of buckets. */
+  public static final String BUCKETS = "/kv:buckets";
 
   /** The path of the feed of changes. */
   public static final String CHANGES = "/kv:changes";

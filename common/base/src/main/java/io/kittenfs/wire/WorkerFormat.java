@@ -23,6 +23,9 @@ public final class WorkerFormat {
   /** The Expires and the checksum of S3 objects. */
   public static final int S3_FIELDS = 5;
 
+  /** The counters of buckets, and their quotas, rules for CORS and tags. */
+  public static final int BUCKETS = 5;
+
   private WorkerFormat() {}
 
   /** The refusal of something that needs a later format. */

@@ -41,6 +41,7 @@ class RefusalProtocolTest {
     SAID.put(ErrorCode.HEADERS_TOO_LARGE, "431");
     SAID.put(ErrorCode.OUTCOME_UNKNOWN, "504");
     SAID.put(ErrorCode.DISK_FULL, "507");
+    SAID.put(ErrorCode.QUOTA_EXCEEDED, "507 quota-exceeded");
   }
 
   @Test

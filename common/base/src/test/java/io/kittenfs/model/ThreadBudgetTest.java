@@ -18,6 +18,7 @@ class ThreadBudgetTest {
                 + ThreadBudget.LISTS
                 + ThreadBudget.WAITING_LISTS
                 + ThreadBudget.FROZEN_SLOTS
+                + ThreadBudget.QUOTA_CHECKS
                 + ThreadBudget.REPLICATION
                 + ThreadBudget.MISSING_FILES
                 + LEFT)

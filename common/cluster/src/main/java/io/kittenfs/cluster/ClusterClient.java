@@ -11,6 +11,7 @@ import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KeyReplica;
+import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -228,6 +229,11 @@ public final class ClusterClient {
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
     return new ClusterListing(new GroupPages(client, known, scope), after, atMost, retries);
+  }
+
+  /** As {@link io.kittenfs.keys.ClusterKeys#usage}. */
+  public UsagePage usage(String from, int limit) {
+    return new ClusterUsage(client.http(), known, retries).page(from, limit);
   }
 
   /** The check whether this node can serve keys. */

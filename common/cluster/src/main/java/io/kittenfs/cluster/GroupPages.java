@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -44,33 +43,21 @@ final class GroupPages implements PageSource {
   private final KnownCluster known;
   private final ListScope scope;
   private final GroupLeaders leaders;
+  private final GroupsToAsk asked;
   private Set<Integer> groups = Set.of();
-  private boolean askAll;
 
   GroupPages(NodeClient client, KnownCluster known, ListScope scope) {
     this.client = client;
     this.known = known;
     this.leaders = new GroupLeaders(known);
+    this.asked = new GroupsToAsk(known);
     this.scope = scope;
   }
 
   @Override
   public Set<Integer> groups() {
-    groups = new TreeSet<>(known.maps().groups());
-    if (askAll) {
-      known.maps().allGroups().stream().filter(group -> !isDown(group)).forEach(groups::add);
-    }
+    groups = asked.now();
     return groups;
-  }
-
-  /**
-   * Whether a solo group's worker is down. If it owns no slots by the map, the list does not wait
-   * for it.
-   */
-  private boolean isDown(int group) {
-    return Group.soloWithId(group).isPresent()
-        && known.maps().members(group).stream()
-            .anyMatch(alone -> known.down().downSince(alone.worker(), alone.address()).isPresent());
   }
 
   @Override
@@ -141,8 +128,6 @@ final class GroupPages implements PageSource {
 
   @Override
   public void refresh() {
-    // A group that owns no slots by the map may own some by now.
-    askAll = true;
-    known.refresh();
+    asked.refresh();
   }
 }

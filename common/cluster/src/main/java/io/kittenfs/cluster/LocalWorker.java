@@ -11,6 +11,7 @@ import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,6 +47,9 @@ public interface LocalWorker {
    */
   ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
       throws IOException;
+
+  /** What buckets hold in a group, from a name on. Throws as {@link #page} does. */
+  UsagePage usage(int group, String from, int limit) throws IOException;
 
   /** The next changes of a group. Throws as {@link #page} does. */
   FeedPage changes(int group, FeedRequest request) throws IOException;

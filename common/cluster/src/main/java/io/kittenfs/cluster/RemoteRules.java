@@ -24,8 +24,11 @@ public final class RemoteRules implements RuleChanges {
   /** The same route for changes with patterns. A master that would drop them lacks it. */
   public static final String PATH_FOR_PATTERNS = PATH + "/patterns";
 
+  /** The same for changes of quotas, rules for CORS, or tags. */
+  public static final String PATH_FOR_BUCKETS = PATH + "/buckets";
+
   /** Enough for a takeover, and for all nodes to learn of the change. */
-  private static final Duration DEADLINE = Duration.ofSeconds(20);
+  private static final Duration DEADLINE = Duration.ofSeconds(30);
 
   private final NodeHttp http;
   private final Supplier<Optional<NodeUrl>> master;
@@ -51,13 +54,9 @@ public final class RemoteRules implements RuleChanges {
   @Override
   public void apply(PrefixRules.Change change) {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
-    boolean hasPatterns = change.open() != null && !change.open().patterns().isEmpty();
     try {
       sender.accept(
-          http.request(
-                  NodeAddress.ofMaster(url),
-                  "POST",
-                  RequestTarget.of(hasPatterns ? PATH_FOR_PATTERNS : PATH))
+          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(pathFor(change)))
               .body(http.body(change)),
           DEADLINE);
     } catch (NodeUnreachableException e) {
@@ -73,6 +72,13 @@ public final class RemoteRules implements RuleChanges {
               ErrorCode.CONFLICT, "Upgrade the master first. Nothing was changed.")
           : e;
     }
+  }
+
+  private static String pathFor(PrefixRules.Change change) {
+    if (change.concernsFurther()) {
+      return PATH_FOR_BUCKETS;
+    }
+    return change.open() != null && !change.open().patterns().isEmpty() ? PATH_FOR_PATTERNS : PATH;
   }
 
   private static KittenException unavailable(String why) {

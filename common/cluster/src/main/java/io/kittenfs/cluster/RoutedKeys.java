@@ -25,6 +25,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -164,6 +165,11 @@ public final class RoutedKeys implements ClusterKeys {
   @Override
   public KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
     return client.list(scope, after, atMost);
+  }
+
+  @Override
+  public UsagePage usage(String from, int limit) {
+    return client.usage(from, limit);
   }
 
   private <T> T write(

@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import com.google.common.collect.Streams;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.UsagePage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,15 @@ public interface ClusterKeys extends KeyOperations {
    * @param atMost roughly how many keys are wanted, so that no more are fetched
    */
   KeyListing list(ListScope scope, Optional<Key> after, int atMost);
+
+  /**
+   * What buckets hold, by the counters of all groups. Slots whose group does not answer within five
+   * seconds are missing from the page.
+   *
+   * @param from the first name that is wanted
+   * @param limit how many buckets each group names at most
+   */
+  UsagePage usage(String from, int limit);
 
   /**
    * The same keys for one request of a client, whose id then appears in the logs of other nodes.

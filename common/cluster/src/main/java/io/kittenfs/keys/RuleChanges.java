@@ -6,7 +6,8 @@ import io.kittenfs.model.PrefixRules;
 @FunctionalInterface
 public interface RuleChanges {
   /**
-   * Returns when all live nodes know the change. Fails as a write of {@link KeyOperations} does.
+   * Returns when all live nodes know the change, and every write obeys a quota in it. Fails as a
+   * write of {@link KeyOperations} does.
    */
   void apply(PrefixRules.Change change);
 }

@@ -26,6 +26,7 @@ import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -50,6 +51,11 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
       new LocalWorker() {
         @Override
         public KeyReplica explain(Key key, OptionalInt group) {
+          throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public UsagePage usage(int group, String from, int limit) {
           throw new UnsupportedOperationException();
         }
 

@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.IdempotencyKey;
@@ -13,8 +14,12 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.UploadName;
+import io.kittenfs.model.Usage;
 import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.ValuePart;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,6 +36,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -65,6 +71,23 @@ public final class InMemoryKeys implements ClusterKeys {
   @Override
   public ClusterKeys beforeWaiting(Runnable action) {
     return this;
+  }
+
+  @Override
+  public synchronized UsagePage usage(String from, int limit) {
+    SortedMap<String, Usage> buckets = new TreeMap<>();
+    live.forEach(
+        (key, entry) ->
+            BucketName.of(key)
+                .ifPresent(
+                    name -> buckets.merge(name, Usage.of(1, entry.bytes().length), Usage::plus)));
+    return new UsagePage(
+        buckets.tailMap(from),
+        null,
+        Usage.ZERO,
+        List.of(new SlotRange(0, SlotTable.SLOTS - 1, 1)),
+        0,
+        true);
   }
 
   private synchronized Optional<Entry> find(Key key) {

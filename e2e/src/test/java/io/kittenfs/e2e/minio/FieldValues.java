@@ -154,6 +154,7 @@ final class FieldValues {
           case "PartNumber" -> of("1", "2");
           case "Size", "IfMatchSize", "MpuObjectSize" ->
               of("same -> " + BODY.length(), "other -> 1");
+          case "AllowedMethods" -> of("GET", "PUT");
           case "DaysAfterInitiation" -> of("7", "1");
           default -> List.of();
         };

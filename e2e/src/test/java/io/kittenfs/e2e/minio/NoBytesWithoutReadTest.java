@@ -215,6 +215,8 @@ class NoBytesWithoutReadTest {
       case FIXED_SETTING -> List.of("GET /hidden?notification");
       case POLICY -> List.of("GET /hidden?policy");
       case LIFECYCLE -> List.of("GET /hidden?lifecycle");
+      case CORS -> List.of("GET /hidden?cors");
+      case BUCKET_TAGS -> List.of("GET /hidden?tagging");
       case LIST_OBJECTS -> List.of("GET /hidden?prefix=", "GET /hidden?list-type=2&metadata=true");
       case LIST_VERSIONS -> List.of("GET /hidden?versions&metadata=true");
       case LIST_UPLOADS -> List.of("GET /hidden?uploads");

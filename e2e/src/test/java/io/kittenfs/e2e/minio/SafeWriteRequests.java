@@ -76,6 +76,12 @@ final class SafeWriteRequests {
     all.put("LOCK /kv/{key}", () -> send(choices.of("LOCK", "UNLOCK"), "/kv/" + key));
     all.put("POST /kv:undo/{key}", () -> send("POST", "/kv:undo/" + key));
     all.put("POST /kv:undo", () -> send("POST", "/kv:undo?replaced&prefix=vault/"));
+    all.put(
+        "POST /kv:buckets/{name}",
+        () -> send("POST", "/kv:buckets/" + choices.of("empty", "other?quota_bytes=0")));
+    all.put(
+        "DELETE /kv:buckets/{name}",
+        () -> send("DELETE", "/kv:buckets/" + choices.of("vault", "empty")));
     all.put("DELETE /local/kv/{key}", () -> send("DELETE", "/local/kv/" + key));
   }
 
@@ -122,6 +128,8 @@ final class SafeWriteRequests {
     all.put("ACL", () -> client.s3("PUT", path + "?acl", "", "x-amz-acl: private"));
     all.put("CREATE_BUCKET", () -> client.s3("PUT", "/" + choices.of("vault", "empty"), ""));
     all.put("DELETE_BUCKET", () -> client.s3("DELETE", "/" + choices.of("vault", "empty"), ""));
+    all.put("CORS", () -> client.s3("DELETE", "/vault?cors", ""));
+    all.put("BUCKET_TAGS", () -> client.s3("DELETE", "/vault?tagging", ""));
     all.put("POLICY", () -> client.s3("DELETE", "/vault?policy", ""));
     all.put(
         "VERSIONING",

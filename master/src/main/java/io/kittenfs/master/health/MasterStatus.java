@@ -58,6 +58,23 @@ public final class MasterStatus {
         keepDeleted.toSeconds());
   }
 
+  /** The same status with other problems. */
+  public static ClusterStatus with(ClusterStatus status, List<ClusterProblem> problems) {
+    return new ClusterStatus(
+        status.node(),
+        status.state(),
+        status.cluster(),
+        status.nextIndex(),
+        status.replicas(),
+        status.workers(),
+        status.reserved(),
+        problems,
+        status.masters(),
+        status.takeover(),
+        status.usableBytes(),
+        status.keepDeletedSeconds());
+  }
+
   private static Map<String, String> roles(Masters masters, Election election) {
     Map<String, String> roles = new TreeMap<>();
     masters.urls().forEach(url -> roles.put(url, "down"));

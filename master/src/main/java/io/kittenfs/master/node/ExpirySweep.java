@@ -75,6 +75,12 @@ public final class ExpirySweep implements Closeable {
     return node.isActing() && !job.isClosed() ? node.view().prefixRules().expiries() : List.of();
   }
 
+  private boolean isInForce(PrefixRules.Expiry rule) {
+    return node.isActing()
+        && !job.isClosed()
+        && node.view().prefixRules().of(rule.prefix()).expiries().contains(rule);
+  }
+
   private Duration run() throws IOException {
     List<PrefixRules.Expiry> rules = rules();
     sweptOn.keySet().retainAll(rules);
@@ -121,7 +127,7 @@ public final class ExpirySweep implements Closeable {
     LongAdder deleted = new LongAdder();
     try {
       for (Optional<ListedKey> key = listing.next(); key.isPresent(); key = listing.next()) {
-        if (!rules().contains(rule)) {
+        if (!isInForce(rule)) {
           return false;
         }
         ListingEntry value = key.get().entry();
@@ -134,7 +140,7 @@ public final class ExpirySweep implements Closeable {
           delete(due, deleted);
         }
       }
-      if (!rules().contains(rule)) {
+      if (!isInForce(rule)) {
         return false;
       }
       delete(due, deleted);

@@ -25,10 +25,12 @@ import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.Starts;
+import io.kittenfs.wire.WorkerFormat;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -92,6 +94,7 @@ final class HeartbeatHandler {
       return withoutIndex(null, session);
     }
     requireCheckableStart(heartbeat);
+    requireQuotas(heartbeat);
     RegistrySnapshot before = registry.snapshot();
     Heartbeat whole = whole(heartbeat).withGroups(before::isPresent);
     RegisterOutcome outcome = registrar.register(whole, probed);
@@ -102,6 +105,16 @@ final class HeartbeatHandler {
       return new HeartbeatOutcome.Reply(reply(registered.index(), whole, session, sameSession));
     }
     return withoutIndex(registry.snapshot().view(), session);
+  }
+
+  /** Such a worker would ignore the quotas in the slots that it gets. */
+  private void requireQuotas(Heartbeat heartbeat) {
+    if (Objects.requireNonNullElse(heartbeat.format(), 1) < WorkerFormat.BUCKETS
+        && registry.snapshot().view().prefixRules().writeVersion() > 0) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This cluster uses quotas, which this worker's release does not know. Upgrade the worker.");
+    }
   }
 
   private void requireCheckableStart(Heartbeat heartbeat) {

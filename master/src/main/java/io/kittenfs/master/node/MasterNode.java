@@ -4,6 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
@@ -114,8 +115,14 @@ public final class MasterNode implements Closeable {
    */
   public PrefixRules rules() {
     PrefixRules rules = view().prefixRules();
-    if (!rules.open().equals(PublicPrefixes.NONE)) {
-      requireRegistry();
+    if (!rules.buckets().isEmpty()) {
+      try {
+        requireRegistry();
+      } catch (KittenException e) {
+        if (!rules.open().equals(PublicPrefixes.NONE)) {
+          throw e;
+        }
+      }
     }
     return rules;
   }
@@ -124,6 +131,21 @@ public final class MasterNode implements Closeable {
   public void requireFormat(int format, String what) {
     if (use(MasterStore::facts).members().values().stream()
         .anyMatch(worker -> worker.format() > 0 && worker.format() < format)) {
+      throw WorkerFormat.tooOld(what);
+    }
+  }
+
+  /**
+   * Refuses settings of buckets that some worker would drop or ignore. The first quota needs a
+   * report of each worker; from then on, the master accepts none of an earlier release.
+   */
+  public void requireBuckets(boolean isQuota) {
+    String what = "Buckets can have quotas, tags and rules for CORS";
+    requireFormat(WorkerFormat.BUCKETS, what);
+    if (isQuota
+        && view().prefixRules().writeVersion() == 0
+        && use(MasterStore::facts).members().values().stream()
+            .anyMatch(MemberFacts::hasNeverReported)) {
       throw WorkerFormat.tooOld(what);
     }
   }

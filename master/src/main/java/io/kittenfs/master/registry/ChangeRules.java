@@ -6,21 +6,40 @@ import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.WireJson;
 import java.time.Instant;
 
-/** Changes the rules for prefixes. Refused with CONFLICT when they would be too many. */
+/** Changes the settings of buckets. Refused with CONFLICT when they would be too many. */
 public record ChangeRules(PrefixRules.Change change, Instant time)
     implements RegistryCommand<Void> {
-  /** Limited because every node gets all of them, and compares each read with them. */
-  private static final int MAX_BYTES = 50_000;
+  /** Limited because every node gets all of them. */
+  private static final int MAX_BYTES = 1_000_000;
+
+  /** Limited because each request for a bucket is compared with its settings. */
+  private static final int MAX_BYTES_OF_ONE = 64_000;
+
+  /** The quotas of so many fit into one entry of a log. */
+  private static final int MAX_WITH_QUOTA = 2_000;
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
-    PrefixRules after = now.rules().with(change, time);
-    if (WireJson.write(after).length > MAX_BYTES) {
-      throw new Refusal(
-          ErrorCode.CONFLICT,
-          "Public prefixes and lifecycle rules take at most 50 kB together. Nothing was changed.");
+    return now.with(checked(now.rules().with(change, time))).answer(null);
+  }
+
+  /** Returns these rules, unless they are beyond a limit. */
+  static PrefixRules checked(PrefixRules rules) {
+    if (rules.buckets().values().stream()
+        .anyMatch(it -> WireJson.write(it).length > MAX_BYTES_OF_ONE)) {
+      throw tooMany("The settings of a bucket take at most 64 kB.");
     }
-    return now.with(after).answer(null);
+    if (WireJson.write(rules).length > MAX_BYTES) {
+      throw tooMany("The settings of all buckets take at most 1 MB together.");
+    }
+    if (rules.writeRules().quotas().size() > MAX_WITH_QUOTA) {
+      throw tooMany("At most 2,000 buckets can have a quota.");
+    }
+    return rules;
+  }
+
+  private static Refusal tooMany(String limit) {
+    return new Refusal(ErrorCode.CONFLICT, limit + " Nothing was changed.");
   }
 
   /** A folder must not stay public because the disk is full. */

@@ -6,6 +6,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.wire.Masters;
 import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.wire.WireJson;
 
 /**
  * Turns changes into decisions of a cluster with several masters. Each method returns the registry
@@ -23,8 +24,10 @@ final class Decisions {
    */
   private static final long LEAP = STEP << 16;
 
-  /** With more, no token is added, so that there is room for other decisions. */
-  private static final int MAX_BYTES_FOR_TOKENS = 400_000;
+  /**
+   * With more, no token or setting of a bucket is added, so that there is room for other decisions.
+   */
+  private static final int MAX_BYTES_FOR_USERS = 400_000;
 
   private final SharedRegistry shared;
 
@@ -57,16 +60,23 @@ final class Decisions {
         raised(changed.with(keepsGroup ? masters : masters.withGroup(null)), STEP);
     if (before.registryGroup().isPresent()) {
       byte[] content = RegistryCodec.encode(after);
-      boolean addsToken = after.view().tokens().size() > before.view().tokens().size();
-      if (content.length > (addsToken ? MAX_BYTES_FOR_TOKENS : SavedRegistry.MAX_BYTES)) {
+      if (content.length
+          > (addsForUsers(before, after) ? MAX_BYTES_FOR_USERS : SavedRegistry.MAX_BYTES)) {
         throw new KittenException(
             ErrorCode.CONFLICT,
             "The registry is full, so nothing was changed. Reuse tokens instead of creating one for"
-                + " each use; deleted ones take space for three months.");
+                + " each use; deleted ones take space for three months. Or remove settings of buckets.");
       }
       shared.replace(before, expected, new SavedRegistry(after.decided(), content));
     }
     return after;
+  }
+
+  private static boolean addsForUsers(RegistrySnapshot before, RegistrySnapshot after) {
+    return after.view().tokens().size() > before.view().tokens().size()
+        || (after.rules().version() != before.rules().version()
+            && WireJson.write(after.rules().buckets()).length
+                > WireJson.write(before.rules().buckets()).length);
   }
 
   /** Changes the masters without asking any group. */
@@ -76,7 +86,7 @@ final class Decisions {
 
   /** Whether a group could keep this registry. */
   static boolean fitsInGroup(RegistrySnapshot now) {
-    return RegistryCodec.encode(now).length <= MAX_BYTES_FOR_TOKENS;
+    return RegistryCodec.encode(now).length <= MAX_BYTES_FOR_USERS;
   }
 
   private static RegistrySnapshot raised(RegistrySnapshot now, long by) {

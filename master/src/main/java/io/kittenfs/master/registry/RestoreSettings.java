@@ -2,6 +2,7 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import java.time.Instant;
@@ -10,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
  * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either of
  * them knows as deleted is deleted.
  *
+ * @param buckets as {@link PrefixRules#further}
  * @param mayChange whether the cluster has no keys, or may be in use
  * @param isForced whether it may have had rules
  */
@@ -25,6 +29,7 @@ public record RestoreSettings(
     SavedTokens tokens,
     PublicPrefixes open,
     List<PrefixRules.Expiry> expiries,
+    Map<String, BucketSettings> buckets,
     boolean mayChange,
     boolean isForced,
     Instant time)
@@ -77,7 +82,7 @@ public record RestoreSettings(
     List<String> leftOut = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
     TokenRow row = tokensAfter(now, ofTokens, leftOut, failed);
-    ChangeRules rules = changeOfRules(now.rules(), ofRules, leftOut);
+    PrefixRules rules = rulesAfter(now.rules(), ofRules, leftOut);
     RegistrySnapshot after = now;
     List<String> restored = new ArrayList<>();
     List<String> needsForce = new ArrayList<>();
@@ -89,7 +94,7 @@ public record RestoreSettings(
     boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
     (mayChangeRules ? restored : needsForce).addAll(ofRules);
     if (mayChangeRules) {
-      after = rules.applyTo(after).state();
+      after = after.with(ChangeRules.checked(rules));
     }
     return after.answer(
         new Report(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
@@ -134,37 +139,77 @@ public record RestoreSettings(
             || tokens.all().stream().map(AccessToken::id).anyMatch(known::contains));
   }
 
-  private ChangeRules changeOfRules(PrefixRules own, List<String> changed, List<String> leftOut) {
+  private PrefixRules rulesAfter(PrefixRules own, List<String> changed, List<String> leftOut) {
+    PublicPrefixes ownOpen = own.open();
     Stream.concat(
-            open.read().stream().filter(prefix -> !own.open().mayReadAll(prefix)),
-            open.list().stream().filter(prefix -> !own.open().mayList(prefix)))
+            open.read().stream().filter(prefix -> !ownOpen.mayReadAll(prefix)),
+            open.list().stream().filter(prefix -> !ownOpen.mayList(prefix)))
         .distinct()
         .forEach(prefix -> changed.add("public folder kv:" + prefix));
     PublicPrefixes both =
         new PublicPrefixes(
             concat(
-                own.open().read(),
-                open.read().stream().filter(prefix -> !own.open().mayReadAll(prefix)).toList()),
+                ownOpen.read(),
+                open.read().stream().filter(prefix -> !ownOpen.mayReadAll(prefix)).toList()),
             concat(
-                own.open().list(),
-                open.list().stream().filter(prefix -> !own.open().mayList(prefix)).toList()));
-    List<PrefixRules.Expiry> all = new ArrayList<>(own.expiries());
-    for (PrefixRules.Expiry rule : expiries) {
+                ownOpen.list(),
+                open.list().stream().filter(prefix -> !ownOpen.mayList(prefix)).toList()));
+    List<PrefixRules.Expiry> all = new ArrayList<>(own.allRules());
+    for (PrefixRules.Expiry rule : PrefixRules.allRules(expiries, buckets)) {
       String name = "lifecycle rule for kv:" + rule.prefix();
-      if (own.expiries().stream().noneMatch(other -> replaces(other, rule))) {
+      if (own.of(rule.prefix()).expiries().stream().noneMatch(other -> replaces(other, rule))) {
         all.add(rule);
         changed.add(name);
-      } else if (!own.expiries().contains(rule)) {
+      } else if (!own.of(rule.prefix()).expiries().contains(rule)) {
         leftOut.add(name + " (this cluster has another one)");
       }
     }
-    return new ChangeRules(new PrefixRules.Change("", both, all), time);
+    Map<String, BucketSettings> others = new TreeMap<>(own.buckets());
+    buckets.forEach(
+        (name, saved) ->
+            others.put(name, merged(name, own.ofBucket(name), saved, changed, leftOut)));
+    return own.with(PrefixRules.byBucket(both, all, others), time);
+  }
+
+  private static BucketSettings merged(
+      String bucket,
+      BucketSettings own,
+      BucketSettings saved,
+      List<String> changed,
+      List<String> leftOut) {
+    Merge merge = new Merge(bucket, own, saved, changed, leftOut);
+    return own.with(merge.of("quota", BucketSettings::quota))
+        .with(merge.of("CORS rules", BucketSettings::cors), merge.of("tags", BucketSettings::tags));
+  }
+
+  /** Takes each saved setting of a bucket, unless the cluster has one of that kind. */
+  private record Merge(
+      String bucket,
+      BucketSettings own,
+      BucketSettings saved,
+      List<String> changed,
+      List<String> leftOut) {
+    <T> T of(String kind, Function<BucketSettings, T> setting) {
+      T none = setting.apply(BucketSettings.NONE);
+      T ours = setting.apply(own);
+      T theirs = setting.apply(saved);
+      if (theirs.equals(none) || theirs.equals(ours)) {
+        return ours;
+      }
+      String name = kind + " of the bucket " + bucket;
+      if (ours.equals(none)) {
+        changed.add(name);
+        return theirs;
+      }
+      leftOut.add(name + " (this cluster has others)");
+      return ours;
+    }
   }
 
   /** An id names one rule of a bucket. */
   private static boolean replaces(PrefixRules.Expiry own, PrefixRules.Expiry saved) {
     String bucket = saved.prefix().substring(0, saved.prefix().indexOf('/') + 1);
-    return own.prefix().equals(saved.prefix())
+    return (own.prefix().equals(saved.prefix()) && own.days() > 0 && saved.days() > 0)
         || (Objects.equals(own.id(), saved.id()) && own.prefix().startsWith(bucket));
   }
 

@@ -2,6 +2,8 @@ package io.kittenfs.master.routes;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -10,6 +12,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.health.MasterStatus;
 import io.kittenfs.master.health.Readiness;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -32,6 +35,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +48,7 @@ public final class AdminRoutes {
   private final MasterNode node;
   private final MasterProxy proxy;
   private final StatsHistory history;
+  private final BucketWatch buckets;
   private final InstantSource clock;
   private final Instant started;
   private final String engine;
@@ -59,12 +64,14 @@ public final class AdminRoutes {
       MasterNode node,
       MasterProxy proxy,
       StatsHistory history,
+      BucketWatch buckets,
       InstantSource clock,
       String engine,
       String fsync) {
     this.node = node;
     this.proxy = proxy;
     this.history = history;
+    this.buckets = buckets;
     this.clock = clock;
     this.started = clock.instant();
     this.engine = engine;
@@ -88,9 +95,13 @@ public final class AdminRoutes {
     forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded
         .openTo(Access.READERS)
-        .get("/problems", exchange -> node.answer(exchange, MasterStore::problems))
+        .get(
+            "/problems",
+            exchange -> Json.write(exchange, 200, withBuckets(node.use(MasterStore::problems))))
         .get("/history", exchange -> Json.write(exchange, 200, history.steps()))
-        .get("/stats", exchange -> node.answer(exchange, this::stats));
+        .get(
+            "/stats",
+            exchange -> node.answer(exchange, store -> stats(store, withBuckets(store.status()))));
   }
 
   /** Null while the store is closed. */
@@ -132,7 +143,15 @@ public final class AdminRoutes {
   }
 
   private ClusterStatus statusNow() {
-    return node.find(MasterStore::status).orElse(MasterStatus.CLOSED);
+    return node.find(MasterStore::status).map(this::withBuckets).orElse(MasterStatus.CLOSED);
+  }
+
+  private ClusterStatus withBuckets(ClusterStatus status) {
+    return MasterStatus.with(status, withBuckets(status.problems()));
+  }
+
+  private List<ClusterProblem> withBuckets(List<ClusterProblem> problems) {
+    return Stream.concat(problems.stream(), buckets.problems().stream()).toList();
   }
 
   private void open(Exchange exchange) throws IOException {
@@ -184,10 +203,10 @@ public final class AdminRoutes {
       SpaceUse space,
       CacheStats cache) {}
 
-  private Stats stats(MasterStore store) {
+  private Stats stats(MasterStore store, ClusterStatus status) {
     List<WorkerStatus> workers = store.facts().statuses();
     return new Stats(
-        store.status(),
+        status,
         engine,
         fsync,
         Duration.between(started, clock.instant()).toSeconds(),
@@ -223,7 +242,8 @@ public final class AdminRoutes {
       UsageStats total,
       CacheStats cache,
       int slotsToMove,
-      List<WorkerFigures> workers) {}
+      List<WorkerFigures> workers,
+      @JsonUnwrapped BucketWatch.Figures buckets) {}
 
   /**
    * The figures of one worker, as of its last heartbeat. {@code up} is also true while it is
@@ -267,7 +287,7 @@ public final class AdminRoutes {
     ClusterFacts facts = store.facts();
     RebalanceStatus rebalance = store.rebalancer().status();
     boolean moves = rebalance.state() == Rebalance.State.RUNNING;
-    Stats stats = stats(store);
+    Stats stats = stats(store, store.status());
     return new Figures(
         store.election().isActing(),
         Readiness.problem(facts).isEmpty(),
@@ -279,7 +299,8 @@ public final class AdminRoutes {
         moves ? rebalance.slotsTotal() - rebalance.slotsDone() : 0,
         facts.statuses().stream()
             .map(worker -> WorkerFigures.of(worker, facts.members().get(worker.index()).disk()))
-            .toList());
+            .toList(),
+        buckets.figures());
   }
 
   private static UsageStats total(List<WorkerStatus> workers) {

@@ -15,7 +15,7 @@ import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 
 /**
- * Changes the rules for prefixes, for other nodes and for this master's own clients. Thread-safe.
+ * Changes the settings of buckets, for other nodes and for this master's own clients. Thread-safe.
  */
 public final class RuleRoutes implements RuleChanges {
   private static final int MAX_BODY_BYTES = 200_000;
@@ -23,12 +23,19 @@ public final class RuleRoutes implements RuleChanges {
   private final MasterNode node;
   private final MasterProxy proxy;
   private final ViewPropagation nodes;
+  private final QuotaConfirmation quotas;
   private final Runnable changed;
 
   /**
    * @param changed called after each change that this master has decided
    */
-  public RuleRoutes(MasterNode node, MasterProxy proxy, ViewPropagation nodes, Runnable changed) {
+  public RuleRoutes(
+      MasterNode node,
+      MasterProxy proxy,
+      ViewPropagation nodes,
+      QuotaConfirmation quotas,
+      Runnable changed) {
+    this.quotas = quotas;
     this.node = node;
     this.proxy = proxy;
     this.nodes = nodes;
@@ -38,7 +45,8 @@ public final class RuleRoutes implements RuleChanges {
   public void addTo(Routes forwarded) {
     forwarded
         .post(RemoteRules.PATH, this::answer)
-        .post(RemoteRules.PATH_FOR_PATTERNS, this::answer);
+        .post(RemoteRules.PATH_FOR_PATTERNS, this::answer)
+        .post(RemoteRules.PATH_FOR_BUCKETS, this::answer);
   }
 
   private void answer(Exchange exchange) throws IOException {
@@ -65,7 +73,13 @@ public final class RuleRoutes implements RuleChanges {
     if (change.open() != null && !change.open().equals(PublicPrefixes.NONE)) {
       node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
     }
+    if (change.concernsFurther()) {
+      node.requireBuckets(change.concernsWrites());
+    }
     nodes.change(node, new ChangeRules(change, node.now()));
     changed.run();
+    if (change.concernsWrites()) {
+      quotas.await();
+    }
   }
 }

@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * The routes with which admins save and restore tokens, public folders and lifecycle rules.
+ * The routes with which admins save and restore tokens and the settings of buckets.
  *
  * @param rulesChanged called after each change
  * @param random must be unpredictable
@@ -42,6 +42,7 @@ public record SettingsRoutes(
     MasterSettings master,
     ClusterKeys keys,
     ViewPropagation nodes,
+    QuotaConfirmation quotas,
     Runnable rulesChanged,
     RandomGenerator random) {
   /** Enough for the most tokens and tombstones that a cluster can have. */
@@ -67,7 +68,8 @@ public record SettingsRoutes(
         new SavedSettings(
             secret.map(it -> it.seal(tokens, random)).orElse(null),
             view.prefixRules().open(),
-            view.prefixRules().expiries()));
+            view.prefixRules().expiries(),
+            view.prefixRules().further()));
   }
 
   private void restore(Exchange exchange) throws IOException {
@@ -82,12 +84,16 @@ public record SettingsRoutes(
     if (!saved.publicFolders().equals(PublicPrefixes.NONE)) {
       node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
     }
+    if (!saved.buckets().isEmpty()) {
+      node.requireBuckets(saved.hasQuotas());
+    }
     List<Failure> failures = new ArrayList<>();
     RestoreSettings command =
         new RestoreSettings(
             usableTokens(saved, failures),
             saved.publicFolders(),
             saved.lifecycleRules(),
+            saved.buckets(),
             isForced || isEmpty(),
             isForced,
             node.now());
@@ -97,6 +103,9 @@ public record SettingsRoutes(
     if (!isDryRun && planned.state() != before) {
       report = nodes.change(node, command);
       rulesChanged.run();
+    }
+    if (!isDryRun && saved.hasQuotas() && report.needsForce().isEmpty()) {
+      quotas.await();
     }
     if (saved.sealedTokens() != null && master.http().secret().isEmpty()) {
       report = report.leavingOut("tokens (this cluster has no secret, and lets everybody in)");

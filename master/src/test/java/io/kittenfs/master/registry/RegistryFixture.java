@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * The state machine over rows in memory. Applies commands as a log does, and undoes refused ones.
@@ -86,6 +87,11 @@ public final class RegistryFixture {
     @Override
     public void delete(byte[] key) {
       rows.remove(key);
+    }
+
+    @Override
+    public void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
+      throw new UnsupportedOperationException("all rows of a registry are resident");
     }
 
     @Override

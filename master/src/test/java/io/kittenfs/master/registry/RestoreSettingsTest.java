@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -36,7 +37,7 @@ class RestoreSettingsTest {
       RegistrySnapshot now, Instant time, AccessToken... tokens) {
     RestoreSettings.SavedTokens saved =
         new RestoreSettings.SavedTokens(new UUID(1, 2), SAVED, List.of(tokens));
-    return new RestoreSettings(saved, PublicPrefixes.NONE, List.of(), true, true, time)
+    return new RestoreSettings(saved, PublicPrefixes.NONE, List.of(), Map.of(), true, true, time)
         .applyTo(now)
         .state();
   }

@@ -1,20 +1,11 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.S3Settings;
-import io.kittenfs.keys.ChangeOptions;
-import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.PutOptions;
-import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
-import io.kittenfs.model.InternalKeys;
-import io.kittenfs.model.Key;
-import io.kittenfs.model.ListScope;
-import io.kittenfs.model.Precondition;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
@@ -22,28 +13,19 @@ import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
-import io.kittenfs.s3.rules.BucketRules;
 import java.io.IOException;
 import java.util.Optional;
 
-/**
- * Creates and deletes buckets. One exists while it has objects, while the settings name it, and
- * from its creation to its deletion, for which there is a key {@code .s3/buckets/NAME}. Safe for
- * use by many threads.
- */
+/** Creates and deletes buckets. Safe for use by many threads. */
 public final class Buckets {
-  private static final String PLACE = InternalKeys.BUCKETS;
-
-  private final ClusterKeys keys;
+  private final BucketDirectory directory;
   private final S3Settings settings;
   private final HostNames names;
-  private final BucketRules rules;
 
-  public Buckets(ClusterKeys keys, S3Settings settings, HostNames names, BucketRules rules) {
-    this.keys = keys;
+  public Buckets(BucketDirectory directory, S3Settings settings, HostNames names) {
+    this.directory = directory;
     this.settings = settings;
     this.names = names;
-    this.rules = rules;
   }
 
   /**
@@ -60,7 +42,7 @@ public final class Buckets {
 
   /** Refuses a request whose bucket must exist, and does not. */
   public void require(Exchange exchange, Target target) {
-    if (mustExist(exchange) && !exists(target.withObject(""))) {
+    if (mustExist(exchange) && !directory.exists(target.bucket())) {
       throw new S3Error(
           404,
           "NoSuchBucket",
@@ -73,33 +55,15 @@ public final class Buckets {
     }
   }
 
-  private boolean exists(Target bucket) {
-    return settings.buckets().contains(bucket.bucket())
-        || keys.head(key(bucket)).isPresent()
-        || !isEmpty(bucket);
-  }
-
-  private static Key key(Target bucket) {
-    return Key.of(PLACE + bucket.bucket());
-  }
-
   /** Creates a bucket, or leaves it as it is. */
   public void create(Exchange exchange, Signer signer, Target bucket) throws IOException {
     bucket.requireNewBucket();
     refuseObject(exchange, signer);
     if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
-      try {
-        keys.forRequest(exchange.requestId())
-            .put(
-                key(bucket),
-                PutOptions.ofType(MediaTypes.BYTES).with(ChangeOptions.IF_ABSENT),
-                ReplayableBody.of(new byte[0]));
-      } catch (PreconditionFailedException e) {
-        // It exists, and keeps its date.
-      }
+      directory.forRequest(exchange.requestId()).create(bucket.bucket());
     } else if (mustExist(exchange)
         && !(Permissions.isVisible(signer.token().orElseThrow(), bucket.text())
-            && exists(bucket))) {
+            && directory.exists(bucket.bucket()))) {
       // Only then: programs create their bucket even with a token for a part of it.
       throw S3Error.denied("Creating a bucket needs the write right for all of it.");
     }
@@ -125,10 +89,6 @@ public final class Buckets {
     return token.has(Right.WRITE) && token.isFor(bucket.text());
   }
 
-  private boolean isEmpty(Target bucket) {
-    return keys.list(ListScope.of(bucket.text()), Optional.empty(), 1).next().isEmpty();
-  }
-
   /** Says that a bucket has no versions, or accepts the setting that asks for that. */
   public void versioning(Exchange exchange, Signer signer) throws IOException {
     String root = "VersioningConfiguration";
@@ -144,22 +104,18 @@ public final class Buckets {
     exchange.status(200);
   }
 
-  /** Deletes an empty bucket. One that nobody created has gone with its last object. */
+  /** Deletes an empty bucket. One that nobody created may have gone with its last object. */
   public void delete(Exchange exchange, Signer signer, Target bucket) {
-    if (!isEmpty(bucket)) {
-      throw new S3Error(409, "BucketNotEmpty", "The bucket has objects. Delete them first.");
-    }
-    if (settings.buckets().contains(bucket.bucket())) {
+    Optional<BucketDirectory.Obstacle> obstacle =
+        directory.forRequest(exchange.requestId()).delete(bucket.bucket(), signer.token());
+    if (obstacle.isPresent()) {
       throw new S3Error(
           409,
-          "InvalidBucketState",
-          "The bucket exists as long as --buckets, or an empty directory with --minio, names it.");
+          obstacle.get() == BucketDirectory.Obstacle.NOT_EMPTY
+              ? "BucketNotEmpty"
+              : "InvalidBucketState",
+          obstacle.get().message());
     }
-    // First, so that a later bucket of this name is never public.
-    rules.removeAll(signer, bucket);
-    ChangeOptions change =
-        new ChangeOptions(new Precondition.None(), Optional.empty(), signer.holds());
-    keys.forRequest(exchange.requestId()).delete(key(bucket), change, !signer.holds());
     exchange.status(204);
   }
 }

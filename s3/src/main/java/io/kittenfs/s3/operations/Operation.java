@@ -16,6 +16,8 @@ public enum Operation {
   FIXED_SETTING,
   POLICY,
   LIFECYCLE,
+  CORS,
+  BUCKET_TAGS,
   LIST_OBJECTS,
   LIST_VERSIONS,
   LIST_UPLOADS,
@@ -80,6 +82,12 @@ public enum Operation {
     if (parameters.has("lifecycle") && OF_SETTINGS.contains(method)) {
       return LIFECYCLE;
     }
+    if (parameters.has("cors") && OF_SETTINGS.contains(method)) {
+      return CORS;
+    }
+    if (parameters.has("tagging") && OF_SETTINGS.contains(method)) {
+      return BUCKET_TAGS;
+    }
     if (parameters.has("versioning")) {
       return method.equals("GET") || method.equals("PUT") ? VERSIONING : UNSUPPORTED;
     }
@@ -114,7 +122,8 @@ public enum Operation {
       case LIFECYCLE -> parameter.equals("lifecycle");
       case VERSIONING -> parameter.equals("versioning");
       case FIXED_SETTING -> FixedSettings.isName(parameter);
-      case TAGS -> parameter.equals("tagging");
+      case CORS -> parameter.equals("cors");
+      case TAGS, BUCKET_TAGS -> parameter.equals("tagging");
       default -> false;
     };
   }

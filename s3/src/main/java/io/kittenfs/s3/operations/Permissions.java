@@ -2,7 +2,7 @@ package io.kittenfs.s3.operations;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.BrowserGuard;
+import io.kittenfs.http.access.CrossOrigin;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
@@ -29,8 +29,8 @@ public final class Permissions {
     String start = target.isObject() ? target.text() : target.text() + parameters.text("prefix");
     // Who may only list objects must not see their metadata.
     if (isPublic(operation, target, start)
-        && (!Listings.wantsMetadata(parameters) || open().mayReadAll(start))) {
-      BrowserGuard.shareWithAllSites(exchange);
+        && (!Listings.wantsMetadata(parameters) || open(target).mayReadAll(start))) {
+      CrossOrigin.share(exchange, control.rules().ofBucket(target.bucket()).cors());
       if (operation == Operation.GET_OBJECT && signer.equals(Signer.NOBODY)) {
         refuseChosenFields(parameters);
       }
@@ -58,16 +58,16 @@ public final class Permissions {
 
   private boolean isPublic(Operation operation, Target target, String start) {
     return switch (operation) {
-      case GET_OBJECT -> open().mayRead(start);
-      case LIST_OBJECTS -> open().mayList(start);
-      case HEAD_BUCKET -> open().mayList(target.text());
-      case GET_LOCATION -> open().hasAnyWithin(target.text());
+      case GET_OBJECT -> open(target).mayRead(start);
+      case LIST_OBJECTS -> open(target).mayList(start);
+      case HEAD_BUCKET -> open(target).mayList(target.text());
+      case GET_LOCATION -> !open(target).equals(PublicPrefixes.NONE);
       default -> false;
     };
   }
 
-  private PublicPrefixes open() {
-    return control.rules().open();
+  private PublicPrefixes open(Target target) {
+    return control.rules().ofBucket(target.bucket()).open();
   }
 
   private void require(
@@ -89,7 +89,7 @@ public final class Permissions {
       case CREATE_BUCKET, DELETE_OBJECTS, UNSUPPORTED -> {
         // The first two check for themselves.
       }
-      case DELETE_BUCKET -> control.require(token, method, target.text());
+      case DELETE_BUCKET, CORS, BUCKET_TAGS -> control.require(token, method, target.text());
       default -> control.require(token, method, start);
     }
   }
@@ -98,6 +98,9 @@ public final class Permissions {
   private static void requireSafe(AccessToken token, Operation operation, Parameters parameters) {
     if (operation == Operation.TAGS) {
       throw S3Error.denied("The right safe_write changes no tags, because that cannot be undone.");
+    }
+    if (operation == Operation.CORS || operation == Operation.BUCKET_TAGS) {
+      throw S3Error.denied("The right safe_write changes no settings of a bucket.");
     }
     if (UploadIds.isOfAnother(parameters.text("uploadId"), token)) {
       throw S3Error.denied("The right safe_write changes no upload that another token began.");

@@ -71,6 +71,7 @@ public final class S3Error extends RuntimeException {
       case INVALID_REQUEST, KEY_REUSED, URL_TOO_LONG, HEADERS_TOO_LARGE ->
           new S3Error(400, "InvalidRequest", refusal);
       case DISK_FULL -> new S3Error(507, "InsufficientStorage", refusal);
+      case QUOTA_EXCEEDED -> new S3Error(403, "QuotaExceeded", refusal);
       case UNAVAILABLE, SLOT_FROZEN -> new S3Error(503, "SlowDown", refusal);
       case LOCKED, CONFLICT -> new S3Error(409, "OperationAborted", refusal);
       default -> new S3Error(500, "InternalError", refusal);

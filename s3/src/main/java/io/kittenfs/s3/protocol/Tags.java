@@ -10,12 +10,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The tags of an object. Immutable. */
+/** The tags of an object or a bucket. Immutable. */
 public record Tags(SortedMap<String, String> values) {
   /** The header field of an upload with its tags. */
   public static final String HEADER = "x-amz-tagging";
 
   private static final int MAX_TAGS = 10;
+  private static final int MAX_TAGS_OF_BUCKET = 50;
   private static final int MAX_KEY_LENGTH = 128;
   private static final int MAX_VALUE_LENGTH = 256;
 
@@ -35,33 +36,42 @@ public record Tags(SortedMap<String, String> values) {
 
   private static Tags ofQuery(String text) {
     SortedMap<String, String> tags = new TreeMap<>();
-    new Query(text).forEach((key, value) -> add(tags, key, value));
+    new Query(text).forEach((key, value) -> add(tags, key, value, MAX_TAGS));
     return new Tags(tags);
   }
 
   public static Tags ofXml(byte[] document) {
+    return ofXml(document, MAX_TAGS);
+  }
+
+  /** Those of a bucket, which may have more. */
+  public static Tags ofBucket(byte[] document) {
+    return ofXml(document, MAX_TAGS_OF_BUCKET);
+  }
+
+  private static Tags ofXml(byte[] document, int most) {
     SortedMap<String, String> tags = new TreeMap<>();
     for (XmlBody.Element tag :
         XmlBody.tree(document, "Tagging")
             .child("TagSet")
             .orElseThrow(XmlBody::malformed)
             .children()) {
-      add(tags, tag.text("Key").orElse(""), tag.text("Value").orElse(""));
+      add(tags, tag.text("Key").orElse(""), tag.text("Value").orElse(""), most);
     }
     return new Tags(tags);
   }
 
-  private static void add(Map<String, String> tags, String key, String value) {
+  private static void add(Map<String, String> tags, String key, String value, int most) {
     if (key.isEmpty()
         || key.length() > MAX_KEY_LENGTH
         || value.length() > MAX_VALUE_LENGTH
         || tags.put(key, value) != null
-        || tags.size() > MAX_TAGS) {
+        || tags.size() > most) {
       throw new S3Error(
           400,
           "InvalidTag",
-          "An object has up to %d tags, with different keys of 1 to %d characters and values of up to %d."
-              .formatted(MAX_TAGS, MAX_KEY_LENGTH, MAX_VALUE_LENGTH));
+          "There can be up to %d tags, with different keys of 1 to %d characters and values of up to %d."
+              .formatted(most, MAX_KEY_LENGTH, MAX_VALUE_LENGTH));
     }
   }
 

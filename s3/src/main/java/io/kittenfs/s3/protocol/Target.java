@@ -8,7 +8,6 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PercentEncoding;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The bucket and the key of a request. Immutable.
@@ -22,9 +21,6 @@ public record Target(String bucket, String object, boolean isInHost) {
   public static final String USE_PATH_STYLE =
       "Use path style, or start the node with --s3-domain to have the bucket in the host name."
           + " Nothing was changed.";
-
-  /** Two dots, a dot beside a hyphen, or an IP address. */
-  private static final Pattern NOT_NEW = Pattern.compile(".*(\\.[.-]|-\\.).*|\\d+(\\.\\d+){3}");
 
   /** The target of a request. */
   public static Target of(Exchange exchange, HostNames names) {
@@ -74,7 +70,7 @@ public record Target(String bucket, String object, boolean isInHost) {
    * it all the same.
    */
   public void requireNewBucket() {
-    if (NOT_NEW.matcher(bucket).matches()) {
+    if (!BucketName.canBeCreated(bucket)) {
       throw invalid(bucket);
     }
   }

@@ -13,8 +13,8 @@ import java.util.Comparator;
 public record Expirations(AccessControl control) {
   /** Sets {@code x-amz-expiration} by the rule that comes first, if any applies. */
   public void announce(Exchange exchange, Key key, Instant modified) {
-    control.rules().expiries().stream()
-        .filter(rule -> rule.enabled() && key.text().startsWith(rule.prefix()))
+    control.rules().of(key.text()).expiries().stream()
+        .filter(rule -> rule.enabled() && rule.days() > 0 && key.text().startsWith(rule.prefix()))
         .min(Comparator.comparingInt(PrefixRules.Expiry::days))
         .ifPresent(
             rule ->

@@ -1,7 +1,9 @@
 package io.kittenfs.s3.rules;
 
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PrefixRules.Expiry;
+import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
@@ -12,18 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
  * The lifecycle configuration of a bucket. Reading one refuses what cannot be obeyed. Immutable.
  */
-record Lifecycle(List<Rule> rules) {
+record Lifecycle(List<Expiry> rules) {
   private static final String ROOT = "LifecycleConfiguration";
   private static final int MAX_ID_LENGTH = 255;
 
-  /** Unfinished uploads expire after these days, whatever the rules say. */
-  private static final int MAX_UPLOAD_DAYS = 7;
+  /** Within the longest time to live. */
+  private static final int MAX_UPLOAD_DAYS = 36_500;
 
   /** What a rule can do, with the elements for it and for its days. */
   private enum Action {
@@ -65,91 +66,26 @@ record Lifecycle(List<Rule> rules) {
     }
   }
 
-  /**
-   * A rule as it was sent, since clients compare what they read back. A number of days is 0 for an
-   * action that it does not have.
-   *
-   * @param prefix begins with the bucket and a slash
-   * @param inFilter whether the prefix was sent in a {@code Filter}
-   */
-  record Rule(
-      String id,
-      String prefix,
-      boolean enabled,
-      boolean inFilter,
-      int days,
-      int noncurrentDays,
-      int abortUploadsAfterDays) {
-    private boolean isForWholeBucket() {
-      return prefix.indexOf('/') == prefix.length() - 1;
-    }
-  }
-
   Lifecycle {
     rules = List.copyOf(rules);
   }
 
-  /** One whose rules only delete objects. */
-  static Lifecycle of(List<PrefixRules.Expiry> expirations) {
-    return new Lifecycle(
-        expirations.stream()
-            .map(it -> new Rule(it.id(), it.prefix(), it.enabled(), it.inFilter(), it.days(), 0, 0))
-            .toList());
-  }
-
-  /** The rules that delete objects. */
-  List<PrefixRules.Expiry> expirations() {
-    return rules.stream()
-        .filter(rule -> rule.days > 0)
-        .map(it -> new PrefixRules.Expiry(it.id, it.prefix, it.days, it.enabled, it.inFilter))
-        .toList();
-  }
-
-  /** The days after which all unfinished uploads of the bucket end; 0 if no rule says so. */
-  int abortUploadsAfterDays() {
-    return ofWholeBucket(Rule::abortUploadsAfterDays);
-  }
-
-  /** The same for old versions, of which there are none. */
-  int noncurrentDays() {
-    return ofWholeBucket(Rule::noncurrentDays);
-  }
-
-  private int ofWholeBucket(ToIntFunction<Rule> days) {
-    return rules.stream()
-        .filter(rule -> rule.enabled && rule.isForWholeBucket())
-        .mapToInt(days)
-        .filter(count -> count > 0)
-        .min()
-        .orElse(0);
-  }
-
-  /** The expirations, for a caller that stores nothing else. Refuses rules that say more. */
-  List<PrefixRules.Expiry> onlyExpirations() {
-    for (Rule rule : rules) {
-      if (rule.days == 0 || rule.noncurrentDays > 0) {
-        throw unsupported(Action.EXPIRE_NONCURRENT.element + ", or without an Expiration");
-      }
-      if (rule.abortUploadsAfterDays > 0 && rule.abortUploadsAfterDays != MAX_UPLOAD_DAYS) {
-        throw unsupported(Action.ABORT.element + " after other than " + MAX_UPLOAD_DAYS + " days");
-      }
-    }
-    return expirations();
-  }
-
   Xml xml(Target bucket) {
     Xml answer = Xml.of(ROOT);
-    for (Rule rule : rules) {
-      String prefix = rule.prefix.substring(bucket.text().length());
-      answer.begin("Rule").add("ID", rule.id).add("Status", rule.enabled ? "Enabled" : "Disabled");
-      if (rule.inFilter) {
+    for (Expiry rule : rules) {
+      String prefix = rule.prefix().substring(bucket.text().length());
+      answer
+          .begin("Rule")
+          .add("ID", rule.id())
+          .add("Status", rule.enabled() ? "Enabled" : "Disabled");
+      if (rule.inFilter()) {
         answer.begin("Filter").add("Prefix", prefix).end("Filter");
       } else {
         answer.add("Prefix", prefix);
       }
-      Action.EXPIRE.addTo(answer, rule.days);
-      Action.EXPIRE_NONCURRENT.addTo(answer, rule.noncurrentDays);
-      Action.ABORT.addTo(answer, rule.abortUploadsAfterDays);
+      Action.EXPIRE.addTo(answer, rule.days());
+      Action.EXPIRE_NONCURRENT.addTo(answer, rule.noncurrentDays());
+      Action.ABORT.addTo(answer, rule.abortUploadsAfterDays());
       answer.end("Rule");
     }
     return answer;
@@ -158,7 +94,7 @@ record Lifecycle(List<Rule> rules) {
   static Lifecycle parse(Target bucket, byte[] document) {
     Element root = XmlBody.tree(document, ROOT);
     requireOnly(root, "Rule");
-    Map<String, Rule> rules = new LinkedHashMap<>();
+    Map<String, Expiry> rules = new LinkedHashMap<>();
     for (Element rule : root.children()) {
       String id =
           rule.text("ID").filter(text -> !text.isEmpty()).orElse("unnamed-" + (rules.size() + 1));
@@ -175,7 +111,7 @@ record Lifecycle(List<Rule> rules) {
     return lifecycle;
   }
 
-  private static Rule parse(Target bucket, String id, Element rule) {
+  private static Expiry parse(Target bucket, String id, Element rule) {
     requireOnly(
         rule,
         "ID",
@@ -197,32 +133,36 @@ record Lifecycle(List<Rule> rules) {
     if (Stream.of(Action.values()).allMatch(action -> action.in(rule) == 0)) {
       throw new S3Error(400, "MalformedXML", "A rule needs an action, such as an Expiration.");
     }
-    return new Rule(
+    return new Expiry(
         id,
         Key.of(bucket.text() + outer + inner).text(),
+        Action.EXPIRE.in(rule),
         status.equals("Enabled"),
         filter.isPresent(),
-        Action.EXPIRE.in(rule),
         Action.EXPIRE_NONCURRENT.in(rule),
         Action.ABORT.in(rule));
   }
 
   /** All uploads of a bucket end after the same time, and no rule may promise another. */
   private void requireOneTimeForUploads() {
-    int ofAll = abortUploadsAfterDays() == 0 ? MAX_UPLOAD_DAYS : abortUploadsAfterDays();
-    if (ofAll > MAX_UPLOAD_DAYS) {
-      throw unsupported(Action.ABORT.element + " after more than " + MAX_UPLOAD_DAYS + " days");
-    }
-    for (Rule rule : rules) {
-      // Of two rules for an upload, the earlier one acts.
-      boolean isOverruled = abortUploadsAfterDays() > 0 && rule.abortUploadsAfterDays > ofAll;
-      if (rule.enabled
-          && rule.abortUploadsAfterDays > 0
-          && rule.abortUploadsAfterDays != ofAll
-          && !isOverruled) {
+    int ofAll = BucketSettings.NONE.with(PublicPrefixes.NONE, rules).uploadDays();
+    // Of two rules for an upload, the earlier one acts.
+    boolean isOverruled =
+        rules.stream()
+            .anyMatch(
+                rule ->
+                    rule.enabled()
+                        && rule.abortUploadsAfterDays() == ofAll
+                        && rule.prefix().indexOf('/') == rule.prefix().length() - 1);
+    for (Expiry rule : rules) {
+      int days = rule.enabled() ? rule.abortUploadsAfterDays() : 0;
+      if (days > 0 && (days < ofAll || (days > ofAll && !isOverruled))) {
         throw unsupported(
             Action.ABORT.element + " for a Prefix. Give it a rule of its own, without one");
       }
+    }
+    if (ofAll > MAX_UPLOAD_DAYS) {
+      throw unsupported(Action.ABORT.element + " after more than " + MAX_UPLOAD_DAYS + " days");
     }
   }
 

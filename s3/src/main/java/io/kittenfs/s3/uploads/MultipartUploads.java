@@ -10,6 +10,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
@@ -66,7 +67,7 @@ import org.slf4j.LoggerFactory;
  * Uploads in parts. The key {@code .s3/ID} holds the target of an upload and the fields of its
  * value, {@code .s3/ID/00001-N} its first part, and {@code .s3/done/ID} the ETag of its value once
  * it is complete. N puts the part into the slot of the target, whose owner joins the parts. All
- * expire after a week. Safe for use by many threads.
+ * expire after a week, or as a lifecycle rule says. Safe for use by many threads.
  */
 public final class MultipartUploads {
   private static final Logger LOG = LoggerFactory.getLogger(MultipartUploads.class);
@@ -83,10 +84,14 @@ public final class MultipartUploads {
   /** More than a key and an ETag take. */
   private static final int MAX_TEXT_BYTES = 4096;
 
+  /** Leaves room for a node whose clock is ahead. */
+  private static final long MIN_PART_SECONDS = 3_600;
+
   private static final String ALGORITHM = "x-amz-checksum-algorithm";
   private static final int MAX_PARTS = 10_000;
 
   private final ClusterKeys keys;
+  private final BucketDirectory buckets;
   private final ObjectRoutes objects;
   private final RandomGenerator random;
   private final InstantSource clock;
@@ -114,15 +119,16 @@ public final class MultipartUploads {
    * @param cleanup deletes the parts of complete uploads
    */
   public MultipartUploads(
-      ClusterKeys keys,
+      BucketDirectory buckets,
       ObjectRoutes objects,
       RandomGenerator random,
       InstantSource clock,
       Scheduler scheduler,
       Executor cleanup) {
     this.cleanup = cleanup;
+    this.buckets = buckets;
+    this.keys = buckets.keys();
     this.partChecksums = new PartChecksums(keys);
-    this.keys = keys;
     this.objects = objects;
     this.random = random;
     this.clock = clock;
@@ -141,7 +147,8 @@ public final class MultipartUploads {
     String id = UploadIds.next(random, signer);
     keys.put(
         Key.of(PLACE + id),
-        ObjectFields.stored(exchange).withTtl(A_WEEK),
+        ObjectFields.stored(exchange)
+            .withTtl(Optional.of(Duration.ofDays(buckets.settings(target.bucket()).uploadDays()))),
         ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
     algorithm.ifPresent(name -> exchange.header(ALGORITHM, name));
     Xml.of("InitiateMultipartUploadResult")
@@ -152,26 +159,25 @@ public final class MultipartUploads {
   }
 
   /**
-   * The header fields of an upload's value.
+   * The description of an upload, with the header fields of its value.
    *
    * @throws S3Error when there is no such upload for this target
    */
-  private RepresentationFields fields(String id, Target target) {
+  private ValueInfo upload(String id, Target target) {
     if (UploadIds.isValid(id)) {
       Optional<Value> upload = keys.get(Key.of(PLACE + id), ReadOptions.NONE);
       if (upload.isPresent() && text(upload.get()).equals(target.text())) {
-        return upload.get().info().fields();
+        return upload.get().info();
       }
     }
     throw new S3Error(
-        404, "NoSuchUpload", "There is no upload " + id + ": it ended, or is older than a week.");
+        404, "NoSuchUpload", "There is no upload " + id + ": it ended, or has expired.");
   }
 
   /** Stores a part, from the body or another object. */
   public void put(Exchange exchange, Signer signer, Target target, String id) throws IOException {
     int number = Parameters.of(exchange).number("partNumber", 0, 1, MAX_PARTS);
-    var unused = fields(id, target);
-    PutOptions options = TEMPORARY.withMd5(true);
+    PutOptions options = ofPart(upload(id, target), target);
     if (!ObjectRoutes.isCopy(exchange)) {
       Key part = part(id, number, target);
       CheckedBody body = CheckedBody.of(exchange, signer);
@@ -197,6 +203,22 @@ public final class MultipartUploads {
     } catch (S3Error | KittenException e) {
       answer.refuse(objects.refusalOfCopy(exchange, e, source).about(target));
     }
+  }
+
+  /** A part expires with its upload: afterwards it would count, and nobody could delete it. */
+  private PutOptions ofPart(ValueInfo upload, Target target) {
+    Optional<Duration> left =
+        upload
+            .expires()
+            .map(
+                end ->
+                    Duration.ofSeconds(
+                        Math.max(
+                            MIN_PART_SECONDS,
+                            end.getEpochSecond() - clock.instant().getEpochSecond())));
+    return PutOptions.ofType(PartKey.typeFor(target.bucket()))
+        .withTtl(left.or(() -> A_WEEK))
+        .withMd5(true);
   }
 
   private static ByteRange.Part range(String range, long whole) {
@@ -233,7 +255,7 @@ public final class MultipartUploads {
       result.write(exchange, 200);
       return;
     }
-    RepresentationFields fields = fields(id, target).without(RepresentationFields.MD5);
+    RepresentationFields fields = upload(id, target).fields().without(RepresentationFields.MD5);
     ChangeOptions change = ObjectFields.ofPut(exchange, signer);
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
@@ -354,7 +376,7 @@ public final class MultipartUploads {
 
   /** Ends an upload without a value. */
   public void abort(Exchange exchange, Target target, String id) throws IOException {
-    var unused = fields(id, target);
+    var unused = upload(id, target);
     delete(id, parts(id));
     exchange.status(204);
   }
@@ -431,7 +453,7 @@ public final class MultipartUploads {
 
   /** Lists the parts of an upload. */
   public void list(Exchange exchange, Target target, String id) throws IOException {
-    var unused = fields(id, target);
+    var unused = upload(id, target);
     Parameters parameters = Parameters.of(exchange);
     int after = parameters.number("part-number-marker", 0, 0, Integer.MAX_VALUE);
     int limit = parameters.number("max-parts", MAX_PARTS, 0, Integer.MAX_VALUE);

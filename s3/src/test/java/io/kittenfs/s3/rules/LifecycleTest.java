@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.common.base.Splitter;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lifecycle is read back as it was sent, and says when things end. */
 class LifecycleTest {
@@ -46,20 +49,22 @@ class LifecycleTest {
 
   @ParameterizedTest
   @CsvSource({
-    "* - - 7, 0, 0, 7",
-    "* 30 - 1, 1, 0, 1",
-    "* 30 3 -, 1, 3, 0",
-    "tmp/ 30 3 7, 1, 0, 0",
-    "* - 5 3; * - 4 2; tmp/ 1 - 9, 1, 4, 2",
-    "(* 1 1 1); (tmp/ - - 30), 1, 0, 0"
+    "* - - 7, 0, 7",
+    "* - - 30, 0, 30",
+    "* 30 - 1, 1, 1",
+    "* 30 3 -, 1, 7",
+    "tmp/ 30 3 7, 1, 7",
+    "* - 5 3; * - 4 2; tmp/ 1 - 9, 1, 2",
+    "(* 1 1 1); (tmp/ - - 30), 1, 7"
   })
-  void accepted(String rules, int expirations, int noncurrentDays, int abortUploadsAfterDays) {
-    Lifecycle lifecycle = parse(rules);
+  void accepted(String rules, int expirations, int uploadDays) throws IOException {
+    PrefixRules sent = new PrefixRules(1, PublicPrefixes.NONE, parse(rules).rules());
+    PrefixRules stored = WireJson.read(WireJson.write(sent), PrefixRules.class);
 
-    assertThat(lifecycle.xml(BUCKET).element()).isEqualTo(document(rules));
-    assertThat(lifecycle.expirations()).hasSize(expirations);
-    assertThat(lifecycle.noncurrentDays()).isEqualTo(noncurrentDays);
-    assertThat(lifecycle.abortUploadsAfterDays()).isEqualTo(abortUploadsAfterDays);
+    assertThat(new Lifecycle(stored.ofBucket("box").expiries()).xml(BUCKET).element())
+        .isEqualTo(document(rules));
+    assertThat(stored.expiries()).hasSize(expirations);
+    assertThat(stored.ofBucket("box").uploadDays()).isEqualTo(uploadDays);
   }
 
   @ParameterizedTest
@@ -67,7 +72,7 @@ class LifecycleTest {
     "* - - -, MalformedXML",
     "* - - 0, InvalidArgument",
     "* - x -, InvalidArgument",
-    "* - - 8, NotImplemented",
+    "* - - 40000, NotImplemented",
     "tmp/ - - 8, NotImplemented",
     "tmp/ - - 1, NotImplemented",
     "* - - 3; tmp/ - - 2, NotImplemented"
@@ -77,12 +82,5 @@ class LifecycleTest {
         .isThrownBy(() -> parse(rules))
         .extracting(S3Error::code)
         .isEqualTo(code);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"* - - 7", "* 30 - 1", "* 30 3 -"})
-  void whatIsNotStoredIsRefused(String rules) {
-    assertThatExceptionOfType(S3Error.class).isThrownBy(parse(rules)::onlyExpirations);
-    assertThat(parse("tmp/ 30 - 7").onlyExpirations()).hasSize(1);
   }
 }

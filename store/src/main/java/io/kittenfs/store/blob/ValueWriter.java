@@ -16,6 +16,7 @@ import java.nio.channels.FileChannel;
 import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +51,7 @@ public final class ValueWriter extends OutputStream {
 
   private long size;
   private long nextSpaceCheck;
+  private LongConsumer sizeCheck = any -> {};
   private boolean finished;
 
   /** The space on the disk. */
@@ -96,6 +98,11 @@ public final class ValueWriter extends OutputStream {
     write(new byte[] {(byte) value}, 0, 1);
   }
 
+  /** Sets a further check, which gets the expected size, and now and then the size so far. */
+  public void checkSizeWith(LongConsumer check) {
+    sizeCheck = check;
+  }
+
   /**
    * Refuses a large value that cannot fit, before its bytes are requested.
    *
@@ -103,6 +110,7 @@ public final class ValueWriter extends OutputStream {
    * @throws KittenException DISK_FULL
    */
   public void expect(long length) {
+    sizeCheck.accept(Math.max(0, length));
     if (length > inlineMax) {
       room.require(length);
     }
@@ -135,6 +143,7 @@ public final class ValueWriter extends OutputStream {
   private void spill(byte[] bytes, int offset, int length) {
     try {
       if (size >= nextSpaceCheck) {
+        sizeCheck.accept(size);
         room.require(length);
         nextSpaceCheck = size + SPACE_CHECK_BYTES;
       }

@@ -68,6 +68,7 @@ public record PutCommand(
             present.map(Metadata::created).orElse(modified),
             modified,
             expires.or(() -> ttl.map(time::after)));
+    transaction.usage().obeyQuotas();
     transaction.write(slot, state.generation(), hash, before, record);
     if (transaction.keeps() && replaced.isPresent()) {
       transaction.keep(slot, state.generation(), hash, replaced.get(), record.metadata().version());

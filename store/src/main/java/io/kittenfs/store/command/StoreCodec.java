@@ -107,7 +107,11 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_INDEXES, 55, MoveInCommand.OwnWatched.class),
           format(NEWEST_VERSION, 56, IndexCommand.Begin.class),
           format(NEWEST_VERSION, 57, IndexCommand.Add.class),
-          format(NEWEST_VERSION, 58, IndexCommand.End.class));
+          format(NEWEST_VERSION, 58, IndexCommand.End.class),
+          format(NEWEST_VERSION, 59, CountCommand.Begin.class),
+          format(NEWEST_VERSION, 60, CountCommand.Step.class),
+          format(NEWEST_VERSION, 61, WriteRulesCommand.class),
+          format(NEWEST_VERSION, 62, JoinCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

@@ -50,6 +50,10 @@ public sealed interface StoreCommand<R> extends Command<R>
         IndexCommand.Begin,
         IndexCommand.Add,
         IndexCommand.End,
+        CountCommand.Begin,
+        CountCommand.Step,
+        WriteRulesCommand,
+        JoinCommand,
         CheckpointCommand {
 
   /** Changes the store and returns the result, or throws a {@link io.kittenfs.error.Refusal}. */

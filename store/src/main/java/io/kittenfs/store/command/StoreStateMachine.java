@@ -58,7 +58,9 @@ public final class StoreStateMachine implements StateMachine {
       if (change.takesSlot() && transaction.view().isDissolved()) {
         throw new Refusal(ErrorCode.CONFLICT, "This group was dissolved and accepts no slots.");
       }
-      return change.apply(transaction);
+      R result = change.apply(transaction);
+      transaction.usage().write();
+      return result;
     }
     throw new IllegalArgumentException("not a store's command: " + command.getClass());
   }

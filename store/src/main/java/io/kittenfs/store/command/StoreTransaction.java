@@ -1,13 +1,20 @@
 package io.kittenfs.store.command;
 
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.Checkpoint;
+import io.kittenfs.store.record.CountProgress;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
@@ -24,6 +31,7 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Reads and changes the rows of a store, by their meaning, through the pending writes of one
@@ -33,15 +41,18 @@ final class StoreTransaction {
   private final Transaction txn;
   private final StoreView view;
   private final ChangeListener listener;
+  private final UsageChanges usage;
 
   /** Where the command keeps the value that it deletes or replaces; null for nowhere. */
   private final Layer keptIn;
 
   StoreTransaction(Transaction txn, ChangeListener listener) {
-    this(txn, listener, null);
+    this(txn, listener, new UsageChanges(txn), null);
   }
 
-  private StoreTransaction(Transaction txn, ChangeListener listener, Layer keptIn) {
+  private StoreTransaction(
+      Transaction txn, ChangeListener listener, UsageChanges usage, Layer keptIn) {
+    this.usage = usage;
     this.listener = listener;
     this.txn = txn;
     this.view = new StoreView(txn::get);
@@ -50,7 +61,7 @@ final class StoreTransaction {
 
   /** This transaction for a command that keeps the value that it deletes or replaces. */
   StoreTransaction keepingIn(Layer layer) {
-    return new StoreTransaction(txn, listener, layer);
+    return new StoreTransaction(txn, listener, usage, layer);
   }
 
   /** Whether the command keeps the value that it deletes or replaces. */
@@ -87,6 +98,30 @@ final class StoreTransaction {
 
   void putIndexes(IndexState state) {
     txn.put(RowKeys.indexes(), state.encode());
+  }
+
+  UsageChanges usage() {
+    return usage;
+  }
+
+  void putCounted(CountProgress progress) {
+    txn.put(RowKeys.countProgress(), progress.next());
+  }
+
+  void putRules(WriteRules rules) {
+    MapDifference<String, Quota> changed =
+        Maps.difference(BucketRows.rules(txn.residentRows()).quotas(), rules.quotas());
+    changed.entriesOnlyOnLeft().keySet().forEach(bucket -> txn.delete(RowKeys.quota(bucket)));
+    Sets.difference(rules.quotas().keySet(), changed.entriesInCommon().keySet())
+        .forEach(
+            bucket ->
+                txn.put(RowKeys.quota(bucket), BucketRows.encode(rules.quotas().get(bucket))));
+    txn.put(RowKeys.writeVersion(), Longs.toByteArray(rules.version()));
+  }
+
+  /** As {@link Transaction#scan}. */
+  void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
+    txn.scan(prefix, from, row);
   }
 
   /** Whether the store has no record at all. */
@@ -172,7 +207,7 @@ final class StoreTransaction {
     txn.put(RowKeys.recoveries(), Longs.toByteArray(count));
   }
 
-  void removeChange(byte[] databaseKey) {
+  void removeRow(byte[] databaseKey) {
     txn.delete(databaseKey);
   }
 
@@ -192,6 +227,7 @@ final class StoreTransaction {
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(counters.plus(after)));
     indexes().changed(slot, generation, before, Optional.of(after));
+    usage.changed(slot, generation, hash, before, Optional.of(after));
   }
 
   /** Replaces a record of the generation with one that has the same value. */
@@ -213,6 +249,7 @@ final class StoreTransaction {
     forget(slot, generation, hash, record);
     putGeneration(slot, generation, state.with(state.counters().minus(record)));
     indexes().changed(slot, generation, Optional.of(record), Optional.empty());
+    usage.changed(slot, generation, hash, Optional.of(record), Optional.empty());
   }
 
   /**

@@ -62,7 +62,7 @@ public final class SweepCommand {
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
       if (!state.isIn(SlotRole.MOVING, move) && !state.isIn(SlotRole.FROZEN, move)) {
-        databaseKeys.forEach(transaction::removeChange);
+        databaseKeys.forEach(transaction::removeRow);
       }
       return null;
     }

@@ -41,6 +41,7 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     }
     long version = transaction.nextVersion(nowMillis);
     StoredRecord restored = kept.get().withVersion(version);
+    transaction.usage().obeyQuotas();
     transaction.removeKept(slot, generation, hash);
     transaction.write(slot, generation, hash, before, restored);
     restored.blob().ifPresent(transaction::forgetDeadBlob);

@@ -14,7 +14,9 @@ import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.Admission;
 import io.kittenfs.store.PreparedWrite;
+import io.kittenfs.store.QuotaGuard;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.StoreBatch;
 import io.kittenfs.store.blob.ValueWriter;
@@ -31,10 +33,32 @@ record StoreCalls(Store store, BodyRules bodies) {
 
   /** As {@link KeyOperations#runAll}; throws if this store does not answer for the first key. */
   List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
+    List<QuotaGuard.Demand> demands =
+        calls.stream().flatMap(call -> demand(call).stream()).toList();
+    try (Admission admission = store.buckets().quotas().admit(demands)) {
+      return runAll(calls, admission);
+    }
+  }
+
+  private Optional<QuotaGuard.Demand> demand(KeyCall call) {
+    QuotaGuard quotas = store.buckets().quotas();
+    if (call instanceof KeyCall.Put put) {
+      return quotas
+          .ofPut(put.key(), put.fields(), put.value().length, put.change().holds())
+          .filter(any -> !StoreKeys.isRepeat(store, put.key(), put.change()));
+    }
+    return call instanceof KeyCall.Undo undo
+        ? quotas
+            .ofUndo(undo.key())
+            .filter(any -> !StoreKeys.isRepeat(store, undo.key(), undo.change()))
+        : Optional.empty();
+  }
+
+  private List<KeyOutcome> runAll(List<? extends KeyCall> calls, Admission admission) {
     List<PreparedWrite<KeyOutcome>> prepared =
         store.prepare(
             calls.get(0).key(),
-            batch -> calls.stream().map(call -> tryToPrepare(batch, call)).toList());
+            batch -> calls.stream().map(call -> tryToPrepare(batch, call, admission)).toList());
     List<Supplier<KeyOutcome>> submitted =
         store.submitTogether(() -> prepared.stream().map(StoreCalls::tryToSubmit).toList());
     return submitted.stream().map(KeyOutcome::attempt).toList();
@@ -49,8 +73,10 @@ record StoreCalls(Store store, BodyRules bodies) {
     }
   }
 
-  private PreparedWrite<KeyOutcome> tryToPrepare(StoreBatch batch, KeyCall call) {
+  private PreparedWrite<KeyOutcome> tryToPrepare(
+      StoreBatch batch, KeyCall call, Admission admission) {
     try {
+      admission.require(call.key());
       return prepare(batch, call);
     } catch (KittenException e) {
       return PreparedWrite.done(new KeyOutcome.Failed(e));
@@ -91,7 +117,7 @@ record StoreCalls(Store store, BodyRules bodies) {
       RepresentationFields fields =
           bodies.write(put.key(), options, ReplayableBody.of(put.value()), writer);
       return batch
-          .put(put.key(), StoreKeys.request(writer.finish(), fields, options))
+          .put(put.key(), StoreKeys.request(writer.finish(), fields, options, Optional.empty()))
           .then(result -> KeyOutcome.of(Optional.of(StoreKeys.result(result.get()))));
     }
   }

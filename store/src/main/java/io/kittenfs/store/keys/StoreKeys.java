@@ -23,7 +23,9 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.store.Admission;
 import io.kittenfs.store.PutRequest;
+import io.kittenfs.store.QuotaGuard;
 import io.kittenfs.store.StaleView;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenInlineValue;
@@ -38,8 +40,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** The keys of one store. Safe for use by many threads. */
 public final class StoreKeys implements KeyOperations {
@@ -142,17 +146,17 @@ public final class StoreKeys implements KeyOperations {
 
   @Override
   public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
-    return call(store -> result(store(store, key, options, body)));
+    return call(store -> result(store(store, key, options, body, Optional.empty())));
   }
 
   @Override
   public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
-
     boolean needsBytes =
         options.wantsMd5()
             || options.fields().wantedChecksum().isPresent()
             || !options.digests().ofValue().isEmpty()
             || options.fields().contentType().isEmpty();
+    Optional<Key> part = parts.stream().findFirst().map(first -> Key.of(first.key()));
     Optional<Stored> linked =
         needsBytes
             ? Optional.empty()
@@ -161,23 +165,46 @@ public final class StoreKeys implements KeyOperations {
                   checkPut(store, key, options.change());
                   return store
                       .join(parts, bodies::checkSize)
-                      .map(value -> commit(store, key, request(value, options.fields(), options)));
+                      .map(
+                          value ->
+                              commit(store, key, request(value, options.fields(), options, part)));
                 });
     return linked
         .map(StoreKeys::result)
         .orElseGet(
-            () -> call(store -> result(store(store, key, options, new JoinedParts(store, parts)))));
+            () ->
+                call(
+                    store ->
+                        result(store(store, key, options, new JoinedParts(store, parts), part))));
   }
 
-  private Stored store(Store store, Key key, PutOptions options, ReplayableBody body)
+  private Stored store(
+      Store store, Key key, PutOptions options, ReplayableBody body, Optional<Key> joins)
       throws IOException {
     // Before the body is requested: it may be large, and after a refusal it can go to another
     // worker.
     checkPut(store, key, options.change());
     try (ValueWriter writer = store.newValue()) {
+      store
+          .buckets()
+          .quotas()
+          .ofPut(key, options.fields(), 0, options.change().holds())
+          .filter(any -> joins.isEmpty() && !isRepeat(store, key, options.change()))
+          .ifPresent(
+              any ->
+                  writer.checkSizeWith(
+                      store
+                          .buckets()
+                          .quotas()
+                          .sizeCheck(key, options.fields(), options.change().holds())));
       RepresentationFields fields = bodies.write(key, options, body, writer);
-      return commit(store, key, request(writer.finish(), fields, options));
+      return commit(store, key, request(writer.finish(), fields, options, joins));
     }
+  }
+
+  /** A repeated request gets its first result, even if its bucket is full by now. */
+  static boolean isRepeat(Store store, Key key, ChangeOptions change) {
+    return change.idempotencyKey().filter(once -> store.remembers(key, once)).isPresent();
   }
 
   /** A repeated request may have met its condition the first time. */
@@ -187,11 +214,40 @@ public final class StoreKeys implements KeyOperations {
   }
 
   private Stored commit(Store store, Key key, PutRequest request) {
+    AtomicBoolean isHandedOver = new AtomicBoolean();
     try {
-      return frozen.write(store.slots(), () -> store.put(key, request));
-    } catch (SlotFrozenException e) {
-      store.discard(request.value());
+      return admitted(
+          store,
+          key,
+          demand(store, key, request),
+          () -> {
+            isHandedOver.set(true);
+            return frozen.write(store.slots(), () -> store.put(key, request));
+          });
+    } catch (KittenException e) {
+      if (!isHandedOver.get() || e instanceof SlotFrozenException) {
+        store.discard(request.value());
+      }
       throw e;
+    }
+  }
+
+  /** The bytes of joined parts count already. */
+  private static Optional<QuotaGuard.Demand> demand(Store store, Key key, PutRequest request) {
+    long size = request.joins().isPresent() ? 0 : request.value().size();
+    return store
+        .buckets()
+        .quotas()
+        .ofPut(key, request.fields(), size, request.holds())
+        .filter(any -> request.once().filter(once -> store.remembers(key, once)).isEmpty());
+  }
+
+  /** Runs a write if the quota of its bucket has room for it. */
+  private static <T> T admitted(
+      Store store, Key key, Optional<QuotaGuard.Demand> demand, Supplier<T> write) {
+    try (Admission admission = store.buckets().quotas().admit(demand.stream().toList())) {
+      admission.require(key);
+      return write.get();
     }
   }
 
@@ -206,14 +262,33 @@ public final class StoreKeys implements KeyOperations {
           try (ValueWriter writer = store.newValue()) {
             RepresentationFields fields =
                 bodies.write(key, options, ReplayableBody.of(value), writer);
-            return store
-                .tryPut(key, request(writer.finish(), fields, options))
-                .thenApply(stored -> Optional.of(result(stored)));
+            return tryCommit(
+                store, key, request(writer.finish(), fields, options, Optional.empty()));
           }
         });
   }
 
-  static PutRequest request(StagedValue value, RepresentationFields fields, PutOptions options) {
+  private static CompletableFuture<Optional<WriteReceipt>> tryCommit(
+      Store store, Key key, PutRequest request) {
+    Optional<QuotaGuard.Demand> demand = demand(store, key, request);
+    Optional<Admission> admission = demand.flatMap(store.buckets().quotas()::tryAdmit);
+    if (demand.isPresent() && admission.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    try {
+      CompletableFuture<Stored> put = store.tryPut(key, request);
+      return admission
+          .map(room -> put.whenComplete((stored, failure) -> room.close()))
+          .orElse(put)
+          .thenApply(stored -> Optional.of(result(stored)));
+    } catch (RuntimeException e) {
+      admission.ifPresent(Admission::close);
+      throw e;
+    }
+  }
+
+  static PutRequest request(
+      StagedValue value, RepresentationFields fields, PutOptions options, Optional<Key> joins) {
     ChangeOptions change = options.change();
     return new PutRequest(
         value,
@@ -222,7 +297,8 @@ public final class StoreKeys implements KeyOperations {
         options.ttl(),
         change.idempotencyKey(),
         options.times(),
-        change.holds());
+        change.holds(),
+        joins);
   }
 
   static WriteResult result(Stored stored) {
@@ -246,7 +322,13 @@ public final class StoreKeys implements KeyOperations {
 
   @Override
   public Optional<WriteResult> undo(Key key, ChangeOptions options) {
-    return change(store -> store.undo(key, options.condition(), options.idempotencyKey()));
+    return change(
+        store ->
+            admitted(
+                store,
+                key,
+                store.buckets().quotas().ofUndo(key).filter(any -> !isRepeat(store, key, options)),
+                () -> store.undo(key, options.condition(), options.idempotencyKey())));
   }
 
   @Override

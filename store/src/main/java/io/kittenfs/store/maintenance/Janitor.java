@@ -66,6 +66,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final StoreClock clock;
   private final Horizons horizons;
   private final IndexBuilder indexes;
+  private final UsageCount usage;
+  private final RuleUpdates rules;
 
   /** Values that were deleted up to this time must go early, in milliseconds. */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
@@ -105,6 +107,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       LiveMoves moves,
       Horizons horizons,
       IndexBuilder indexes,
+      UsageCount usage,
       StoreClock clock) {
     this.database = slots.database();
     this.options = options;
@@ -115,6 +118,8 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.clock = clock;
     this.horizons = horizons;
     this.indexes = indexes;
+    this.usage = usage;
+    this.rules = new RuleUpdates(database, log, options.buckets());
     this.reportedAt = clock.steady().getAsLong() - REPORT_PAUSE.toNanos();
     this.changing = new Mutex(clock.scheduler());
   }
@@ -131,6 +136,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     submit(new FormatCommand(options.slots(), options.owned()));
     horizons.accountForRecovery();
     indexes.restart();
+    usage.begin();
     abortImports();
     endDeadMoves();
     Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
@@ -223,6 +229,7 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   /** Always returns false, because commands do not report that they left work behind. */
   private boolean run() {
+    rules.catchUp();
     options.keepDeleted().get().ifPresent(this::forgetDeleted);
     long now = log.commandIndex();
     if (now != quietAt) {
@@ -230,6 +237,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
     report();
     indexes.run(this::isClosed);
+    usage.run(this::isClosed);
     return false;
   }
 

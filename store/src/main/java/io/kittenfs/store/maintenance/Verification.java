@@ -74,6 +74,7 @@ public final class Verification implements AutoCloseable {
   private final BlobFiles files;
   private final BlobKeeper blobs;
   private final Damage damage;
+  private final Runnable checkUsage;
   private final InstantSource clock;
   private final boolean isOn;
   private final RateLimiter limiter;
@@ -84,6 +85,7 @@ public final class Verification implements AutoCloseable {
   private boolean isAfterPowerLoss;
 
   /**
+   * @param checkUsage checks the counters of buckets
    * @param options the maximum read rate, and the time after which a failed run is repeated
    */
   public Verification(
@@ -92,6 +94,7 @@ public final class Verification implements AutoCloseable {
       BlobFiles files,
       BlobKeeper blobs,
       Damage damage,
+      Runnable checkUsage,
       StoreClock clock,
       StoreOptions options) {
     this.database = database;
@@ -99,6 +102,7 @@ public final class Verification implements AutoCloseable {
     this.files = files;
     this.blobs = blobs;
     this.damage = damage;
+    this.checkUsage = checkUsage;
     this.clock = clock.source();
     long bytesPerSecond = options.verifyRate();
     this.isOn = bytesPerSecond > 0;
@@ -207,6 +211,7 @@ public final class Verification implements AutoCloseable {
 
   private void inOrder() {
     generations();
+    checkUsage.run();
     otherRows();
     List<StoredRecord> large = new ArrayList<>();
     inPieces(

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param number the number of the command that created it
  * @param rest the digest of everything outside the slots: the last version, the format, the
- *     registry, and the number of commands that changed something
+ *     registry, the quotas, and the number of commands that changed something
  * @param slots for each slot number, the digest of the slot's state and of its generations,
  *     including their counters
  */
@@ -42,7 +42,8 @@ public record Checkpoint(long number, long rest, SortedMap<Integer, Long> slots)
                 value);
           } else if (Arrays.equals(key, RowKeys.version())
               || Arrays.equals(key, RowKeys.format())
-              || Arrays.equals(key, RowKeys.registry())) {
+              || Arrays.equals(key, RowKeys.registry())
+              || RowKeys.isOfQuotas(key)) {
             add(rest, key, value);
           }
         });

@@ -1,5 +1,6 @@
 package io.kittenfs.store.record;
 
+import com.google.common.primitives.Bytes;
 import io.kittenfs.model.KeyHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +24,12 @@ import java.util.Arrays;
  * e slot(2) generation(4) expires(8) hash(32)   a record that expires
  * x slot(2) generation(4) written(8) hash(32)   a record of another layer
  * c slot(2) move(8) index(8) hash(32)           a key that this command changed while the slot moved
+ * ab bucket                          the usage of a bucket
+ * au upload bucket                   the bytes of the parts of an upload
  * b id                               a blob that a record names
  * d id                               a dropped blob: index of the command that dropped it
  * m…                                 last version, format version, whether it is dissolved, the
- *                                    registry of the masters, and what the log keeps
+ *                                    registry of the masters, quotas, and what the log keeps
  * </pre>
  *
  * A generation here is that of a {@link Layer}.
@@ -45,7 +48,10 @@ public final class RowKeys {
     return new byte[] {'s', 'g', 'm'};
   }
 
-  /** The first key bytes of all other rows. The records come first. */
+  /**
+   * The first key bytes of all other rows but the {@link #counters}, which are too few to be worth
+   * a compaction. The records come first.
+   */
   public static byte[] diskFamilies() {
     return new byte[] {'r', 'n', 'k', 'o', 'u', 't', 'e', 'x', 'c', 'b', 'd'};
   }
@@ -259,7 +265,52 @@ public final class RowKeys {
     return "mindexes".getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The same in the index of marks. */
+  /** The prefix of all counters of buckets and uploads. */
+  public static byte[] counters() {
+    return family('a');
+  }
+
+  /** The key of a bucket's usage, or the prefix of all such keys. */
+  public static byte[] usage(String bucket) {
+    return ascii("ab" + bucket);
+  }
+
+  /** The key of an {@link UploadUsage}. */
+  public static byte[] uploadUsage(String upload, String bucket) {
+    return ascii("au" + upload + bucket);
+  }
+
+  /** The key of a bucket's quota, or the prefix of all such keys. */
+  public static byte[] quota(String bucket) {
+    return ascii("mquota/" + bucket);
+  }
+
+  /** The name of the bucket in a key with this prefix. */
+  public static String bucketOf(byte[] databaseKey, byte[] prefix) {
+    return new String(
+        databaseKey, prefix.length, databaseKey.length - prefix.length, StandardCharsets.US_ASCII);
+  }
+
+  /** The key of the version of the quotas, 8 bytes. */
+  public static byte[] writeVersion() {
+    return ascii("mquotas");
+  }
+
+  /** Whether this is the key of a quota, or of their version. */
+  public static boolean isOfQuotas(byte[] databaseKey) {
+    return Bytes.indexOf(databaseKey, ascii("mquota")) == 0;
+  }
+
+  /** The key of the {@link CountProgress}. */
+  public static byte[] countProgress() {
+    return ascii("mcounted");
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** The key of a name in the index of marks. */
   public static byte[] markName(byte[] utf8) {
     return prefixed('t', utf8);
   }

@@ -4,6 +4,8 @@ import com.google.common.primitives.Longs;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.Usage;
 import io.kittenfs.wire.SavedRegistry;
 import java.util.Arrays;
 import java.util.Objects;
@@ -99,6 +101,36 @@ public final class StoreView {
   /** How far this store is with its newer indexes. */
   public IndexState indexes() {
     return read(RowKeys.indexes(), IndexState::decode);
+  }
+
+  /** How far this store is with the counters of its buckets. */
+  public CountProgress counted() {
+    return read(RowKeys.countProgress(), CountProgress::decode);
+  }
+
+  /** What a bucket holds here, in all generations. */
+  public Usage usage(String bucket) {
+    return read(RowKeys.usage(bucket), BucketRows::usage);
+  }
+
+  /** The parts that an upload has here. */
+  public UploadUsage uploadUsage(String upload, String bucket) {
+    return read(RowKeys.uploadUsage(upload, bucket), UploadUsage::decode);
+  }
+
+  /** The quota that writes to a bucket obey here. */
+  public Quota quota(String bucket) {
+    return read(RowKeys.quota(bucket), BucketRows::quota);
+  }
+
+  /** The version of those quotas; 0 if there never were any. */
+  public long writeVersion() {
+    return read(RowKeys.writeVersion(), row -> row == null ? 0 : Longs.fromByteArray(row));
+  }
+
+  /** Whether it has rows that releases before format 5 would not keep up to date. */
+  public boolean needsFormat5() {
+    return indexes() != IndexState.NONE || counted().hasBegun() || writeVersion() > 0;
   }
 
   /** Whether this store refuses all slots. */

@@ -27,8 +27,8 @@
  * command that saves the registry, held values, and the fields for tags and the MD5 of parts. Those
  * move with their slots, so a store with one copy waits for the format, too. Format 4 adds trailers
  * and joined blobs, which never leave their worker, and the marks and horizons of the feed, which
- * wait for all. Format 5 adds the two indexes below, and the fields for the Expires and the
- * checksum of S3 objects.
+ * wait for all. Format 5 adds the counters and quotas of buckets, the two indexes below, and the
+ * fields for the Expires and the checksum of S3 objects.
  *
  * <h2>Indexes</h2>
  *
@@ -37,6 +37,13 @@
  * ListIndexes}), so moves and backups need not carry them. Commands turn them on and build them
  * ({@code IndexCommand}), so all copies have the same {@code IndexState}. A snapshot with them has
  * a format that earlier releases refuse.
+ *
+ * <h2>Buckets</h2>
+ *
+ * <p>A store has one row of counters for each bucket, not one for each bucket and slot: a write
+ * changes one row, and a list of buckets reads one for each. Like the indexes, they follow from the
+ * records, so moves and backups need not carry them. Any first segment may be a bucket, so these
+ * rows stay on the disk; only quotas are resident.
  *
  * <h2>Hashes</h2>
  *

@@ -27,7 +27,8 @@ public record StoreOptions(
     long verifyRate,
     Duration pause,
     Supplier<Optional<Duration>> keepDeleted,
-    IntSupplier commonFormat) {
+    IntSupplier commonFormat,
+    ClusterBuckets buckets) {
   /** See the measurements in the package io.kittenfs.store.blob. */
   public static final int DEFAULT_INLINE_MAX = 64 << 10;
 
@@ -40,28 +41,38 @@ public record StoreOptions(
         0,
         Duration.ofSeconds(1),
         () -> Optional.of(Duration.ZERO),
-        () -> Integer.MAX_VALUE);
+        () -> Integer.MAX_VALUE,
+        ClusterBuckets.NONE);
   }
 
   /** These options with verification of the disk. */
   public StoreOptions verifying(long bytesPerSecond) {
     return new StoreOptions(
-        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, commonFormat);
+        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, commonFormat, buckets);
   }
 
   /** These options with another pause. */
   public StoreOptions withPause(Duration other) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, other, keepDeleted, commonFormat);
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, other, keepDeleted, commonFormat, buckets);
   }
 
   /** These options with deleted and replaced values that are kept. */
   public StoreOptions keepingDeleted(Supplier<Optional<Duration>> time) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time, commonFormat);
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, pause, time, commonFormat, buckets);
   }
 
   /** These options for a store whose other copies may run an earlier release. */
   public StoreOptions withCommonFormat(IntSupplier format) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, keepDeleted, format);
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, pause, keepDeleted, format, buckets);
+  }
+
+  /** These options for a store whose buckets may have quotas. */
+  public StoreOptions withBuckets(ClusterBuckets others) {
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, pause, keepDeleted, commonFormat, others);
   }
 
   /** The options of a worker's store of node-local keys. */

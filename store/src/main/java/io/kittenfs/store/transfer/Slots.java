@@ -14,6 +14,7 @@ import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.database.SlotOverview;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.SlotStatus;
+import io.kittenfs.store.maintenance.RuleUpdates;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.Submitter;
@@ -34,7 +35,8 @@ import java.util.function.Supplier;
  * freeze(arrival)
  * export(arrival).writeChangesTo      →    openImport(arrival).readFrom   until there are none
  * digest(slot)                        =    sealImport(arrival)
- * last = release(arrivals)                 own(arrivals, last)
+ * last = release(arrivals)                 rules().obey(those of the source)
+ *                                          own(arrivals, last)
  * confirm(arrivals)
  * </pre>
  *
@@ -55,6 +57,7 @@ public final class Slots {
   private final Submitter submitter;
   private final OutgoingMoves outgoing;
   private final IncomingMoves incoming;
+  private final RuleUpdates rules;
   private final Scheduler scheduler;
 
   public Slots(
@@ -63,7 +66,9 @@ public final class Slots {
       StoreView view,
       Submitter submitter,
       OutgoingMoves outgoing,
-      IncomingMoves incoming) {
+      IncomingMoves incoming,
+      RuleUpdates rules) {
+    this.rules = rules;
     this.scheduler = submitter.scheduler();
     this.database = database;
     this.reader = reader;
@@ -81,6 +86,11 @@ public final class Slots {
   /** The steps of moves into this store. */
   public IncomingMoves incoming() {
     return incoming;
+  }
+
+  /** The rules of writes. A store gets them before a slot, so that each owner obeys them. */
+  public RuleUpdates rules() {
+    return rules;
   }
 
   /** The state of this slot in the store. */
@@ -154,6 +164,7 @@ public final class Slots {
    *     or a newer one
    */
   public void assign(int slot, long epoch) {
+    rules.catchUp();
     submitter.submit(new AssignCommand(slot, epoch));
     submitter.wakeJanitor();
   }
@@ -163,6 +174,7 @@ public final class Slots {
    * are synced together, so many take hardly longer than one.
    */
   public void assignAll(List<SlotRange> ranges) {
+    rules.catchUp();
     submitter.submitAll(
         ranges.stream().flatMap(SlotRange::each).toList(),
         range -> new AssignCommand(range.from(), range.epoch()));

@@ -41,7 +41,7 @@ public final class StoreSnapshot implements Closeable {
   public void writeRows(OutputStream stream) throws IOException {
     SnapshotFormat.Writer out =
         new SnapshotFormat.Writer(
-            new BufferedOutputStream(stream), new StoreView(cursor::get).indexes());
+            new BufferedOutputStream(stream), new StoreView(cursor::get).needsFormat5());
     cursor.seek(new byte[0]);
     while (cursor.next()) {
       out.write(cursor.key(), cursor.value());

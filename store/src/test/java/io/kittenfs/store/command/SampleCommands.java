@@ -1,13 +1,16 @@
 package io.kittenfs.store.command;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Quota;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.InlineValue;
@@ -162,6 +165,13 @@ final class SampleCommands {
     all.put("IndexCommand.Begin", new IndexCommand.Begin());
     all.put("IndexCommand.Add", new IndexCommand.Add(List.of(key), List.of(Key.of("other"))));
     all.put("IndexCommand.End", new IndexCommand.End());
+    all.put("CountCommand.Begin", new CountCommand.Begin(true));
+    all.put("CountCommand.Step", new CountCommand.Step());
+    all.put(
+        "WriteRulesCommand",
+        WriteRulesCommand.of(
+            new WriteRules(epoch, ImmutableSortedMap.of("box", new Quota(5L, null)))));
+    all.put("JoinCommand", new JoinCommand(Key.of("other"), key, put));
     return all;
   }
 

@@ -2,6 +2,7 @@ package io.kittenfs.worker.moves;
 
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.WriteRules;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -49,6 +50,9 @@ public interface Destination {
    * @return the slots that it accepts
    */
   List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from);
+
+  /** Makes the destination obey these rules, unless it has later ones. May be repeated. */
+  void obey(WriteRules rules);
 
   /**
    * Makes the destination the owner of slots. May be repeated.

@@ -5,6 +5,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.WriteRules;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeRefusedException;
@@ -77,6 +78,16 @@ public final class HttpDestination implements Destination {
   @Override
   public List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from) {
     return stepOfMany("import-empty", Map.of("from", (long) from), arrivals);
+  }
+
+  /** Asks first, because the destination nearly always has them from its master. */
+  @Override
+  public void obey(WriteRules rules) {
+    Request question = http.command(address, target("rules-version", Map.of()));
+    if (http.read(question, call(question, STEP), Long.class) < rules.version()) {
+      byte[] unused =
+          call(http.command(address, target("rules", Map.of())).body(http.body(rules)), STEP);
+    }
   }
 
   @Override

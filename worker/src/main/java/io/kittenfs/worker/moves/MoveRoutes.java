@@ -11,6 +11,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.record.SlotState;
@@ -27,6 +28,7 @@ import java.util.function.Function;
 public final class MoveRoutes {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int ARRIVALS_BYTES = 64 << 10;
+  private static final int RULES_BYTES = 400 << 10;
   private static final String GROUP = KvProtocol.GROUP;
 
   /**
@@ -59,6 +61,8 @@ public final class MoveRoutes {
         .command("/local/slots/{slot}/own", this::ownOne, "epoch", "move", "version", WORKER, GROUP)
         .command("/local/slots/{slot}/abandon", this::abandon, "epoch", "move", WORKER, GROUP)
         .post("/local/slots/import-empty", this::importEmpty, "from", GROUP)
+        .command("/local/slots/rules-version", this::rulesVersion, GROUP)
+        .post("/local/slots/rules", this::obey, GROUP)
         .post("/local/slots/own", this::own, "horizon", "version", GROUP);
   }
 
@@ -109,6 +113,18 @@ public final class MoveRoutes {
         exchange,
         200,
         store(exchange).call(store -> store.slots().incoming().importEmpty(arrivals, from)));
+  }
+
+  private void rulesVersion(Exchange exchange) throws IOException {
+    Json.write(exchange, 200, store(exchange).call(store -> store.slots().rules().catchUp()));
+  }
+
+  private void obey(Exchange exchange) throws IOException {
+    WriteRules rules =
+        JsonBodies.read(
+            exchange, WriteRules.class, RULES_BYTES, "The body must be the quotas of buckets.");
+    store(exchange).with(store -> store.slots().rules().obey(rules));
+    exchange.status(204);
   }
 
   private void own(Exchange exchange) throws IOException {

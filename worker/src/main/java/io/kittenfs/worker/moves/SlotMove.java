@@ -5,6 +5,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.transfer.Slots;
 import io.kittenfs.store.transfer.StoreExport;
@@ -199,6 +200,11 @@ final class SlotMove {
       Slots slots, Destination destination, List<SlotArrival> frozen, MoveObserver observer) {
     long lastVersion = slots.outgoing().release(frozen);
     reached(observer, MoveStep.RELEASED, frozen);
+    // Read after the release: the master may have confirmed all that these slots obeyed until then.
+    WriteRules rules = slots.rules().rules();
+    if (rules.version() > 0) {
+      destination.obey(rules);
+    }
     List<SlotArrival> owned = new ArrayList<>();
     Multimaps.index(frozen, arrival -> slots.horizon(arrival.slot()))
         .asMap()

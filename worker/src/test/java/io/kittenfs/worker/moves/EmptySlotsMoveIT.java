@@ -14,6 +14,7 @@ import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.transfer.Slots;
@@ -320,6 +321,11 @@ class EmptySlotsMoveIT {
     @Override
     public List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from) {
       return to.importEmpty(arrivals, from);
+    }
+
+    @Override
+    public void obey(WriteRules rules) {
+      to.obey(rules);
     }
 
     @Override

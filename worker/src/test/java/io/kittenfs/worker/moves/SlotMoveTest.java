@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Quota;
 import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.record.SlotRole;
@@ -50,6 +53,22 @@ class SlotMoveTest {
     assertTrue(MoveFixture.refuses(fixture.source.store(), fixture.keys.get(3)));
     assertEquals(2, fixture.destination.store().slots().status(SLOT).epoch());
     assertEquals(0, fixture.source.store().stats().keys());
+  }
+
+  /** The destination may be cut off from the master that has confirmed them. */
+  @Test
+  void theQuotasArriveBeforeTheSlot() {
+    WriteRules rules = new WriteRules(7, ImmutableSortedMap.of("box", new Quota(5L, null)));
+    MoveObserver observer =
+        (step, slot) -> {
+          if (step == MoveStep.EQUAL) {
+            fixture.source.store().slots().rules().obey(rules);
+          } else if (step == MoveStep.OWNED) {
+            assertEquals(rules, fixture.destination.store().slots().rules().rules());
+          }
+        };
+
+    assertEquals(List.of(), fixture.move(observer).run(SLOT));
   }
 
   private static long versionOf(Store store, String key) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,10 @@ public final class AccessControl {
   private static final Set<String> READING = Set.of("GET", "HEAD");
   private static final String DRY_RUN = "dry_run";
   private static final int MAX_TARGET_LENGTH = 200;
+
+  /** A parameter that signs a URL, or whose escaped name may be that of one. */
+  private static final Pattern SIGNING_PARAMETER =
+      Pattern.compile("(?i)(?<![^&])((?=[^&=]*(?:signature|security-token|%))[^&=]*+)=[^&]*+");
 
   /** Null without a secret. */
   private final Callers callers;
@@ -103,7 +108,7 @@ public final class AccessControl {
                     || access == Access.PER_LIST
                     || access == Access.PER_FOLDER)
                 && READING.contains(exchange.method())
-            ? PublicReads.admit(exchange, rules().open(), access, start)
+            ? PublicReads.admit(exchange, rules().of(start), access, start)
             : Optional.empty();
     if (callers == null || access == Access.EVERYBODY) {
       return exchange;
@@ -396,9 +401,12 @@ public final class AccessControl {
     log(exchange, Caller.of(admin).name(), status);
   }
 
-  /** The target of a request, in a form that cannot look like two lines of the log. */
+  /**
+   * The target of a request, in a form that cannot look like two lines of the log, and that a
+   * reader of the log cannot send again.
+   */
   private static String target(Exchange exchange) {
-    String query = exchange.query().raw();
+    String query = SIGNING_PARAMETER.matcher(exchange.query().raw()).replaceAll("$1=...");
     String target = exchange.rawPath() + (query.isEmpty() ? "" : "?" + query);
     return LogText.visible(target.substring(0, Math.min(MAX_TARGET_LENGTH, target.length())));
   }

@@ -1,7 +1,6 @@
 package io.kittenfs.http.access;
 
 import com.google.common.base.Ascii;
-import com.google.common.net.HttpHeaders;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -15,12 +14,6 @@ public final class BrowserGuard {
   private static final Set<String> READING_METHODS = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
   private BrowserGuard() {}
-
-  /** Lets pages of any site read a response, unless they sent the visitor's credentials. */
-  public static void shareWithAllSites(Exchange exchange) {
-    exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
-    exchange.header(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, "*");
-  }
 
   /**
    * Refuses a request that shows it comes from a browser.

@@ -2,6 +2,7 @@ package io.kittenfs.http.access;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ForwardingExchange;
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.KvProtocol;
 import java.util.List;
@@ -21,7 +22,8 @@ final class PublicReads {
    * @param start the key, or the prefix of a list
    */
   static Optional<Exchange> admit(
-      Exchange exchange, PublicPrefixes open, Access access, String start) {
+      Exchange exchange, BucketSettings bucket, Access access, String start) {
+    PublicPrefixes open = bucket.open();
     boolean isPublic =
         switch (access) {
           case PER_KEY_OR_SIGNED -> open.mayRead(start);
@@ -32,7 +34,7 @@ final class PublicReads {
     if (!isPublic || PRIVATE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       return Optional.empty();
     }
-    BrowserGuard.shareWithAllSites(exchange);
+    CrossOrigin.share(exchange, bucket.cors());
     if (!start.endsWith("/") || open.mayList(start)) {
       return Optional.of(exchange);
     }

@@ -5,6 +5,7 @@ import com.google.common.base.Strings;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.PublicPrefixes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -125,10 +126,11 @@ final class AwsRequests extends Handler.Wrapper {
 
   private boolean hasPublicPrefix(String path) {
     try {
-      return control
+      return !control
           .rules()
+          .ofBucket(KeyRouter.firstSegments(path, 1).substring(1))
           .open()
-          .hasAnyWithin(KeyRouter.firstSegments(path, 1).substring(1) + "/");
+          .equals(PublicPrefixes.NONE);
     } catch (KittenException e) {
       // This node does not know; S3 tells the client so.
       return true;

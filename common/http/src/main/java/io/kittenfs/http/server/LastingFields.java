@@ -58,7 +58,10 @@ final class LastingFields {
             RequestId.HEADER,
             NodeIdentity.CLUSTER,
             KvProtocol.WAITED,
-            HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN)
+            HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN,
+            HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS,
+            HttpHeaders.ACCESS_CONTROL_ALLOW_CREDENTIALS,
+            HttpHeaders.VARY)
         .map(fields::getField)
         .filter(Objects::nonNull)
         .toList();

@@ -50,7 +50,7 @@
  * <ul>
  *   <li>Routes below {@code /local} never wait for a request thread of another node. The one
  *       exception, files of large values, asks {@code /local/groups}, which sends no requests.
- *   <li>Whatever waits is bounded. Of 544 threads at most 96 wait for owners of keys, 16 for lists,
+ *   <li>Whatever waits is bounded. Of 608 threads at most 96 wait for owners of keys, 16 for lists,
  *       batches and ZIP files, 192 for a turn at those, 32 for frozen slots, 32 for files of large
  *       values, and 128 for bodies of large values. 48 are left for {@code /local} and moves. A
  *       master has no frozen slots or files; up to 64 of its threads wait for the acting master.

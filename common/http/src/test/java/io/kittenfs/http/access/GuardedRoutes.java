@@ -57,7 +57,11 @@ public final class GuardedRoutes {
   private boolean isOpen(String route, String... headers) {
     String method = route.substring(0, route.indexOf(' '));
     String path =
-        route.substring(method.length() + 1).replace("{key}", "a/key").replaceAll("\\{\\w+}", "0");
+        route
+            .substring(method.length() + 1)
+            .replace("{key}", "a/key")
+            .replace("{name}", "name")
+            .replaceAll("\\{\\w+}", "0");
     Reply reply = client.send(method, path, headers);
     return reply.status() != 401 && reply.status() != 403;
   }

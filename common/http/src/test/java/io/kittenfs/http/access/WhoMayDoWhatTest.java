@@ -257,6 +257,18 @@ class WhoMayDoWhatTest {
   }
 
   @Test
+  void theLogHasNoSignatureOfAUrl() {
+    try (LogOutput log = new LogOutput()) {
+      for (String name :
+          List.of("Signature", "X-Any-Signature", "x-any-security-token", "%53ign%61ture")) {
+        status("admin", "POST", "/act?how=1&" + name + "=c2lnbmVk&last");
+        log.await("POST /act?how=1&" + name + "=...&last by token admin (");
+      }
+      assertThat(log.text()).doesNotContain("c2lnbmVk");
+    }
+  }
+
+  @Test
   void theLogCountsThoseWhoAreNotKnown() {
     try (LogOutput log = new LogOutput()) {
       String line = "Refused requests from 127.0.0.1";

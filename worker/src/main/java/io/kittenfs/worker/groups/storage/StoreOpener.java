@@ -9,6 +9,7 @@ import io.kittenfs.log.LogFactory;
 import io.kittenfs.model.CheckedTime;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.runtime.ClusterBuckets;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreResync;
@@ -43,6 +44,7 @@ public record StoreOpener(
     SpaceGuard space,
     Supplier<Optional<Duration>> keepDeleted,
     IntSupplier commonFormat,
+    ClusterBuckets buckets,
     LogMetrics commits,
     Scheduler scheduler,
     RandomGenerator random) {
@@ -86,7 +88,7 @@ public record StoreOpener(
   }
 
   private StoreOptions ofCluster() {
-    return StoreOptions.clusterStore().keepingDeleted(keepDeleted);
+    return StoreOptions.clusterStore().keepingDeleted(keepDeleted).withBuckets(buckets);
   }
 
   /** Replaces the database of a copy that is not open. */

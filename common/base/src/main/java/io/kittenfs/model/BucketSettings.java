@@ -1,0 +1,96 @@
+package io.kittenfs.model;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * All settings of one bucket. A folder at the top whose name no bucket can have may have the first
+ * two, too. Immutable; null stands for none of a kind.
+ *
+ * @param open its public folders
+ * @param expiries its lifecycle rules
+ * @param cors without any, pages of all sites may send what is signed or public
+ */
+public record BucketSettings(
+    PublicPrefixes open,
+    List<PrefixRules.Expiry> expiries,
+    Quota quota,
+    List<CorsRule> cors,
+    Map<String, String> tags) {
+  /** Those of a new bucket. */
+  public static final BucketSettings NONE = new BucketSettings(null, null, null, null, null);
+
+  private static final int DEFAULT_UPLOAD_DAYS = 7;
+
+  /** Copies the collections. */
+  public BucketSettings {
+    open = Objects.requireNonNullElse(open, PublicPrefixes.NONE);
+    expiries = expiries == null ? List.of() : List.copyOf(expiries);
+    quota = Objects.requireNonNullElse(quota, Quota.NONE);
+    cors = cors == null ? List.of() : List.copyOf(cors);
+    tags = tags == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(tags));
+  }
+
+  /** Has only what is set. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Json(
+      PublicPrefixes publicFolders,
+      List<PrefixRules.Expiry> lifecycleRules,
+      Quota quota,
+      List<CorsRule> cors,
+      Map<String, String> tags) {}
+
+  @JsonValue
+  Json json() {
+    return new Json(
+        open.equals(PublicPrefixes.NONE) ? null : open,
+        expiries,
+        quota.equals(Quota.NONE) ? null : quota,
+        cors,
+        tags);
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static BucketSettings of(Json json) {
+    return new BucketSettings(
+        json.publicFolders(), json.lifecycleRules(), json.quota(), json.cors(), json.tags());
+  }
+
+  /**
+   * The days after which an unfinished upload ends: the fewest of the rules for the whole bucket.
+   */
+  public int uploadDays() {
+    return expiries.stream()
+        .filter(rule -> rule.enabled() && rule.prefix().indexOf('/') == rule.prefix().length() - 1)
+        .mapToInt(PrefixRules.Expiry::abortUploadsAfterDays)
+        .filter(days -> days > 0)
+        .min()
+        .orElse(DEFAULT_UPLOAD_DAYS);
+  }
+
+  /** Whether any of them is one that only an admin may change. */
+  public boolean needAdmin() {
+    return !with(List.of(), Map.of()).equals(NONE);
+  }
+
+  /** These with other public folders and lifecycle rules. */
+  public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
+    return new BucketSettings(folders, rules, quota, cors, tags);
+  }
+
+  /** These with another quota. */
+  public BucketSettings with(Quota other) {
+    return new BucketSettings(open, expiries, other, cors, tags);
+  }
+
+  /** These with other rules for CORS and other tags. */
+  public BucketSettings with(List<CorsRule> rules, Map<String, String> others) {
+    return new BucketSettings(open, expiries, quota, rules, others);
+  }
+}

@@ -1,0 +1,95 @@
+package io.kittenfs.wire;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.Usage;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What buckets hold in one group or in several, from some name on. Immutable.
+ *
+ * @param buckets those that hold anything
+ * @param next the name from which to ask for more; null after the last
+ * @param reserved for writes that are under way, in the bucket with the name that was asked from
+ * @param slots those that the groups own
+ * @param writeVersion the oldest version of the {@link io.kittenfs.model.WriteRules} that they obey
+ * @param counted false while a group still counts what it had before, so the figures are too low
+ */
+public record UsagePage(
+    SortedMap<String, Usage> buckets,
+    String next,
+    Usage reserved,
+    List<SlotRange> slots,
+    long writeVersion,
+    boolean counted) {
+  /** The most buckets on a page. */
+  public static final int MAX_BUCKETS = 1_000;
+
+  /** Stands for the answer of a release that has no counters. */
+  public static final UsagePage UNCOUNTED =
+      new UsagePage(new TreeMap<>(), null, Usage.ZERO, List.of(), 0, false);
+
+  /** Copies the collections. */
+  public UsagePage {
+    buckets = Collections.unmodifiableSortedMap(new TreeMap<>(buckets));
+    slots = List.copyOf(slots);
+    Objects.requireNonNull(reserved, "reserved");
+  }
+
+  /** The sum of the pages of different groups, as far as all of them reach. */
+  public static UsagePage sum(Collection<UsagePage> pages) {
+    String next =
+        pages.stream()
+            .map(UsagePage::next)
+            .filter(Objects::nonNull)
+            .min(String::compareTo)
+            .orElse(null);
+    SortedMap<String, Usage> sums = new TreeMap<>();
+    for (UsagePage page : pages) {
+      (next == null ? page.buckets : page.buckets.headMap(next))
+          .forEach((name, usage) -> sums.merge(name, usage, Usage::plus));
+    }
+    return new UsagePage(
+        sums,
+        next,
+        pages.stream().map(UsagePage::reserved).reduce(Usage.ZERO, Usage::plus),
+        pages.stream().flatMap(page -> page.slots.stream()).toList(),
+        pages.stream().mapToLong(UsagePage::writeVersion).min().orElse(0),
+        pages.stream().allMatch(UsagePage::counted));
+  }
+
+  /** What a bucket holds that this page reaches. */
+  public Usage of(String bucket) {
+    return buckets.getOrDefault(bucket, Usage.ZERO);
+  }
+
+  /** Whether this page goes as far as a name. */
+  public boolean reaches(String bucket) {
+    return next == null || bucket.compareTo(next) < 0;
+  }
+
+  /** How many slots none of the groups owns, so that their keys are not included. */
+  public int missingSlots() {
+    BitSet owned = new BitSet(SlotTable.SLOTS);
+    slots.forEach(range -> owned.set(range.from(), range.to() + 1));
+    return SlotTable.SLOTS - owned.cardinality();
+  }
+
+  /** This page, unless groups are missing from its figures: that is refused with UNAVAILABLE. */
+  public UsagePage whole() {
+    if (counted && missingSlots() > 0) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "Some workers do not answer, so the usage of buckets is unknown. kittenfs status names them.");
+    }
+    return this;
+  }
+}

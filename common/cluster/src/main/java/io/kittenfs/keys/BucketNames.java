@@ -1,0 +1,142 @@
+package io.kittenfs.keys;
+
+import com.google.common.collect.Iterables;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Lists the buckets of a {@link BucketDirectory}. A page reads only as many as it has.
+ *
+ * @param declared those that exist without a key
+ */
+record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
+  /**
+   * The buckets that a page asks for.
+   *
+   * @param count how many of them are needed, from the first on
+   */
+  private record Range(String prefix, String after, int count) {
+
+    boolean has(String name) {
+      return name.startsWith(prefix) && name.compareTo(after) > 0;
+    }
+
+    /** The start of a list of keys that are a place and a name. */
+    Optional<Key> startIn(String place) {
+      String start = place + after;
+      return after.isEmpty() || !Key.fits(start) ? Optional.empty() : Optional.of(Key.of(start));
+    }
+  }
+
+  /** As {@link BucketDirectory#list}. */
+  NavigableMap<String, Instant> list(List<String> allowed, String prefix, String after, int count)
+      throws IOException {
+    NavigableMap<String, Instant> dates = new TreeMap<>();
+    for (String start : allowed.isEmpty() ? List.of("") : allowed) {
+      addAllowed(start, new Range(prefix, after, count), dates);
+    }
+    while (dates.size() > count) {
+      dates.pollLastEntry();
+    }
+    return dates;
+  }
+
+  /** Adds the buckets of the range that have keys with this prefix of a token. */
+  private void addAllowed(String start, Range range, Map<String, Instant> dates)
+      throws IOException {
+    int slash = start.indexOf('/');
+    if (slash >= 0) {
+      addOne(start.substring(0, slash), range, dates);
+    } else if (start.startsWith(range.prefix())) {
+      addAll(new Range(start, range.after(), range.count()), dates);
+    } else if (range.prefix().startsWith(start)) {
+      addAll(range, dates);
+    }
+  }
+
+  private void addOne(String name, Range range, Map<String, Instant> dates) throws IOException {
+    if (range.has(name) && BucketName.isValid(name)) {
+      // By a list, which has the milliseconds.
+      Key mark = Key.of(InternalKeys.BUCKETS + name);
+      Optional<ListedKey> first = keys.list(ListScope.of(mark.text()), Optional.empty(), 1).next();
+      if (first.isPresent() && first.get().key().equals(mark)) {
+        dates.put(name, first.get().entry().modifiedAt());
+      } else if (declared.contains(name) || hasObjects(name)) {
+        dates.put(name, BucketDirectory.NO_DATE);
+      }
+    }
+  }
+
+  private boolean hasObjects(String name) {
+    return keys.list(ListScope.of(name + "/"), Optional.empty(), 1).next().isPresent();
+  }
+
+  private void addAll(Range range, Map<String, Instant> dates) throws IOException {
+    if (range.prefix().contains("/") || !Key.fits(InternalKeys.BUCKETS + range.prefix())) {
+      return;
+    }
+    declared.tailSet(range.after(), false).stream()
+        .filter(range::has)
+        .filter(BucketName::isValid)
+        .limit(range.count())
+        .forEach(name -> dates.putIfAbsent(name, BucketDirectory.NO_DATE));
+    withObjects(range).forEach(name -> dates.putIfAbsent(name, BucketDirectory.NO_DATE));
+    String place = InternalKeys.BUCKETS;
+    KeyListing created =
+        keys.list(ListScope.of(place + range.prefix()), range.startIn(place), range.count());
+    for (int count = 0; count < range.count(); ) {
+      Optional<ListedKey> mark = created.next();
+      if (mark.isEmpty()) {
+        break;
+      }
+      String name = mark.get().key().text().substring(place.length());
+      if (range.has(name)) {
+        dates.put(name, mark.get().entry().modifiedAt());
+        count++;
+      }
+    }
+  }
+
+  /** At least the first buckets of a range that have objects, in any order. */
+  private List<String> withObjects(Range range) {
+    List<String> names = new ArrayList<>();
+    // One more for the bucket in the token, whose folder follows it.
+    KeyListing used =
+        keys.list(new ListScope(range.prefix(), "/"), range.startIn(""), range.count() + 1);
+    while (names.size() < range.count()) {
+      Optional<ListedKey> folder = used.next();
+      if (folder.isEmpty()) {
+        return names;
+      }
+      String text = folder.get().key().text();
+      String name = text.substring(0, text.length() - 1);
+      if (folder.get().isPrefix() && BucketName.isValid(name) && range.has(name)) {
+        names.add(name);
+      }
+    }
+    // The folder logs/ follows logs-1/ and logs.1/, but its name comes before theirs.
+    String last = Iterables.getLast(names);
+    for (int end = 1; end < last.length(); end++) {
+      String name = last.substring(0, end);
+      if (last.charAt(end) < '/'
+          && BucketName.isValid(name)
+          && range.has(name)
+          && hasObjects(name)) {
+        names.add(name);
+      }
+    }
+    return names;
+  }
+}

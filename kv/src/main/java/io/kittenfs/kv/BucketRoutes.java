@@ -1,0 +1,206 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.Route;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Quota;
+import io.kittenfs.wire.BucketInfo;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.UsagePage;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+/**
+ * Lists, describes, creates and deletes buckets, and sets their quotas. Safe for use by many
+ * threads.
+ */
+record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lists) {
+  private static final String ONE = KvProtocol.BUCKETS + "/{name}";
+  private static final String BYTES = "quota_bytes";
+  private static final String OBJECTS = "quota_objects";
+
+  void addTo(Routes routes) {
+    routes
+        .openTo(Access.KNOWN)
+        .get(KvProtocol.BUCKETS, limited(this::list))
+        .get(ONE, limited(this::describe))
+        .command(ONE, limited(this::create), BYTES, OBJECTS)
+        .delete(ONE, limited(this::delete));
+    routes.set(ONE + "/quota", limited(this::setQuota), BYTES, OBJECTS);
+  }
+
+  /** Each of these asks all groups. */
+  private Route limited(Route route) {
+    return exchange -> lists.run(() -> route.handle(exchange));
+  }
+
+  private void list(Exchange exchange) throws IOException {
+    Optional<AccessToken> token = control.tokenOf(exchange);
+    token.ifPresent(it -> control.require(it, Right.READ));
+    int limit = exchange.query().number("limit", UsagePage.MAX_BUCKETS, 1, UsagePage.MAX_BUCKETS);
+    NavigableMap<String, Instant> dates =
+        buckets.list(
+            token.map(AccessToken::prefixes).orElse(List.of()),
+            "",
+            exchange.query().get("after").orElse(""),
+            limit + 1);
+    boolean hasMore = dates.size() > limit;
+    if (hasMore) {
+      dates.pollLastEntry();
+    }
+    Json.write(
+        exchange,
+        200,
+        new BucketInfo.Page(describe(dates, token), hasMore ? dates.lastKey() : null));
+  }
+
+  private void describe(Exchange exchange) throws IOException {
+    String name = name(exchange);
+    control.requireForKey(exchange, "GET", name + "/");
+    NavigableMap<String, Instant> found = buckets.list(List.of(name + "/"), "", "", 1);
+    if (found.isEmpty()) {
+      throw missing(name);
+    }
+    Json.write(exchange, 200, describe(found, Optional.empty()).get(0));
+  }
+
+  private List<BucketInfo> describe(
+      NavigableMap<String, Instant> dates, Optional<AccessToken> token) {
+    List<BucketInfo> all = new ArrayList<>();
+    UsagePage usage = null;
+    for (Map.Entry<String, Instant> bucket : dates.entrySet()) {
+      String name = bucket.getKey();
+      Instant created =
+          bucket.getValue().equals(BucketDirectory.NO_DATE) ? null : bucket.getValue();
+      if (token.filter(it -> !it.isFor(name + "/")).isPresent()) {
+        all.add(new BucketInfo(name, created, null, false, null));
+        continue;
+      }
+      if (usage == null || !usage.reaches(name)) {
+        usage = buckets.keys().usage(name, dates.size() - all.size()).whole();
+      }
+      all.add(
+          new BucketInfo(
+              name,
+              created,
+              usage.counted() ? usage.of(name) : null,
+              !usage.counted(),
+              buckets.settings(name)));
+    }
+    return all;
+  }
+
+  private void create(Exchange exchange) {
+    String name = name(exchange);
+    control.requireForKey(exchange, "PUT", name + "/");
+    PrefixRules.Change quota = quota(exchange, name);
+    Optional<AccessToken> token = control.tokenOf(exchange);
+    if (quota.concernsWrites()) {
+      token.ifPresent(it -> control.require(it, Right.ADMIN));
+    }
+    if (!BucketName.canBeCreated(name)) {
+      throw KittenException.invalid(
+          "The name of a new bucket is no IP address, and has no dot beside a dot or a hyphen. Nothing was changed.");
+    }
+    if (buckets.exists(name)) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "The bucket "
+              + name
+              + " exists already. kittenfs bucket set changes it. Nothing was changed.");
+    }
+    // First, so that the bucket is never there without it.
+    if (quota.concernsWrites()) {
+      buckets.changes().apply(quota);
+      token.ifPresent(it -> control.log(exchange, it, 201));
+    }
+    try {
+      buckets.forRequest(exchange.requestId()).create(name);
+    } catch (KittenException e) {
+      throw quota.concernsWrites()
+          ? new KittenException(
+              ErrorCode.OUTCOME_UNKNOWN,
+              "The bucket exists with its quota, but perhaps without the date of its creation.",
+              e)
+          : e;
+    }
+    exchange.status(201);
+  }
+
+  private void setQuota(Exchange exchange) {
+    String name = name(exchange);
+    PrefixRules.Change quota = quota(exchange, name);
+    if (!quota.concernsWrites()) {
+      throw KittenException.invalid(
+          "Give ?"
+              + BYTES
+              + "=, ?"
+              + OBJECTS
+              + "= or both, each a number or none. Nothing was changed.");
+    }
+    if (!buckets.exists(name)) {
+      throw missing(name);
+    }
+    buckets.changes().apply(quota);
+    exchange.status(204);
+  }
+
+  private static PrefixRules.Change quota(Exchange exchange, String name) {
+    return PrefixRules.Change.ofQuota(name, limit(exchange, BYTES), limit(exchange, OBJECTS));
+  }
+
+  /** Null if the request leaves it as it is. */
+  private static Long limit(Exchange exchange, String parameter) {
+    return exchange
+        .query()
+        .get(parameter)
+        .map(
+            text ->
+                text.equals("none")
+                    ? Quota.UNLIMITED
+                    : exchange.query().requiredNumber(parameter, 0))
+        .orElse(null);
+  }
+
+  private void delete(Exchange exchange) {
+    String name = name(exchange);
+    control.requireForKey(exchange, "DELETE", name + "/");
+    if (!buckets.exists(name)) {
+      throw missing(name);
+    }
+    Optional<AccessToken> token = control.tokenOf(exchange);
+    Optional<BucketDirectory.Obstacle> obstacle =
+        buckets.forRequest(exchange.requestId()).delete(name, token);
+    if (obstacle.isPresent()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, obstacle.get().message() + " Nothing was changed.");
+    }
+    token.ifPresent(it -> control.log(exchange, it, 204));
+    exchange.status(204);
+  }
+
+  private static String name(Exchange exchange) {
+    return BucketName.require(exchange.pathParameter("name"));
+  }
+
+  private static KittenException missing(String name) {
+    return new KittenException(
+        ErrorCode.NOT_FOUND, "There is no bucket " + name + ". kittenfs bucket ls lists all.");
+  }
+}

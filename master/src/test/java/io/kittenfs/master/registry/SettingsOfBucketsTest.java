@@ -1,0 +1,148 @@
+package io.kittenfs.master.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Quota;
+import io.kittenfs.wire.SavedSettings;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Each setting of a bucket is kept, saved and removed with the others. */
+class SettingsOfBucketsTest {
+  private static final RegistrySnapshot EMPTY =
+      new RegistryRows().read(new TreeMap<>(Arrays::compareUnsigned));
+  private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+  /** Sets each setting. */
+  private static PrefixRules.Change everything(String name) {
+    return new PrefixRules.Change(
+        name + "/",
+        new PublicPrefixes(List.of(name + "/public/"), List.of()),
+        List.of(
+            new PrefixRules.Expiry("uploads", name + "/", 0, true, true, 0, 3),
+            new PrefixRules.Expiry("tmp", name + "/tmp/", 30, true, true)),
+        50_000_000_000L,
+        1_000L,
+        List.of(
+            new CorsRule(
+                null,
+                List.of("https://" + name + ".example"),
+                List.of("GET", "PUT"),
+                List.of("*"),
+                List.of("ETag"),
+                600)),
+        Map.of("team", name));
+  }
+
+  private static RegistrySnapshot with(RegistrySnapshot now, PrefixRules.Change change) {
+    return new ChangeRules(change, NOW).applyTo(now).state();
+  }
+
+  private final RegistrySnapshot two = with(with(EMPTY, everything("box")), everything("box.2"));
+
+  @Test
+  void theExampleHasEachOfThem() throws ReflectiveOperationException {
+    for (RecordComponent setting : BucketSettings.class.getRecordComponents()) {
+      assertThat(setting.getAccessor().invoke(two.rules().ofBucket("box")))
+          .as(setting.getName())
+          .isNotEqualTo(setting.getAccessor().invoke(BucketSettings.NONE));
+    }
+  }
+
+  @Test
+  void allGoWithTheirBucket() {
+    PrefixRules after =
+        with(two, PrefixRules.Change.removing("box", two.rules().ofBucket("box"))).rules();
+
+    assertThat(after.buckets()).isEqualTo(Map.of("box.2", two.rules().ofBucket("box.2")));
+    assertThat(after.writeVersion()).isGreaterThan(two.rules().writeVersion());
+  }
+
+  @Test
+  void onlyAQuotaConcernsTheStores() {
+    assertThat(with(two, PrefixRules.Change.ofTags("box", Map.of())).rules().writeRules())
+        .isEqualTo(two.rules().writeRules());
+    assertThat(
+            with(two, PrefixRules.Change.ofQuota("box", null, Quota.UNLIMITED))
+                .rules()
+                .ofBucket("box")
+                .quota())
+        .isEqualTo(new Quota(50_000_000_000L, null));
+  }
+
+  @Test
+  void allAreRestoredFromABackup() throws IOException {
+    PrefixRules rules = two.rules();
+    SavedSettings saved =
+        WireJson.read(
+            WireJson.write(
+                new SavedSettings(null, rules.open(), rules.expiries(), rules.further())),
+            SavedSettings.class);
+
+    RestoreSettings restore =
+        new RestoreSettings(
+            new RestoreSettings.SavedTokens(null, NOW, List.of()),
+            saved.publicFolders(),
+            saved.lifecycleRules(),
+            saved.buckets(),
+            true,
+            true,
+            NOW);
+
+    assertThat(restore.applyTo(EMPTY).state().rules().buckets()).isEqualTo(rules.buckets());
+    assertThat(restore.applyTo(two).state()).isSameAs(two);
+  }
+
+  /** They would take a rule without days for one that deletes all files. */
+  @Test
+  void earlierReleasesSeeOnlyWhatTheyKnow() throws IOException {
+    JsonNode json = WireJson.read(WireJson.write(two.rules()), JsonNode.class);
+
+    assertThat(json.path("expiries").findValuesAsText("days")).containsExactly("30", "30");
+    assertThat(json.at("/open/read").valueStream().map(JsonNode::asText))
+        .containsExactly("box.2/public/", "box/public/");
+  }
+
+  @Test
+  void aThousandBucketsFit() {
+    NavigableMap<String, BucketSettings> all = new TreeMap<>();
+    Random random = new Random(1);
+    for (int i = 0; i < 1_000; i++) {
+      all.putAll(
+          PrefixRules.NONE
+              .with(everything("application-" + Long.toHexString(random.nextLong())), NOW)
+              .buckets());
+    }
+
+    RegistrySnapshot full = with(EMPTY.with(PrefixRules.NONE.with(all, NOW)), everything("box"));
+
+    assertThat(Decisions.fitsInGroup(full)).isTrue();
+    assertThat(RegistryCodec.decode(RegistryCodec.encode(full)).rules()).isEqualTo(full.rules());
+  }
+
+  @Test
+  void aFolderThatIsNoBucketKeepsItsRules() {
+    PublicPrefixes open = new PublicPrefixes(List.of("My Photos/2026/"), List.of());
+
+    PrefixRules rules = with(two, new PrefixRules.Change("My Photos/", open, null)).rules();
+
+    assertThat(rules.of("My Photos/2026/cat.jpg").open()).isEqualTo(open);
+    assertThatThrownBy(() -> with(two, PrefixRules.Change.ofQuota("My Photos", 1L, null)))
+        .hasMessageContaining("lower-case");
+  }
+}

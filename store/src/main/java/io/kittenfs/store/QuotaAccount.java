@@ -1,0 +1,59 @@
+package io.kittenfs.store;
+
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.Usage;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import java.util.Optional;
+
+/** What a leader has admitted to one bucket, and what it may admit without asking. Thread-safe. */
+final class QuotaAccount {
+  /** An allowance ends when any of this changes. */
+  record Basis(long term, int ownedSlots, Quota quota) {}
+
+  /** Held while the other groups are asked. */
+  final Mutex asking;
+
+  private Usage reserved = Usage.ZERO;
+  private Usage allowance = Usage.ZERO;
+  private Optional<Basis> basis = Optional.empty();
+
+  QuotaAccount(Scheduler scheduler) {
+    this.asking = new Mutex(scheduler);
+  }
+
+  /** The writes that are admitted or being decided, and have not ended. */
+  synchronized Usage reserved() {
+    return reserved;
+  }
+
+  synchronized void reserve(Usage size) {
+    reserved = reserved.plus(size);
+  }
+
+  synchronized void release(Usage size) {
+    reserved = reserved.minus(size);
+  }
+
+  synchronized void allow(Usage room, Basis now) {
+    allowance = room;
+    basis = Optional.of(now);
+  }
+
+  /** Whether the allowance has room for a write. */
+  synchronized boolean covers(Usage size, Basis now) {
+    return basis.equals(Optional.of(now))
+        && size.bytes() <= allowance.bytes()
+        && size.objects() <= allowance.objects();
+  }
+
+  /** Reserves room from the allowance, if it has enough. */
+  synchronized boolean tryReserve(Usage size, Basis now) {
+    if (!covers(size, now)) {
+      return false;
+    }
+    allowance = allowance.minus(size);
+    reserve(size);
+    return true;
+  }
+}

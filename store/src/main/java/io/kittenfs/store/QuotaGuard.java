@@ -1,0 +1,316 @@
+package io.kittenfs.store;
+
+import com.google.common.collect.Multimaps;
+import com.google.common.math.LongMath;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.Usage;
+import io.kittenfs.store.database.OwnedSlots;
+import io.kittenfs.store.record.BucketShare;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.UsagePage;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Keeps the groups of a cluster together within the quota of a bucket. Each command is checked
+ * against what its own store holds, which is all that a store with all slots needs. Thread-safe.
+ *
+ * <p>Any other leader reserves the room for a write, and then asks all groups what they hold and
+ * have reserved. So of two writes in different groups, at least one sees the other. With the
+ * answer, it allows itself its slots' share of a hundredth of the quota without asking again. Other
+ * groups do not know of these allowances, so their sum is the most by which a bucket exceeds its
+ * quota.
+ *
+ * <p>Slots whose group does not answer are taken to hold their even share of the quota, so that the
+ * others go on.
+ */
+public final class QuotaGuard {
+  private static final int PERCENT = 100;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final int FIRST_PAUSE_MILLIS = 8;
+  private static final int MAX_PAUSE_MILLIS = 500;
+
+  private final StoreView view;
+  private final CommandLog log;
+  private final OwnedSlots owned;
+  private final StoreOptions options;
+  private final Scheduler scheduler;
+  private final RandomGenerator random;
+  private final Map<String, QuotaAccount> accounts = new ConcurrentHashMap<>();
+  private final Semaphore waiting = new Semaphore(ThreadBudget.QUOTA_CHECKS);
+
+  /**
+   * A write to a bucket with a quota.
+   *
+   * @param holds whether it holds the value that it replaces, which then still counts
+   */
+  public record Demand(Key key, BucketShare share, boolean holds) {}
+
+  QuotaGuard(
+      StoreView view,
+      CommandLog log,
+      OwnedSlots owned,
+      StoreOptions options,
+      Scheduler scheduler,
+      RandomGenerator random) {
+    this.view = view;
+    this.log = log;
+    this.owned = owned;
+    this.options = options;
+    this.scheduler = scheduler;
+    this.random = random;
+  }
+
+  /** What storing a value needs; empty if its bucket has no quota. */
+  public Optional<Demand> ofPut(Key key, RepresentationFields fields, long size, boolean holds) {
+    if (view.writeVersion() == 0) {
+      return Optional.empty();
+    }
+    BucketShare share = BucketShare.of(key, fields, size);
+    return view.quota(share.bucket()).equals(Quota.NONE)
+        ? Optional.empty()
+        : Optional.of(new Demand(key, share, holds));
+  }
+
+  /** The same for an undo. A held value counts already, but not as an object. */
+  public Optional<Demand> ofUndo(Key key) {
+    return ofPut(key, RepresentationFields.NONE, 0, false)
+        .flatMap(
+            any ->
+                ofPut(
+                    key,
+                    RepresentationFields.NONE,
+                    record(Layer.KEPT, key).map(Metadata::size).orElse(0L),
+                    false))
+        .filter(any -> record(Layer.KEPT, key).or(() -> record(Layer.HELD, key)).isPresent());
+  }
+
+  private Optional<Metadata> record(Layer layer, Key key) {
+    int slot = key.hash().slot(options.slots());
+    return view.record(layer, slot, view.slot(slot).generation(), key.hash())
+        .map(StoredRecord::metadata);
+  }
+
+  /** By how much a write would change its bucket now. */
+  private Usage growth(Demand demand) {
+    Usage size = demand.share().usage();
+    return record(Layer.VALUES, demand.key())
+        .map(replaced -> BucketShare.of(Layer.VALUES, replaced).usage())
+        .map(
+            freed ->
+                demand.holds() && record(Layer.HELD, demand.key()).isEmpty()
+                    ? Usage.of(freed.objects(), 0)
+                    : freed)
+        .map(size::minus)
+        .orElse(size);
+  }
+
+  /**
+   * A check for a value whose bytes are yet to come. It refuses sizes that would not fit now; a
+   * value that passes may still be refused.
+   */
+  public LongConsumer sizeCheck(Key key, RepresentationFields fields, boolean holds) {
+    AtomicLong fits = new AtomicLong(-1);
+    return size -> {
+      if (size > fits.get()) {
+        fits.set(ofPut(key, fields, size, holds).map(this::largestSize).orElse(Long.MAX_VALUE));
+      }
+    };
+  }
+
+  /** Refuses a write that does not fit, and otherwise returns a size up to which it would. */
+  private long largestSize(Demand demand) {
+    String bucket = demand.share().bucket();
+    long size = demand.share().usage().bytes();
+    if (!hasAllSlots() && account(bucket).covers(demand.share().usage(), basis(bucket))) {
+      return size;
+    }
+    Quota quota = view.quota(bucket);
+    Usage used =
+        hasAllSlots()
+            ? log.read(() -> view.usage(bucket))
+            : waitingForOthers(() -> options.buckets().usage().apply(bucket).of(bucket));
+    Usage growth = growth(demand);
+    quota.require(bucket, used, growth);
+    return LongMath.saturatedAdd(
+        Math.max(0, quota.maxBytes() - used.bytes()), size - growth.bytes());
+  }
+
+  /** Admits a write without waiting, if that is possible. */
+  public Optional<Admission> tryAdmit(Demand demand) {
+    Admission admission = new Admission();
+    return hasAllSlots() || tryAllowance(demand.share().bucket(), demand.share().usage(), admission)
+        ? Optional.of(admission)
+        : Optional.empty();
+  }
+
+  /**
+   * Decides about writes to different keys. Those of one bucket share their question to the others.
+   */
+  public Admission admit(List<Demand> demands) {
+    Admission admission = new Admission();
+    if (demands.isEmpty() || hasAllSlots()) {
+      return admission;
+    }
+    log.requireLeader();
+    try {
+      Multimaps.index(demands, demand -> demand.share().bucket())
+          .asMap()
+          .forEach((bucket, some) -> admit(bucket, some, admission));
+      return admission;
+    } catch (RuntimeException e) {
+      admission.close();
+      throw e;
+    }
+  }
+
+  private void admit(String bucket, Collection<Demand> demands, Admission admission) {
+    Usage size = demands.stream().map(it -> it.share().usage()).reduce(Usage.ZERO, Usage::plus);
+    long end = scheduler.nanoTime() + TIMEOUT.toNanos();
+    BooleanSupplier isLate = () -> scheduler.nanoTime() - end >= 0;
+    Supplier<Boolean> attempt =
+        () ->
+            tryAllowance(bucket, size, admission)
+                || (!isLate.getAsBoolean() && ask(bucket, demands, size, admission));
+    int pause = FIRST_PAUSE_MILLIS;
+    while (!tryAllowance(bucket, size, admission)
+        && !waitingForOthers(() -> account(bucket).asking.call(attempt))) {
+      if (isLate.getAsBoolean()) {
+        demands.forEach(
+            demand ->
+                admission.refuse(
+                    demand.key(),
+                    unavailable(
+                        "Other writes are taking the last room of the bucket " + bucket + ".")));
+        return;
+      }
+      scheduler.sleepUninterruptibly(Duration.ofMillis(1L + random.nextInt(pause)));
+      pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
+    }
+  }
+
+  private boolean tryAllowance(String bucket, Usage size, Admission admission) {
+    QuotaAccount account = account(bucket);
+    boolean isCovered = account.tryReserve(size, basis(bucket));
+    if (isCovered) {
+      admission.holds(account, size);
+    }
+    return isCovered;
+  }
+
+  /** Decides by the answers of all groups. Returns false if that depends on writes under way. */
+  private boolean ask(String bucket, Collection<Demand> demands, Usage size, Admission admission) {
+    QuotaAccount account = account(bucket);
+    QuotaAccount.Basis basis = basis(bucket);
+    Quota quota = basis.quota();
+    account.allow(Usage.ZERO, basis);
+    account.reserve(size);
+    try {
+      UsagePage all = options.buckets().usage().apply(bucket);
+      Usage silent = quota.share(all.missingSlots(), options.slots());
+      // Without the answer of this group, its reservations are missing, too.
+      Usage underWay =
+          Usage.of(
+              Math.max(0, all.reserved().objects() - size.objects()),
+              Math.max(0, all.reserved().bytes() - size.bytes()));
+      Usage used = all.of(bucket);
+      Usage admitted = Usage.ZERO;
+      Map<Key, KittenException> refusals = new HashMap<>();
+      for (Demand demand : demands) {
+        Usage growth = growth(demand);
+        if (!quota.allows(used.plus(silent), growth)) {
+          refusals.put(demand.key(), refusal(bucket, quota, used, growth));
+        } else if (!quota.allows(used.plus(silent).plus(underWay), growth)) {
+          return false;
+        } else {
+          // A write that shrinks its bucket may yet fail, so it makes no room for others.
+          used = used.plus(Usage.of(Math.max(0, growth.objects()), Math.max(0, growth.bytes())));
+          admitted = admitted.plus(demand.share().usage());
+        }
+      }
+      refusals.forEach(admission::refuse);
+      account.reserve(admitted);
+      admission.holds(account, admitted);
+      account.allow(allowance(basis, used.plus(silent).plus(underWay)), basis);
+      return true;
+    } finally {
+      account.release(size);
+    }
+  }
+
+  private Usage allowance(QuotaAccount.Basis basis, Usage taken) {
+    Quota quota = basis.quota();
+    Usage share = quota.share(basis.ownedSlots(), (long) PERCENT * options.slots());
+    return Usage.of(
+        Math.min(share.objects(), quota.maxObjects() - taken.objects()),
+        Math.min(share.bytes(), quota.maxBytes() - taken.bytes()));
+  }
+
+  private static KittenException refusal(String bucket, Quota quota, Usage used, Usage growth) {
+    try {
+      quota.require(bucket, used, growth);
+      return unavailable(
+          "Some workers do not answer, and the others hold their share of the quota of the bucket "
+              + bucket
+              + ".");
+    } catch (Refusal e) {
+      return e;
+    }
+  }
+
+  private <T> T waitingForOthers(Supplier<T> asking) {
+    if (!waiting.tryAcquire()) {
+      throw unavailable("Too many writes wait for the check of a quota.");
+    }
+    try {
+      return asking.get();
+    } finally {
+      waiting.release();
+    }
+  }
+
+  private static KittenException unavailable(String why) {
+    return new KittenException(ErrorCode.UNAVAILABLE, why + " Nothing was stored; try again.");
+  }
+
+  private boolean hasAllSlots() {
+    return owned.count() == options.slots();
+  }
+
+  private QuotaAccount.Basis basis(String bucket) {
+    return new QuotaAccount.Basis(log.status().term(), owned.count(), view.quota(bucket));
+  }
+
+  private QuotaAccount account(String bucket) {
+    return accounts.computeIfAbsent(bucket, first -> new QuotaAccount(scheduler));
+  }
+
+  /** The room that is reserved in a bucket for writes under way. */
+  Usage reserved(String bucket) {
+    QuotaAccount account = accounts.get(bucket);
+    return account == null ? Usage.ZERO : account.reserved();
+  }
+}

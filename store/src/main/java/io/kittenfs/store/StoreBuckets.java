@@ -1,0 +1,87 @@
+package io.kittenfs.store;
+
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.Usage;
+import io.kittenfs.store.database.SlotStatesCache;
+import io.kittenfs.store.maintenance.RuleUpdates;
+import io.kittenfs.store.maintenance.UsageCount;
+import io.kittenfs.store.record.BucketRows;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.UsagePage;
+import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The usage of the buckets in a store that leads. Thread-safe. */
+public final class StoreBuckets {
+  private final Database database;
+  private final CommandLog log;
+  private final RuleUpdates rules;
+  private final UsageCount count;
+  private final QuotaGuard quotas;
+  private final SlotStatesCache slotStates;
+
+  StoreBuckets(RuleUpdates rules, UsageCount count, QuotaGuard quotas, SlotStatesCache slotStates) {
+    this.database = rules.database();
+    this.log = rules.log();
+    this.rules = rules;
+    this.count = count;
+    this.quotas = quotas;
+    this.slotStates = slotStates;
+  }
+
+  /** Admits writes to buckets that have a quota. */
+  public QuotaGuard quotas() {
+    return quotas;
+  }
+
+  /**
+   * What buckets hold here, as of one moment. The store takes the rules of its worker first.
+   *
+   * @param from the first name that is wanted
+   */
+  public UsagePage usage(String from, int limit) {
+    log.requireLeader();
+    rules.catchUp();
+    count.begin();
+    // First: a write that ends meanwhile may be counted twice, but is never missed.
+    Usage reserved = quotas.reserved(from);
+    return log.read(() -> read(from, limit, reserved));
+  }
+
+  private UsagePage read(String from, int limit, Usage reserved) {
+    try (Cursor cursor = database.cursor()) {
+      byte[] prefix = RowKeys.usage("");
+      SortedMap<String, Usage> buckets = new TreeMap<>();
+      String next = null;
+      // The empty name is no bucket.
+      cursor.seek(from.isEmpty() ? after(prefix) : RowKeys.usage(from));
+      while (next == null && cursor.nextWithin(prefix)) {
+        String name = RowKeys.bucketOf(cursor.key(), prefix);
+        if (buckets.size() == limit) {
+          next = name;
+        } else {
+          buckets.put(name, Formats.decode(cursor.value(), BucketRows::usage));
+          // A step would pass each version of the row that LevelDB still has: one for each write.
+          cursor.seek(after(cursor.key()));
+        }
+      }
+      StoreView view = new StoreView(cursor::get);
+      return new UsagePage(
+          buckets,
+          next,
+          reserved,
+          slotStates.of(cursor).owned(),
+          view.writeVersion(),
+          view.counted().isComplete());
+    }
+  }
+
+  private static byte[] after(byte[] key) {
+    return Arrays.copyOf(key, key.length + 1);
+  }
+}

@@ -1,0 +1,98 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.store.record.BucketShare;
+import io.kittenfs.store.record.CountProgress;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+
+/** The steps that count the usage of a store's buckets; see {@link CountProgress}. */
+public final class CountCommand {
+  /** A step holds up the writes behind it, so it reads no more than this. */
+  private static final int MAX_ROWS = 512;
+
+  private static final long MAX_BYTES = 2 << 20;
+
+  private CountCommand() {}
+
+  /**
+   * Begins a count. The first one of an empty store is complete at once.
+   *
+   * @param isAgain whether to do so even if one has begun before
+   */
+  public record Begin(boolean isAgain) implements StoreCommand<Void> {
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      if (isAgain || !transaction.view().counted().hasBegun()) {
+        transaction.putCounted(
+            !isAgain && transaction.isEmpty()
+                ? CountProgress.COMPLETE
+                : new CountProgress(RowKeys.counters()));
+      }
+      return null;
+    }
+  }
+
+  /** Takes the next step. It reads the rows itself, since any list of them could be outdated. */
+  public record Step() implements StoreCommand<Void> {
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      CountProgress progress = transaction.view().counted();
+      if (!progress.hasBegun() || progress.isComplete()) {
+        return null;
+      }
+      boolean removes = progress.next()[0] == RowKeys.counters()[0];
+      Optional<byte[]> rest =
+          removes
+              ? walk(
+                  transaction,
+                  RowKeys.counters(),
+                  progress,
+                  (key, row) -> transaction.removeRow(key))
+              : walk(
+                  transaction,
+                  RowKeys.records(),
+                  progress,
+                  (key, row) -> count(transaction, key, row));
+      transaction.putCounted(
+          rest.map(CountProgress::new)
+              .orElse(removes ? new CountProgress(RowKeys.records()) : CountProgress.COMPLETE));
+      return null;
+    }
+  }
+
+  private static void count(StoreTransaction transaction, byte[] key, byte[] row) {
+    Layer layer = Layer.of(RowKeys.generationOf(key));
+    if (BucketShare.counts(layer)) {
+      transaction.usage().count(layer, Formats.decode(row, StoredRecord::decode), true);
+    }
+  }
+
+  /** Passes on the rows of one step, and returns the key of the next; empty after the last. */
+  private static Optional<byte[]> walk(
+      StoreTransaction transaction,
+      byte[] family,
+      CountProgress from,
+      BiConsumer<byte[], byte[]> reader) {
+    LongSummaryStatistics read = new LongSummaryStatistics();
+    AtomicReference<byte[]> rest = new AtomicReference<>();
+    transaction.scan(
+        family,
+        from.next(),
+        (key, row) -> {
+          if (read.getCount() == MAX_ROWS || read.getSum() >= MAX_BYTES) {
+            rest.set(key);
+            return false;
+          }
+          reader.accept(key, row);
+          read.accept(row.length);
+          return true;
+        });
+    return Optional.ofNullable(rest.get());
+  }
+}

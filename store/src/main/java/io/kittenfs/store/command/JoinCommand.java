@@ -1,0 +1,32 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.Stored;
+import java.util.stream.Stream;
+
+/**
+ * Stores the object of an upload, which counts in place of its parts from then on.
+ *
+ * @param part the key of any of them
+ * @param target the key of the object
+ */
+public record JoinCommand(Key part, Key target, StoreCommand<Stored> put)
+    implements StoreCommand<Stored> {
+  @Override
+  public Stored apply(StoreTransaction transaction) {
+    PartKey.of(part)
+        .ifPresent(
+            of ->
+                BucketName.of(target)
+                    .ifPresent(bucket -> transaction.usage().join(of.upload(), bucket)));
+    return put.apply(transaction);
+  }
+
+  @Override
+  public Stream<BlobValue> blobs() {
+    return put.blobs();
+  }
+}

@@ -1,0 +1,119 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.log.Transaction;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Usage;
+import io.kittenfs.store.record.BucketRows;
+import io.kittenfs.store.record.BucketShare;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.record.UploadUsage;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Collects how one command changes the usage of buckets, and writes that at its end.
+ *
+ * <p>Records count from the moment they are written until they are removed, whatever becomes of
+ * their generation. So a slot that moves counts on both sides until its old copy is swept, and no
+ * step of a move needs to know which buckets a slot has.
+ */
+final class UsageChanges {
+  private final Transaction txn;
+  private final StoreView view;
+
+  /** By bucket. Sorted, so that all copies refuse for the same reason. */
+  private final Map<String, Usage> changes = new TreeMap<>();
+
+  private boolean obeysQuotas;
+
+  UsageChanges(Transaction txn) {
+    this.txn = txn;
+    this.view = new StoreView(txn::get);
+  }
+
+  /** Has the command refused if it takes a bucket beyond its quota. Moves are never refused. */
+  void obeyQuotas() {
+    obeysQuotas = true;
+  }
+
+  /** Follows a change of a record. */
+  void changed(
+      int slot,
+      int generation,
+      KeyHash hash,
+      Optional<StoredRecord> before,
+      Optional<StoredRecord> after) {
+    Layer layer = Layer.of(generation);
+    if (BucketShare.counts(layer)
+        && view.counted().hasPassed(RowKeys.record(slot, generation, hash))) {
+      before.ifPresent(record -> count(layer, record, false));
+      after.ifPresent(record -> count(layer, record, true));
+    }
+  }
+
+  /** Adds a record to the counters, or takes it off. */
+  void count(Layer layer, StoredRecord record, boolean isAdded) {
+    BucketShare share = BucketShare.of(layer, record.metadata());
+    Usage change = isAdded ? share.usage() : share.usage().negated();
+    if (share.upload().isEmpty()) {
+      add(share.bucket(), change);
+      return;
+    }
+    add(BucketShare.OUTSIDE, Usage.of(isAdded ? 1 : -1, 0));
+    // A part that arrives after its upload was joined belongs to no object.
+    changeUpload(
+        share.upload().get(),
+        share.bucket(),
+        parts -> new UploadUsage(parts.bytes() + change.bytes(), parts.isJoined() && !isAdded));
+  }
+
+  /** Takes the parts of an upload off its bucket, because the command stores their object. */
+  void join(String upload, String bucket) {
+    if (view.counted().hasPassed(RowKeys.records())) {
+      changeUpload(upload, bucket, parts -> new UploadUsage(parts.bytes(), true));
+    }
+  }
+
+  private void changeUpload(String upload, String bucket, UnaryOperator<UploadUsage> change) {
+    UploadUsage before = view.uploadUsage(upload, bucket);
+    UploadUsage after = change.apply(before);
+    add(bucket, after.inBucket().minus(before.inBucket()));
+    add(BucketShare.OUTSIDE, after.outside().minus(before.outside()));
+    if (after.bytes() != 0) {
+      txn.put(RowKeys.uploadUsage(upload, bucket), after.encode());
+    } else if (before.bytes() != 0) {
+      txn.delete(RowKeys.uploadUsage(upload, bucket));
+    }
+  }
+
+  private void add(String bucket, Usage change) {
+    changes.merge(bucket, change, Usage::plus);
+  }
+
+  /**
+   * Updates the counters.
+   *
+   * @throws io.kittenfs.error.Refusal QUOTA_EXCEEDED
+   */
+  void write() {
+    changes.values().removeIf(Usage.ZERO::equals);
+    changes.forEach(
+        (bucket, change) -> {
+          Usage before = view.usage(bucket);
+          if (obeysQuotas) {
+            view.quota(bucket).require(bucket, before, change);
+          }
+          Usage after = before.plus(change);
+          if (after.equals(Usage.ZERO)) {
+            txn.delete(RowKeys.usage(bucket));
+          } else {
+            txn.put(RowKeys.usage(bucket), BucketRows.encode(after));
+          }
+        });
+  }
+}

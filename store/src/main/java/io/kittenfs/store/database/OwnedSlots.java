@@ -1,0 +1,32 @@
+package io.kittenfs.store.database;
+
+import io.kittenfs.store.record.RowKeys;
+import java.util.OptionalLong;
+
+/** The number of slots that a store owns, cheap enough for each write. Thread-safe. */
+public final class OwnedSlots {
+  private final SlotReader reader;
+  private volatile Counted last = new Counted(OptionalLong.empty(), 0);
+
+  /** The count as of a version of the slots' rows. */
+  private record Counted(OptionalLong version, int slots) {}
+
+  public OwnedSlots(SlotReader reader) {
+    this.reader = reader;
+  }
+
+  public int count() {
+    OptionalLong version = reader.database().versionOf(RowKeys.slots()[0]);
+    Counted known = last;
+    if (version.isEmpty() || !version.equals(known.version())) {
+      known =
+          new Counted(
+              version,
+              reader.overview().owned().stream()
+                  .mapToInt(range -> range.to() - range.from() + 1)
+                  .sum());
+      last = known;
+    }
+    return known.slots();
+  }
+}

@@ -1,0 +1,41 @@
+package io.kittenfs.store.maintenance;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.WriteRules;
+import io.kittenfs.store.command.WriteRulesCommand;
+import io.kittenfs.store.record.BucketRows;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.ClusterBuckets;
+
+/**
+ * Brings the {@link WriteRules} into the log of a store that leads. They come from its worker's
+ * view, or with a slot from a store that had later ones. Thread-safe.
+ */
+public record RuleUpdates(Database database, CommandLog log, ClusterBuckets cluster) {
+  /** The rules that this copy obeys. */
+  public WriteRules rules() {
+    return BucketRows.rules(database.residentRows());
+  }
+
+  private long version() {
+    return new StoreView(database::get).writeVersion();
+  }
+
+  /** Takes the rules of the view if they are later ones, and returns the store's version. */
+  @CanIgnoreReturnValue
+  public long catchUp() {
+    PrefixRules known = cluster.rules().get();
+    if (known.writeVersion() > version()) {
+      obey(known.writeRules());
+    }
+    return version();
+  }
+
+  /** Takes these rules, unless the store has later ones. */
+  public void obey(WriteRules rules) {
+    log.submitAndWait(WriteRulesCommand.of(rules));
+  }
+}

@@ -1,0 +1,126 @@
+package io.kittenfs.store.maintenance;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.Usage;
+import io.kittenfs.store.command.CountCommand;
+import io.kittenfs.store.database.Damage;
+import io.kittenfs.store.record.BucketRows;
+import io.kittenfs.store.record.BucketShare;
+import io.kittenfs.store.record.CountProgress;
+import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.GenerationState;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.WorkerFormat;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the usage of buckets in a store that has no counters, or wrong ones. The janitor of the
+ * leader runs it, a few steps at a time. Thread-safe.
+ */
+public final class UsageCount {
+  private static final Logger LOGGER = LoggerFactory.getLogger(UsageCount.class);
+
+  /** So that the janitor's other work, and the writes of clients, get their turns. */
+  private static final int STEPS_PER_RUN = 40;
+
+  private final Database database;
+  private final StoreView view;
+  private final CommandLog log;
+  private final IntSupplier commonFormat;
+  private final SpaceGuard space;
+  private volatile boolean hasFailed;
+
+  public UsageCount(Database database, CommandLog log, IntSupplier commonFormat, SpaceGuard space) {
+    this.database = database;
+    this.view = new StoreView(database::get);
+    this.log = log;
+    this.commonFormat = commonFormat;
+    this.space = space;
+  }
+
+  /** Begins the first count, once all workers know its commands. */
+  public void begin() {
+    if (!view.counted().hasBegun()
+        && commonFormat.getAsInt() >= WorkerFormat.BUCKETS
+        && !space.isFull()) {
+      log.submitAndWait(new CountCommand.Begin(false));
+    }
+  }
+
+  /** Does some of the work that is left. */
+  void run(BooleanSupplier closed) {
+    begin();
+    for (int step = 0; step < STEPS_PER_RUN && isDue() && !closed.getAsBoolean(); step++) {
+      try {
+        log.submitAndWait(new CountCommand.Step());
+      } catch (KittenException e) {
+        if (e.code() != ErrorCode.INTERNAL) {
+          throw e;
+        }
+        hasFailed = true;
+        LOGGER.error("A row cannot be read, so the usage of buckets stays unknown", e);
+      }
+    }
+  }
+
+  private boolean isDue() {
+    CountProgress progress = view.counted();
+    return progress.hasBegun() && !progress.isComplete() && !hasFailed && !space.isFull();
+  }
+
+  /**
+   * Compares the counters of all buckets together with those of the generations, which {@link
+   * Verification} compares with the records. A leader counts again if they differ; any other copy
+   * is damaged then.
+   */
+  public void verify(Damage damage) {
+    Optional<String> difference = difference();
+    if (difference.isPresent() && log.role().leads()) {
+      LOGGER.error("The buckets are counted again: {}", difference.get());
+      log.submitAndWait(new CountCommand.Begin(true));
+    } else {
+      difference.ifPresent(damage::found);
+    }
+  }
+
+  private Optional<String> difference() {
+    try (Cursor cursor = database.cursor()) {
+      if (!new StoreView(cursor::get).counted().isComplete()) {
+        return Optional.empty();
+      }
+      Usage stored = Usage.ZERO;
+      cursor.seek(RowKeys.generations());
+      while (cursor.nextWithin(RowKeys.generations())) {
+        Layer layer = Layer.of(RowKeys.generationOf(cursor.key()));
+        Counters counters = Formats.decode(cursor.value(), GenerationState::decode).counters();
+        if (BucketShare.counts(layer)) {
+          stored =
+              stored.plus(Usage.of(layer == Layer.VALUES ? counters.keys() : 0, counters.bytes()));
+        }
+      }
+      Usage counted = Usage.ZERO;
+      cursor.seek(RowKeys.usage(""));
+      while (cursor.nextWithin(RowKeys.usage(""))) {
+        Usage one = Formats.decode(cursor.value(), BucketRows::usage);
+        counted = counted.plus(Usage.of(one.objects(), one.bytes()));
+      }
+      return counted.equals(stored)
+          ? Optional.empty()
+          : Optional.of(
+              "buckets count %d keys (%d bytes), and slots %d (%d bytes)"
+                  .formatted(counted.objects(), counted.bytes(), stored.objects(), stored.bytes()));
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.kittenfs.store.record;
+
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Usage;
+import java.util.Optional;
+
+/**
+ * What one record adds to the usage of a bucket. Immutable.
+ *
+ * @param bucket {@link #OUTSIDE} for a key of no bucket
+ * @param upload as in {@link PartKey}, if the record is a part
+ */
+public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
+  /** Counts what is in no bucket, so that all counters together equal those of the generations. */
+  public static final String OUTSIDE = "";
+
+  /** That of a present value. A part adds only bytes to its bucket. */
+  public static BucketShare of(Key key, RepresentationFields fields, long size) {
+    Optional<String> ofPart =
+        key.text().startsWith(PartKey.PREFIX)
+            ? fields.contentType().flatMap(PartKey::bucketIn)
+            : Optional.empty();
+    Optional<String> upload = ofPart.flatMap(bucket -> PartKey.of(key)).map(PartKey::upload);
+    return upload.isPresent()
+        ? new BucketShare(ofPart.orElseThrow(), ofParts(size), upload)
+        : new BucketShare(BucketName.of(key).orElse(OUTSIDE), Usage.of(1, size), Optional.empty());
+  }
+
+  /** That of a record in a layer that {@link #counts}. */
+  public static BucketShare of(Layer layer, Metadata value) {
+    return layer == Layer.HELD
+        ? new BucketShare(
+            BucketName.of(value.key()).orElse(OUTSIDE),
+            new Usage(0, value.size(), value.size(), 0),
+            Optional.empty())
+        : of(value.key(), value.fields(), value.size());
+  }
+
+  /**
+   * Whether the records of a layer count. Kept values do not, since they give way by themselves.
+   */
+  public static boolean counts(Layer layer) {
+    return layer == Layer.VALUES || layer == Layer.HELD;
+  }
+
+  /** The usage of parts with this many bytes. */
+  public static Usage ofParts(long bytes) {
+    return new Usage(0, bytes, 0, bytes);
+  }
+}

@@ -1,0 +1,37 @@
+package io.kittenfs.store.record;
+
+import io.kittenfs.model.Usage;
+import java.nio.ByteBuffer;
+
+/**
+ * The parts of one upload in a store. Immutable.
+ *
+ * @param isJoined whether their object exists. It counts in their place then, so an upload needs
+ *     its room only once
+ */
+public record UploadUsage(long bytes, boolean isJoined) {
+  /** What the parts add to their bucket. */
+  public Usage inBucket() {
+    return isJoined ? Usage.ZERO : BucketShare.ofParts(bytes);
+  }
+
+  /** What they add to {@link BucketShare#OUTSIDE} instead. */
+  public Usage outside() {
+    return isJoined ? Usage.of(0, bytes) : Usage.ZERO;
+  }
+
+  /** The row: bytes(8) joined(1). */
+  public byte[] encode() {
+    return ByteBuffer.allocate(Long.BYTES + 1)
+        .putLong(bytes)
+        .put((byte) (isJoined ? 1 : 0))
+        .array();
+  }
+
+  /** Reads a row; null stands for an upload without parts. */
+  public static UploadUsage decode(byte[] row) {
+    return row == null
+        ? new UploadUsage(0, false)
+        : new UploadUsage(ByteBuffer.wrap(row).getLong(), row[Long.BYTES] == 1);
+  }
+}

@@ -1,0 +1,18 @@
+package io.kittenfs.store.runtime;
+
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.wire.UsagePage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What a store needs to know of the buckets of its cluster.
+ *
+ * @param rules the settings as its worker last received them
+ * @param usage asks all groups for a page that begins with the bucket of this name
+ */
+public record ClusterBuckets(Supplier<PrefixRules> rules, Function<String, UsagePage> usage) {
+  /** For a store of no cluster. */
+  public static final ClusterBuckets NONE =
+      new ClusterBuckets(() -> PrefixRules.NONE, bucket -> UsagePage.UNCOUNTED);
+}

@@ -1,0 +1,276 @@
+package io.kittenfs.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.fixture.Choices;
+import io.kittenfs.fixture.Seeds;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.leveldb.MemoryEngine;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.Usage;
+import io.kittenfs.model.WriteRules;
+import io.kittenfs.store.command.CountCommand;
+import io.kittenfs.store.keys.BodyRules;
+import io.kittenfs.store.keys.StoreKeys;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.wire.ValuePart;
+import io.kittenfs.wire.WorkerFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The counters of buckets equal a count of their keys, also if the store counts while they change.
+ * A store with all slots refuses exactly the writes that would exceed a quota.
+ */
+class UsageOfBucketsTest {
+  private static final ImmutableList<String> KEYS =
+      ImmutableList.of("box/a", "box/b", "box/", "box.2/a", "box", "No bucket/a");
+  private static final String UPLOAD = PartKey.PREFIX + "1".repeat(32) + "/";
+  private static final Quota QUOTA = new Quota(1_000L, 2L);
+
+  private enum Kind {
+    PUT,
+    PUT_AND_HOLD,
+    DELETE,
+    DELETE_AND_HOLD,
+    DELETE_FOREVER,
+    FORGET_HELD,
+    UNDO,
+    PUT_PART,
+    ABORT,
+    COMPLETE,
+    COUNT,
+    COUNT_AGAIN
+  }
+
+  private record Step(Kind kind, String key, int size) {}
+
+  @TempDir private Path directory;
+  private final AtomicInteger format = new AtomicInteger();
+
+  /** Its janitor rests, so that the test takes the steps of a count. */
+  private Store open(int commonFormat) throws IOException {
+    format.set(commonFormat);
+    return TestStores.open(
+        Files.createTempDirectory(directory, "store"),
+        new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512)),
+        new StoreOptions(4, true, 300)
+            .withPause(Duration.ofDays(1))
+            .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+            .withCommonFormat(format::get),
+        TestStores.log(UnaryOperator.identity()),
+        new SpaceGuard(() -> Long.MAX_VALUE, 0),
+        InstantSource.system(),
+        new Random(1));
+  }
+
+  private static Step step(Choices choices) {
+    return new Step(
+        choices.of(Kind.PUT, choices.of(Kind.values()), choices.of(Kind.values())),
+        KEYS.get(choices.nextInt(KEYS.size())),
+        100 * choices.nextInt(6));
+  }
+
+  private static StoreKeys keys(Store store) {
+    return new StoreKeys(use -> use.use(store), BodyRules.withImports(1 << 20, Optional.empty()));
+  }
+
+  private static void take(Store store, Step step) {
+    StoreKeys keys = keys(store);
+    Key key = Key.of(step.key());
+    ChangeOptions holding = new ChangeOptions(new Precondition.None(), Optional.empty(), true);
+    PutOptions plain = PutOptions.ofType("a/b");
+    ReplayableBody body = ReplayableBody.of(new byte[step.size()]);
+    Object unused =
+        switch (step.kind()) {
+          case PUT -> keys.put(key, plain, body);
+          case PUT_AND_HOLD -> keys.put(key, plain.with(holding), body);
+          case DELETE, DELETE_FOREVER ->
+              keys.delete(key, ChangeOptions.NONE, step.kind() == Kind.DELETE_FOREVER);
+          case DELETE_AND_HOLD -> keys.delete(key, holding, false);
+          case FORGET_HELD -> keys.forgetHeld(key);
+          case UNDO -> keys.undo(key, ChangeOptions.NONE);
+          case PUT_PART ->
+              keys.put(
+                  Key.of(UPLOAD + "0000" + (1 + step.size() / 200)),
+                  PutOptions.ofType(PartKey.typeFor("box")),
+                  body);
+          case ABORT -> deleteParts(store);
+          case COMPLETE -> complete(store);
+          case COUNT -> store.parts.submitter.submit(new CountCommand.Step());
+          case COUNT_AGAIN -> store.parts.submitter.submit(new CountCommand.Begin(true));
+        };
+  }
+
+  private static List<Metadata> list(Store store, ListScope scope) {
+    return store.list(scope, Optional.empty(), 10_000, 1 << 20).entries();
+  }
+
+  private static long deleteParts(Store store) {
+    List<Metadata> parts = list(store, ListScope.of(UPLOAD));
+    parts.forEach(part -> store.delete(part.key(), new Precondition.None(), true));
+    return parts.size();
+  }
+
+  /** The parts stay for a moment, and count no more. */
+  private static long complete(Store store) {
+    List<ValuePart> parts = list(store, ListScope.of(UPLOAD)).stream().map(ValuePart::of).toList();
+    keys(store).join(Key.of("box/a"), PutOptions.ofType("a/b"), parts, -1);
+    if (store.parts.view.counted().isComplete()) {
+      assertThat(store.buckets().usage("box", 1).of("box").uploadBytes()).isZero();
+    }
+    return deleteParts(store);
+  }
+
+  private static Map<String, Usage> count(Store store) {
+    Map<String, Usage> all = new TreeMap<>();
+    BiConsumer<Metadata, Usage> add =
+        (value, usage) -> {
+          String top =
+              value.key().text().startsWith(UPLOAD)
+                  ? "box/"
+                  : value.key().text().replaceFirst("/.*", "/");
+          if (top.matches("[a-z0-9.]{3,}/")) {
+            all.merge(top.replace("/", ""), usage, Usage::plus);
+          }
+        };
+    for (Metadata value : list(store, ListScope.of(""))) {
+      add.accept(
+          value,
+          value.key().text().startsWith(UPLOAD)
+              ? new Usage(0, value.size(), 0, value.size())
+              : Usage.of(1, value.size()));
+    }
+    Listing former = store.list(ListScope.of("").ofKept(), Optional.empty(), 10_000, 1 << 20);
+    former.entries().stream()
+        .filter(value -> former.held().contains(value.key()))
+        .forEach(value -> add.accept(value, new Usage(0, value.size(), value.size(), 0)));
+    all.values().removeIf(Usage.ZERO::equals);
+    return all;
+  }
+
+  /** Returns whether the quota has refused it. */
+  private static boolean isRefused(Store store, Step step) {
+    try {
+      take(store, step);
+      return false;
+    } catch (KittenException e) {
+      assertThat(e.code()).as("%s", e).isIn(ErrorCode.QUOTA_EXCEEDED, ErrorCode.CONFLICT);
+      return e.code() == ErrorCode.QUOTA_EXCEEDED;
+    }
+  }
+
+  private static void assertCounted(Store store) {
+    assertThat(store.buckets().usage("", 1_000).buckets()).isEqualTo(count(store));
+  }
+
+  @Test
+  void whileAnUpgradedStoreCounts() {
+    Seeds.eachSequence(
+        20,
+        choices -> choices.list(20, 120, () -> step(choices)),
+        steps -> {
+          try (Store store = open(WorkerFormat.BUCKETS - 1)) {
+            // More than one step of a count reads.
+            IntStream.range(0, 700)
+                .forEach(number -> TestStores.put(store, "box.2/old" + number, "purr"));
+            assertThat(store.buckets().usage("", 1).counted()).isFalse();
+            for (Step step : steps) {
+              assertThat(isRefused(store, step)).isFalse();
+              if (store.parts.view.counted().isComplete()) {
+                assertCounted(store);
+              }
+            }
+            format.set(WorkerFormat.BUCKETS);
+            while (!store.buckets().usage("", 1).counted()) {
+              store.parts.submitter.submit(new CountCommand.Step());
+            }
+            assertCounted(store);
+          }
+        });
+  }
+
+  @Test
+  void aQuotaRefusesWhatWouldExceedItAndNothingElse() {
+    Seeds.eachSequence(
+        30,
+        choices -> choices.list(100, 300, () -> step(choices)),
+        steps -> {
+          List<Step> taken = new ArrayList<>();
+          try (Store store = open(WorkerFormat.BUCKETS)) {
+            store.slots().rules().obey(new WriteRules(1, ImmutableSortedMap.of("box", QUOTA)));
+            for (Step step : steps.stream().filter(it -> it.kind() != Kind.COUNT_AGAIN).toList()) {
+              if (isRefused(store, step)) {
+                assertThat(step.kind())
+                    .isIn(Kind.PUT, Kind.PUT_AND_HOLD, Kind.UNDO, Kind.PUT_PART, Kind.COMPLETE);
+                assertThat(isWithinQuota(withoutQuota(taken, step))).as("%s", step).isFalse();
+              } else {
+                taken.add(step);
+              }
+              assertThat(isWithinQuota(count(store))).isTrue();
+              assertCounted(store);
+            }
+          }
+        });
+  }
+
+  /** What another store holds after these steps and one more. */
+  private Map<String, Usage> withoutQuota(List<Step> taken, Step last) throws IOException {
+    try (Store store = open(WorkerFormat.BUCKETS)) {
+      Stream.concat(taken.stream(), Stream.of(last))
+          .forEach(step -> assertThat(isRefused(store, step)).isFalse());
+      return count(store);
+    }
+  }
+
+  private static boolean isWithinQuota(Map<String, Usage> all) {
+    Usage usage = all.getOrDefault("box", Usage.ZERO);
+    return usage.bytes() <= QUOTA.maxBytes() && usage.objects() <= QUOTA.maxObjects();
+  }
+
+  @Test
+  void theJanitorCountsAnUpgradedStoreAndSweepsAClearedOne() throws IOException {
+    try (Store store = open(WorkerFormat.BUCKETS - 1)) {
+      IntStream.range(0, 1_500)
+          .forEach(number -> TestStores.put(store, "box" + number % 3 + "/" + number, "purr"));
+      format.set(WorkerFormat.BUCKETS);
+      store.parts.janitor.wake();
+
+      await().until(() -> store.parts.view.counted().isComplete());
+      assertCounted(store);
+      assertThat(store.buckets().usage("box1", 1).next()).isEqualTo("box2");
+
+      assertThat(store.clear()).isEqualTo(1_500);
+      await().until(() -> store.buckets().usage("", 10).buckets().isEmpty());
+    }
+  }
+}
