@@ -5,6 +5,7 @@ import io.kittenfs.app.background.Down;
 import io.kittenfs.app.background.Up;
 import io.kittenfs.app.backup.Backup;
 import io.kittenfs.app.backup.Restore;
+import io.kittenfs.app.client.BucketCommands;
 import io.kittenfs.app.client.Cat;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.ClusterCommands;
@@ -101,6 +102,7 @@ public final class Main {
     return all.setExpandAtFiles(
         named == null
             || !(named.getCommand() instanceof ClientCommand
+                || named.getCommand() instanceof BucketCommands
                 || named.getCommand() instanceof TokenCommands));
   }
 
@@ -139,6 +141,7 @@ public final class Main {
     all.put("mirror", () -> new Mirror(context));
     all.put("backup", () -> new Backup(context));
     all.put("restore", () -> new Restore(context));
+    all.put("bucket", () -> BucketCommands.all(context));
     all.put("token", () -> TokenCommands.all(context));
     all.put("cluster", () -> ClusterCommands.all(context));
     all.put("certificate", () -> new Certificate(environment));

@@ -41,6 +41,8 @@ class FailuresOfEveryCommandIT {
           "cp kv:a/1 copy",
           "backup other.tar",
           "watch kv:a/",
+          "bucket ls",
+          "bucket info old",
           "token ls",
           "cluster ls");
 
@@ -54,6 +56,9 @@ class FailuresOfEveryCommandIT {
           "public kv:a/",
           "restore all.tar",
           "mirror kv:a/ kv:b/",
+          "bucket create new",
+          "bucket set old --quota 1GB",
+          "bucket rm old",
           "token create new",
           "token rm old",
           "cluster drain 0",
@@ -80,6 +85,7 @@ class FailuresOfEveryCommandIT {
             "cp file kv:gone",
             "backup all.tar",
             "rm kv:gone",
+            "bucket create old",
             "token create old")) {
       assertThat(shell.run(line)).as(shell.messages()).isZero();
     }

@@ -1,0 +1,164 @@
+package io.kittenfs.app.client;
+
+import com.google.common.base.CharMatcher;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.wire.BucketInfo;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for buckets. */
+@Command(
+    name = "bucket",
+    description = "Creates, lists and deletes buckets, and sets their quotas.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND")
+public final class BucketCommands {
+  private BucketCommands() {}
+
+  /** The command with its subcommands. */
+  public static CommandLine all(CommandContext context) {
+    return new CommandLine(new BucketCommands())
+        .addSubcommand(new Create(context))
+        .addSubcommand(new Show(context))
+        .addSubcommand(new Info(context))
+        .addSubcommand(new Change(context))
+        .addSubcommand(new Remove(context));
+  }
+
+  /** A command for one bucket. */
+  private abstract static class ForOne extends ClientCommand {
+    @Parameters(paramLabel = "NAME", description = "Such as photos.")
+    private String place;
+
+    ForOne(CommandContext context) {
+      super(context);
+    }
+
+    /** Also takes the bucket as other commands name it: kv:photos/. */
+    final String name() {
+      String name = CharMatcher.is('/').trimTrailingFrom(keyOrFolder(place));
+      if (!BucketName.isValid(name)) {
+        throw wrong(BucketName.RULE + ".");
+      }
+      return name;
+    }
+
+    final String path() {
+      return KvProtocol.BUCKETS + "/" + name();
+    }
+  }
+
+  @Command(
+      name = "create",
+      description = {
+        "Creates a bucket. An application then needs only its token:",
+        "kittenfs bucket create photos --quota 50GB",
+        "kittenfs token create gallery --bucket photos"
+      })
+  private static final class Create extends ForOne {
+    @Mixin private QuotaFlags quota;
+
+    Create(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      keys.ask(quota.addedTo(Call.of("POST", path())));
+      messages().println("Created the bucket " + name() + ".");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "ls", description = "Lists the buckets, with what they hold and their quotas.")
+  private static final class Show extends ClientCommand {
+    @Option(names = "--json", description = "Print a line of JSON for each bucket instead.")
+    private boolean isJson;
+
+    Show(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Optional<String> after = Optional.of("");
+      while (after.isPresent()) {
+        BucketInfo.Page page =
+            keys.read(
+                Call.of("GET", KvProtocol.BUCKETS).with("after", after.get()),
+                BucketInfo.Page.class);
+        if (after.get().isEmpty() && !isJson) {
+          out().println(BucketText.HEADING);
+        }
+        page.buckets()
+            .forEach(
+                bucket -> out().println(isJson ? WireJson.text(bucket) : BucketText.row(bucket)));
+        after = Optional.ofNullable(page.next());
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "info", description = "Shows what a bucket holds, and all its settings.")
+  private static final class Info extends ForOne {
+    @Option(names = "--json", description = "Print JSON instead.")
+    private boolean isJson;
+
+    Info(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      BucketInfo bucket = keys.ask(path(), BucketInfo.class);
+      (isJson ? List.of(WireJson.text(bucket)) : BucketText.details(bucket))
+          .forEach(out()::println);
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "set",
+      description = "Changes the quota of a bucket. A lower one deletes nothing.")
+  private static final class Change extends ForOne {
+    @Mixin private QuotaFlags quota;
+
+    Change(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      if (quota.isEmpty()) {
+        throw wrong("Give --quota, --quota-objects or both.");
+      }
+      keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "rm",
+      description = "Deletes an empty bucket, with all its settings. Its tokens stay.")
+  private static final class Remove extends ForOne {
+    Remove(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      keys.ask(Call.of("DELETE", path()));
+      return ExitCode.OK;
+    }
+  }
+}

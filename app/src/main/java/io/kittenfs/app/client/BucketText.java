@@ -1,0 +1,117 @@
+package io.kittenfs.app.client;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.Multimap;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.Usage;
+import io.kittenfs.wire.BucketInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Describes buckets to people. */
+final class BucketText {
+  private static final String ROW = "%-24s  %13s  %8s  %s";
+  private static final String COUNTING = "counting";
+
+  static final String HEADING = ROW.formatted("bucket", "objects", "size", "quota");
+
+  private BucketText() {}
+
+  static String row(BucketInfo bucket) {
+    Optional<Usage> usage = Optional.ofNullable(bucket.usage());
+    String unknown = bucket.counting() ? COUNTING : "-";
+    return ROW.formatted(
+        bucket.name(),
+        usage.map(it -> number(it.objects())).orElse(unknown),
+        usage.map(it -> Status.size(it.bytes())).orElse(unknown),
+        bucket.settings() == null ? "-" : quota(bucket));
+  }
+
+  static List<String> details(BucketInfo bucket) {
+    Multimap<String, String> lines = LinkedListMultimap.create();
+    Optional<Usage> usage = Optional.ofNullable(bucket.usage());
+    BucketSettings settings = bucket.settings();
+    lines.put("bucket", bucket.name());
+    Optional.ofNullable(bucket.createdAt())
+        .ifPresent(time -> lines.put("created", Ls.seconds(time)));
+    lines.put("objects", usage.map(it -> number(it.objects())).orElse(COUNTING));
+    lines.put("size", usage.map(BucketText::size).orElse(COUNTING));
+    lines.put("quota", quota(bucket));
+    settings.open().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
+    settings.open().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
+    settings.expiries().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
+    settings
+        .cors()
+        .forEach(
+            rule ->
+                lines.put(
+                    "CORS",
+                    String.join(",", rule.methods())
+                        + " from "
+                        + String.join(", ", rule.origins())));
+    settings.tags().forEach((key, value) -> lines.put("tag", key + "=" + value));
+    return lines.entries().stream()
+        .map(line -> "%-9s  %s".formatted(line.getKey(), ClientCommand.printable(line.getValue())))
+        .toList();
+  }
+
+  private static String size(Usage usage) {
+    return Status.size(usage.bytes())
+        + (usage.uploadBytes() > 0
+            ? ", with " + Status.size(usage.uploadBytes()) + " of unfinished uploads"
+            : "")
+        + (usage.heldBytes() > 0
+            ? ", with " + Status.size(usage.heldBytes()) + " of held values"
+            : "");
+  }
+
+  private static String quota(BucketInfo bucket) {
+    Quota quota = bucket.settings().quota();
+    Optional<Usage> usage = Optional.ofNullable(bucket.usage());
+    List<String> limits = new ArrayList<>();
+    if (quota.bytes() != null) {
+      limits.add(Status.size(quota.bytes()) + used(usage.map(Usage::bytes), quota.bytes()));
+    }
+    if (quota.objects() != null) {
+      limits.add(
+          number(quota.objects()) + " objects" + used(usage.map(Usage::objects), quota.objects()));
+    }
+    return limits.isEmpty() ? "none" : String.join(", ", limits);
+  }
+
+  private static String used(Optional<Long> used, long limit) {
+    return used.map(it -> " (" + (limit == 0 ? 100 : (long) (100.0 * it / limit)) + " % used)")
+        .orElse("");
+  }
+
+  private static String lifecycle(PrefixRules.Expiry rule) {
+    List<String> actions = new ArrayList<>();
+    ImmutableMap.of(
+            "files",
+            rule.days(),
+            "old versions",
+            rule.noncurrentDays(),
+            "unfinished uploads",
+            rule.abortUploadsAfterDays())
+        .forEach(
+            (what, days) -> {
+              if (days > 0) {
+                actions.add(what + " after " + days + (days == 1 ? " day" : " days"));
+              }
+            });
+    return "in kv:"
+        + rule.prefix()
+        + ", delete "
+        + String.join(", ", actions)
+        + (rule.enabled() ? "" : " (disabled)");
+  }
+
+  private static String number(long value) {
+    return String.format(Locale.ROOT, "%,d", value);
+  }
+}
