@@ -172,7 +172,24 @@ final class CostedOperations {
     plain("s3 FIXED_SETTING", () -> s3("GET", "/box?notification", ""));
     plain("s3 POLICY", () -> s3("DELETE", "/box?policy", ""));
     plain("s3 LIFECYCLE", () -> s3("DELETE", "/box?lifecycle", ""));
+    plain("s3 CORS", () -> s3("DELETE", "/box?cors", ""));
+    plain("s3 BUCKET_TAGS", () -> s3("DELETE", "/box?tagging", ""));
     plain("s3 DELETE_BUCKET", () -> s3("DELETE", "/fresh", ""));
+    plain("GET /kv:buckets", () -> kv("GET", "/kv:buckets?limit=5", ""));
+    plain("GET /kv:buckets/{name}", () -> kv("GET", "/kv:buckets/box", ""));
+    plain("POST /kv:buckets/{name}", () -> kv("POST", "/kv:buckets/limited", ""));
+    plain(
+        "PUT /kv:buckets/{name}/quota",
+        () -> kv("PUT", "/kv:buckets/limited/quota?quota_objects=2000", ""));
+    plain(
+        "POST /kv:batch with a quota",
+        () -> batch(elements, number -> put("limited/" + number, VALUE)));
+    cases.put(
+        "DELETE /kv:buckets/{name}",
+        folder -> {
+          kv("DELETE", "/kv?prefix=limited/", "");
+          return () -> kv("DELETE", "/kv:buckets/limited", "");
+        });
   }
 
   private void addKeys() {
@@ -238,6 +255,7 @@ final class CostedOperations {
     command("share", 1, "share kv:%s0");
     command("public", 1, "public");
     command("status", 1, "status");
+    command("bucket", 1, "bucket info box");
     command("token", 1, "token ls");
     command("rm", elements, "rm --yes kv:%s");
     command("rm --exclude", elements, "rm --yes --forever --exclude *.tmp kv:%s");

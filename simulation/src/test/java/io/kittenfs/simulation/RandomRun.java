@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Users;
@@ -74,6 +75,8 @@ final class RandomRun {
     int workers = Math.max(hasStandbys ? 3 : copies, simulator.random().nextInt(2, 5));
     IntStream.range(0, workers).forEach(worker -> cluster.addWorker());
     cluster.awaitRest();
+    BucketCounters counters = new BucketCounters(cluster);
+    counters.limit("archive");
     HealthOfFiles files = new HealthOfFiles(cluster);
     files.store();
     CompletableFuture<Void> watching =
@@ -116,6 +119,7 @@ final class RandomRun {
     check(cluster, requests);
     s3.check(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     consumers.check();
+    counters.check();
     cluster.masters().forEach(administrator::check);
     causes.checkHalfCutMachine();
     if (cluster.workers().size() >= 3) {
@@ -217,7 +221,11 @@ final class RandomRun {
     List<String> listed =
         list.json().findValuesAsText("key").stream()
             .filter(
-                key -> !key.startsWith("once/") && !S3Users.owns(key) && !HealthOfFiles.owns(key))
+                key ->
+                    !key.startsWith("once/")
+                        && !key.startsWith(InternalKeys.BUCKETS + "archive")
+                        && !S3Users.owns(key)
+                        && !HealthOfFiles.owns(key))
             .toList();
     if (!listed.equals(present)) {
       // A write that got no answer may have been stored between the reads and the list.
