@@ -74,6 +74,23 @@ class AccessibleConsoleIT {
               page.open(name);
               check(shown, width);
             });
+    String bucket = scheme + "-long".repeat(11);
+    cluster
+        .master()
+        .send(
+            "POST",
+            "/kv:buckets/" + bucket + "?quota_bytes=0&quota_objects=1000000",
+            GuardedRoutes.bearer(token));
+    page.open("buckets");
+    check("td .badge", width);
+    page.press("Settings of " + bucket);
+    check("dialog .badge", width);
+    page.press("Change quota");
+    check("dialog form", width);
+    page.find("dialog input").sendKeys(Keys.chord(Keys.CONTROL, "a"), "none", Keys.ENTER);
+    page.awaitText("Changed the quota");
+    page.press("New bucket");
+    check("dialog form", width);
     page.open("access");
     check("table", width);
     page.press("New token");

@@ -1,7 +1,9 @@
 package io.kittenfs.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Empty buckets and folders exist, also for S3, and one page has their settings. */
@@ -14,6 +16,7 @@ class BucketsIT extends WithAndWithoutSecret {
     page.awaitText(page.origin());
     page.press("New bucket");
     enter("fresh");
+    page.awaitBucket("fresh", "0", "0 B", "None");
     page.press("fresh");
     page.awaitText("This folder is empty");
     assertThat(get("/kv/.s3/buckets/fresh").status()).isEqualTo(200);
@@ -28,7 +31,93 @@ class BucketsIT extends WithAndWithoutSecret {
     page.awaitText("Delete 1 empty bucket");
     page.press("Delete");
     page.awaitText("Deleted 1 empty bucket.");
-    assertThat(get("/kv?prefix=.s3/buckets/").json().path("keys")).isEmpty();
+    assertThat(get("/kv:buckets").json().findValuesAsText("name"))
+        .doesNotContain("fresh", "renamed");
+  }
+
+  @Test
+  void aNameThatExistsIsRefused() {
+    cluster.put("taken/a", "meow", ADMIN);
+    page.open("buckets");
+    page.press("New bucket");
+    page.fill("Size limit", "1GB");
+    enter("taken");
+    page.awaitText("The bucket taken exists already.");
+    assertThat(page.texts(".notice")).isEmpty();
+    page.awaitBucket("taken", "1", "4 B", "None");
+  }
+
+  @Test
+  void allSettingsAsText() {
+    change("POST", "/kv:buckets/settled?quota_objects=8");
+    s3.set(
+        "settled",
+        "tagging",
+        "<Tagging><TagSet><Tag><Key>team</Key><Value>cats</Value></Tag></TagSet></Tagging>");
+    s3.set(
+        "settled",
+        "cors",
+        """
+        <CORSConfiguration><CORSRule>
+        <AllowedOrigin>https://&lt;b&gt;.test</AllowedOrigin><AllowedMethod>PUT</AllowedMethod>
+        <AllowedHeader>*</AllowedHeader><ExposeHeader>ETag</ExposeHeader><MaxAgeSeconds>0</MaxAgeSeconds>
+        </CORSRule></CORSConfiguration>""");
+    s3.set(
+        "settled",
+        "lifecycle",
+        """
+        <LifecycleConfiguration><Rule><ID>a</ID><Status>Disabled</Status><Filter/>
+        <Expiration><Days>7</Days></Expiration>
+        <AbortIncompleteMultipartUpload><DaysAfterInitiation>1</DaysAfterInitiation></AbortIncompleteMultipartUpload>
+        </Rule></LifecycleConfiguration>""");
+    cluster.put("settled/a", "meow", ADMIN);
+    page.open("buckets");
+    page.press("Settings of settled");
+    page.find("dialog dd");
+    assertThat(page.texts("dialog dd"))
+        .endsWith(
+            "1",
+            "4 B",
+            "8 objects (12 % used)",
+            "None",
+            "In settled/, delete files after 7 days, unfinished uploads after 1 day (turned off)",
+            "PUT from https://<b>.test; may send *; may read ETag; cached for 0 seconds",
+            "team=cats");
+    assertThat(page.texts("dialog .row > button"))
+        .contains("Change quota")
+        .doesNotContain("Delete");
+  }
+
+  @Test
+  void aTokenIsOfferedWhatItMayDo() {
+    assumeTrue(hasSecret);
+    change("POST", "/kv:buckets/own-limited?quota_bytes=1000");
+    change("POST", "/kv:buckets/own-plain");
+    cluster.put("parted/mine/a", "meow", ADMIN);
+    page.logIn(cluster.token(List.of("read", "write"), List.of("own-", "parted/mine/")));
+    page.open("buckets");
+    page.awaitNames("own-limited", "own-plain", "parted");
+    page.awaitBucket("parted", "–", "–", "–");
+    assertThat(page.texts("td button")).hasSize(2);
+    page.press("Settings of own-limited");
+    page.find("dialog dd");
+    assertThat(page.texts("dialog button")).doesNotContain("Change quota", "Delete");
+    page.press("Close");
+    page.press("Settings of own-plain");
+    page.press("Delete");
+    page.awaitText("All its settings are removed");
+    page.press("Delete");
+    page.awaitNames("own-limited", "parted");
+    page.press("New bucket");
+    assertThat(page.texts("dialog label > span")).containsExactly("Name");
+    enter("own-new");
+    page.awaitNames("own-limited", "own-new", "parted");
+
+    page.logIn(cluster.token(List.of("read"), List.of("own-new/")));
+    page.open("buckets");
+    page.press("Settings of own-new");
+    page.find("dialog dd");
+    assertThat(page.texts("button")).doesNotContain("New bucket", "Change quota", "Delete");
   }
 
   @Test

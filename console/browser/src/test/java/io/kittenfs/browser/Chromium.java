@@ -1,8 +1,11 @@
 package io.kittenfs.browser;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +68,14 @@ final class Chromium extends ChromeDriver {
     old.forEach(window -> switchTo().window(window).close());
     switchTo().window(opened);
     manage().logs().get(LogType.BROWSER);
+  }
+
+  /** Runs the timers of the page ahead. Its clock stays emulated until there is a new window. */
+  void letPass(Duration time) {
+    long end = (long) executeScript("return Date.now()") + time.toMillis();
+    executeCdpCommand(
+        "Emulation.setVirtualTimePolicy", Map.of("policy", "advance", "budget", time.toMillis()));
+    await().until(() -> (long) executeScript("return Date.now()") >= end);
   }
 
   /**

@@ -80,6 +80,27 @@ record ConsolePage(Chromium browser, String origin) {
     return found.stream().map(String::valueOf).toList();
   }
 
+  /** Waits for the cells of a bucket's row: its objects, size and quota. */
+  void awaitBucket(String name, String... cells) {
+    String selector = "tr:has(a[href$='/" + name + "%2F']) > td:not(.name, .actions)";
+    await().untilAsserted(() -> assertThat(texts(selector)).containsExactly(cells));
+  }
+
+  /** The URLs of the first 250 requests of the page that have ended. */
+  List<String> requests() {
+    List<?> found =
+        (List<?>)
+            browser.executeScript(
+                "return performance.getEntriesByType('resource').map(it => it.name)");
+    return found.stream().map(String::valueOf).toList();
+  }
+
+  /** Replaces the text of the dialog's field with this label. */
+  void fill(String label, String text) {
+    find(By.xpath("//dialog[@open]//label[span='" + label + "']/input"))
+        .sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE, text);
+  }
+
   void awaitNames(String... names) {
     await()
         .untilAsserted(

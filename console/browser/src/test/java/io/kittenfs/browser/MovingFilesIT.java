@@ -3,6 +3,7 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +76,9 @@ class MovingFilesIT extends WithAndWithoutSecret {
     enter("b");
     page.awaitText("The file was changed meanwhile.");
     assertThat(stored()).containsExactly("a=newer");
+    browser.letPass(Duration.ofMinutes(2));
+    assertThat(page.texts(".notice")).hasSize(1);
+    browser.openNewWindow();
   }
 
   @Test

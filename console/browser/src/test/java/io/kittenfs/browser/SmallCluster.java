@@ -7,6 +7,7 @@ import io.kittenfs.app.serve.KittenServer;
 import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -44,7 +45,16 @@ final class SmallCluster implements AutoCloseable {
 
   /** Creates a token with all rights, and waits until both nodes know it. */
   String token() {
-    String wanted = "{\"name\": \"me\", \"rights\": [\"admin\"]}";
+    return token(List.of("admin"), List.of());
+  }
+
+  /** The same with these rights, which include reading, for these prefixes or for all keys. */
+  String token(List<String> rights, List<String> prefixes) {
+    String wanted =
+        WireJson.text(
+            prefixes.isEmpty()
+                ? Map.of("name", "me", "rights", rights)
+                : Map.of("name", "me", "rights", rights, "prefixes", prefixes));
     String token =
         master()
             .sendText("POST", "/tokens", wanted, GuardedRoutes.bearer(GuardedRoutes.SECRET))
@@ -52,7 +62,10 @@ final class SmallCluster implements AutoCloseable {
             .path("token")
             .asText();
     await()
-        .until(() -> worker().send("GET", "/stats", GuardedRoutes.bearer(token)).status() == 200);
+        .until(
+            () ->
+                worker().send("GET", "/kv:buckets?limit=1", GuardedRoutes.bearer(token)).status()
+                    == 200);
     return token;
   }
 

@@ -3,6 +3,7 @@ package io.kittenfs.browser;
 import static io.kittenfs.http.access.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.xml.XmlEscapers;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -87,6 +88,26 @@ class TextStaysTextIT {
       page.press("Close");
       page.press("Close");
     }
+  }
+
+  @Test
+  void inTheSettingsOfABucket() {
+    String tag = TEXTS.get(0);
+    String token = cluster.token();
+    cluster.master().send("PUT", "/kv:public?prefix=texts/%3Cb%3E%E2%80%AE/", bearer(token));
+    String escaped = XmlEscapers.xmlContentEscaper().escape(tag);
+    new S3Urls(cluster, token)
+        .set(
+            "texts",
+            "tagging",
+            "<Tagging><TagSet><Tag><Key>%1$s</Key><Value>%1$s</Value></Tag></TagSet></Tagging>"
+                .formatted(escaped));
+    page.open("buckets");
+    page.press("Settings of texts");
+    page.find("dialog li");
+    assertThat(page.texts("dialog li"))
+        .containsExactly(shown("Read texts/<b>\u202E/"), tag + "=" + tag);
+    assertHarmless();
   }
 
   @Test

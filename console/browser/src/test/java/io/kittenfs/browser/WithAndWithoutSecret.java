@@ -1,5 +1,7 @@
 package io.kittenfs.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
 import java.util.List;
@@ -24,6 +26,7 @@ abstract class WithAndWithoutSecret {
   Chromium browser;
   ConsolePage page;
   String folder;
+  S3Urls s3;
 
   @BeforeEach
   void logIn(TestInfo test) {
@@ -32,8 +35,9 @@ abstract class WithAndWithoutSecret {
     browser = setup.browser();
     page = new ConsolePage(setup);
     folder = test.getTestMethod().orElseThrow().getName() + "/";
+    s3 = new S3Urls(cluster, hasSecret ? cluster.token() : "any");
     if (hasSecret) {
-      page.logIn(cluster.token());
+      page.logIn(s3.token());
     }
   }
 
@@ -48,6 +52,12 @@ abstract class WithAndWithoutSecret {
 
   Reply get(String target) {
     return cluster.master().send("GET", target, ADMIN);
+  }
+
+  /** Sends a request without a body, which must succeed. */
+  void change(String method, String target) {
+    Reply reply = cluster.master().send(method, target, ADMIN);
+    assertThat(reply.status()).as(reply.text()).isIn(200, 201, 204);
   }
 
   /** Each file of the folder as NAME=CONTENT. */

@@ -14,4 +14,10 @@ interface Rebalance { state: string; slots_total: number; slots_done: number; by
 interface Step { time: string; reads: number; writes: number; failures: number; p50_ms: number; p99_ms: number }
 interface ClusterEvent { time: string; type: string; level: string; text: string }
 interface PublicFolders { read: string[]; list: string[]; patterns?: string[] }
-interface LifecycleRule { prefix: string; days: number; enabled: boolean }
+interface LifecycleRule { prefix: string; days: number; enabled: boolean; noncurrent_days?: number; abort_uploads_after_days?: number }
+interface Quota { bytes?: number; objects?: number }
+interface CorsRule { origins: string[]; methods: string[]; headers?: string[]; exposed?: string[]; max_age_seconds?: number }
+interface BucketUsage { objects: number; bytes: number; held_bytes: number; upload_bytes: number }
+interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string> }
+interface Bucket { name: string; created_at?: string; usage?: BucketUsage; counting: boolean; settings?: BucketSettings }
+interface BucketPage { buckets: Bucket[]; next?: string | null }

@@ -24,9 +24,11 @@ export class Refusal extends Error {
   constructor(status, body, isAboutFiles = true) {
     super(status === 413 ? 'The file is larger than the proxy allows.' : `KittenFS ${status ? 'has failed' : 'does not answer'}. ${UNKNOWN}`);
     this.status = status;
+    this.exceedsQuota = false;
     try {
-      const {detail = this.message} = JSON.parse(body);
-      this.message = isAboutFiles ? PLAIN[status] ?? (status >= 500 || status === 421 ? this.message : detail) : detail;
+      const {detail = this.message, reason} = JSON.parse(body);
+      this.exceedsQuota = reason === 'quota-exceeded';
+      this.message = isAboutFiles && !this.exceedsQuota ? PLAIN[status] ?? (status >= 500 || status === 421 ? this.message : detail) : detail;
     } catch {
       // The answer did not come from KittenFS.
     }
@@ -59,7 +61,7 @@ export const send = async (method, path, {headers, body, signal} = {}) => {
       throw method === 'GET' ? new Error('KittenFS does not answer. Is it running?') : new Refusal(0, '');
     });
   if (response.status === 401 && !headers?.Authorization) dispatchEvent(new Event('unauthenticated'));
-  if (!response.ok) throw new Refusal(response.status, await response.text(), path.startsWith('/kv'));
+  if (!response.ok) throw new Refusal(response.status, await response.text(), /^\/kv(?!:buckets)/.test(path));
   return response;
 };
 

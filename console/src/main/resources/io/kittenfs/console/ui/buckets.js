@@ -1,13 +1,16 @@
-// The buckets page: what S3 programs need, what is public, and what expires.
+// The buckets page: what each bucket holds, what S3 programs need, what is public, and what expires.
 
-import {h, show} from './dom.js';
+import {every, h, show} from './dom.js';
 import {button, card, confirm, copyable, empty, field, heading, select, table} from './controls.js';
-import {counted, visible} from './format.js';
+import {counted, number, size, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
 import {linkTo} from './address.js';
-import {covers, may} from './login.js';
-import {BUCKET_NAME, createFolder, isBucket, contents, nameOf} from './folder.js';
+import {may} from './login.js';
+import {newBucket, showBucket} from './bucket.js';
+import {listBuckets} from './directory.js';
+import {drawOnChange} from './live.js';
+import {quotaOf} from './quota.js';
 
 /** @type {(prefixes: string[], key: string) => boolean} */
 export const isBelow = (prefixes, key) => prefixes.some(prefix => key.startsWith(prefix));
@@ -23,7 +26,7 @@ export const visibility = (folder, open, changed) => {
       content: field('Access', choice, 'This replaces what was set for the folders inside it.'),
       label: 'Save',
       action: () => (choice.value === 'private' ? ask('DELETE', url('/kv:public', {prefix: folder}))
-        : ask('PUT', url('/kv:public', {prefix: folder, list: choice.value === 'list'}))).then(changed),
+        : ask('PUT', url('/kv:public', {prefix: folder, list: choice.value === 'list'}))).then(() => changed()),
     });
   });
 };
@@ -41,30 +44,48 @@ const lifecycle = rules => card('Lifecycle rules',
   rules.map(({prefix, days, enabled}) => h('p', {}, h('a', {href: linkTo(prefix)}, visible(prefix)), `: deleted after ${counted(days, 'day')}`, !enabled && ' (turned off)')),
   h('p.quiet', {}, rules.length === 0 && 'No rule deletes files. ', h('a', {href: '/ui/manual?page=s3.md#lifecycle-rules'}, 'Set rules with an S3 program.')));
 
-/** @param {() => Promise<void>} created */
-function newBucket(created) {
-  const rule = '3 to 63 lower-case letters, digits, dots and hyphens';
-  const name = h('input', {required: true, pattern: BUCKET_NAME, title: rule, autocapitalize: 'none'});
-  confirm({title: 'New bucket', content: field('Name', name, `${rule}.`), label: 'Create', action: () => createFolder(`${name.value}/`).then(created)});
-}
+/** @type {(caller: Caller, existing: Bucket[]) => boolean} whether its token is for all of a bucket that is not there yet */
+const mayCreate = (caller, existing) => may(caller, 'write') && (caller.prefixes.length === 0
+  || caller.prefixes.some(prefix => /^[a-z0-9.-]+\/?$/.test(prefix) && !existing.some(({name}) => prefix === `${name}/`)));
+
+/** @param {Caller} caller */
+export const mayPublish = caller => may(caller, 'admin') && caller.kind !== 'anybody';
+
+/** @type {(caller: Caller, bucket: Bucket, changed: () => Promise<void>) => import('./dom.js').Child[]} */
+const row = (caller, bucket, changed) => {
+  const {name, usage, counting, settings} = bucket;
+  const unknown = counting ? 'counting' : '–';
+  return [
+    h('a.item', {href: linkTo(`${name}/`)}, icon('folder'), h('span', {}, name)),
+    usage ? number(usage.objects) : unknown,
+    usage ? size(usage.bytes) : unknown,
+    quotaOf(bucket) ?? '–',
+    settings && h('div.row.end.top', {}, mayPublish(caller) && visibility(`${name}/`, settings.public_folders ?? {read: [], list: []}, changed),
+      button('Settings', () => showBucket(caller, name), {'aria-label': `Settings of ${name}`}))];
+};
 
 /** @param {import('./console.js').Visit} visit */
 export async function buckets({page, caller, left}) {
-  async function draw() {
-    /** @type {Set<string>} */
-    const folders = new Set();
-    for await (const {items} of contents(caller, '', left)) items.map(({key}) => key.slice(0, key.indexOf('/') + 1)).filter(isBucket).forEach(key => folders.add(key));
-    /** @type {{public_folders: PublicFolders, lifecycle_rules: LifecycleRule[]} | false} */
-    const settings = may(caller, 'admin') && await ask('GET', '/settings:backup');
-    const open = settings && caller.kind !== 'anybody' && settings.public_folders;
+  let [pages, draws, isCounting] = [1, 0, false];
+  /** @returns {Promise<void>} */
+  async function draw(wanted = pages) {
+    const own = ++draws;
+    /** @type {[BucketPage, {public_folders: PublicFolders, lifecycle_rules: LifecycleRule[]} | false]} */
+    const [{buckets: all, next}, settings] = await Promise.all([listBuckets(left, wanted), may(caller, 'admin') && ask('GET', '/settings:backup')]);
+    if (own !== draws) return;
+    pages = wanted;
+    isCounting = all.some(bucket => bucket.counting);
     show(page,
-      heading('Buckets', may(caller, 'write') && covers(caller, '') && button([icon('plus'), 'New bucket'], () => newBucket(draw), {className: 'primary'})),
+      heading('Buckets', mayCreate(caller, all) && button([icon('plus'), 'New bucket'], () => newBucket(caller), {className: 'primary'})),
       card('S3 endpoint', copyable(location.origin, 'the endpoint'), h('p.quiet', {}, 'Use path-style addressing, and any region, such as us-east-1. ',
         caller.kind === 'anybody' ? 'Any access key and secret key work.' : 'Each token comes with an access key and a secret key.')),
-      folders.size === 0 ? empty('archive', 'No buckets yet', h('p', {}, 'A bucket is a folder at the top level.'))
-        : table([['Bucket', 'name'], ['Access', 'actions']], [...folders].sort().map(folder =>
-          [h('a.item', {href: linkTo(folder)}, icon('folder'), h('span', {}, nameOf(folder))), open && visibility(folder, open, draw)])),
-      h('div.columns', {}, open && publicFolders(allOf(open)), settings && lifecycle(settings.lifecycle_rules)));
+      all.length === 0 ? empty('archive', 'No buckets yet', h('p', {}, 'A bucket is a folder at the top level.'))
+        : table([['Bucket', 'name'], ['Objects', 'number'], ['Size', 'number'], ['Quota'], ['Settings', 'actions']], all.map(bucket => row(caller, bucket, draw))),
+      next && h('div.row.quiet', {}, `These are the first ${number(all.length)}.`, button('Show more', () => draw(pages + 1))),
+      settings && h('div.columns', {}, mayPublish(caller) && publicFolders(allOf(settings.public_folders)), lifecycle(settings.lifecycle_rules)));
   }
+  drawOnChange(left, draw);
   await draw();
+  // The frame shows it if the node does not answer.
+  every(5, left, async () => isCounting && draw().catch(() => {}));
 }

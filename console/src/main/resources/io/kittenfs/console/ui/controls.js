@@ -11,14 +11,15 @@ import {icon} from './icons.js';
  * Shows a message for a few seconds, or for a minute if it can be undone.
  * @param {string} text
  * @param {() => Promise<unknown>} [undo]
+ * @param {string} [trouble] what is left half done; then the message stays until it is dismissed
  */
-export function notice(text, undo) {
+export function notice(text, undo, trouble) {
   /** @type {HTMLElement} */
-  const line = h('div.notice', {}, h('p', {}, message(text)),
+  const line = h('div.notice', {}, h('p', {}, trouble && h('span.bad', {}, message(trouble), ' '), message(text)),
     undo && button('Undo', () => undo().then(() => line.remove()), {title: 'Ctrl+Z', 'aria-keyshortcuts': 'Control+Z'}),
     iconButton('close', 'Dismiss', () => line.remove()));
   byId('notices').append(line);
-  setTimeout(() => line.remove(), undo ? 60_000 : 10_000);
+  if (!trouble) setTimeout(() => line.remove(), undo ? 60_000 : 10_000);
 }
 
 /**

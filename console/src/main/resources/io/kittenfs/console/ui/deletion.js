@@ -1,8 +1,11 @@
 // Deletes files and folders, and brings them back.
 
+import {h} from './dom.js';
 import {confirm, notice} from './controls.js';
 import {counted, duration, reason, size} from './format.js';
 import {ask, changeMany, hasStatus, inParallel, send, url, valueOf} from './api.js';
+import {SETTINGS_GO, deleteEmptied} from './directory.js';
+import {isWholeBucket} from './folder.js';
 import {changed} from './live.js';
 
 /** @import {Item} from './folder.js' */
@@ -16,15 +19,14 @@ const changeAll = async (items, verb, action) => {
   await inParallel(items, async item => {
     const count = await action(item);
     done += count;
-    if (item.marker) await action({key: item.marker.key, value: item.marker});
   }).catch(failure => {
     throw new Error(`${reason(failure)}${done ? ` Before that, ${verb} ${counted(done, 'file')}.` : ''}`);
-  }).finally(changed);
+  });
   return done;
 };
 
 /** @type {(count: number, items: Item[]) => string} */
-const amount = (count, items) => (count === 0 && items.every(item => item.marker) ? counted(items.length, 'empty bucket') : counted(count, 'file'));
+const amount = (count, items) => (count === 0 && items.every(isWholeBucket) ? counted(items.length, 'empty bucket') : counted(count, 'file'));
 
 /** @type {(request: Promise<unknown>, ...skipped: number[]) => Promise<number>} */
 const countOne = (request, ...skipped) => request.then(() => 1, failure => {
@@ -40,8 +42,8 @@ const countOne = (request, ...skipped) => request.then(() => 1, failure => {
 export async function restore(items, expected = items.length, deletedAt = 0) {
   const done = await changeAll(items, 'restored', ({key, value}) => (value
     ? countOne(send('POST', url('/kv:undo', {key}), {headers: {'If-None-Match': '*'}}), 404, 412)
-    : changeMany('POST', url('/kv:undo', {prefix: key, since: `${Date.now() - deletedAt + 1000}ms`}), 'restored')));
-  notice(done >= expected ? `Restored ${amount(done, items)}.`
+    : changeMany('POST', url('/kv:undo', {prefix: key, since: `${Date.now() - deletedAt + 1000}ms`}), 'restored'))).finally(changed);
+  notice(done >= expected ? `Restored ${counted(done, 'file')}.`
     : `Restored only ${done} of ${counted(expected, 'file')}. The others exist again, or are no longer kept.`);
 }
 
@@ -55,9 +57,24 @@ export async function remove(items) {
   const canUndo = kept > 0 && !problems.some(problem => problem.type === 'disk-nearly-full');
   const action = async () => {
     const began = Date.now();
-    const done = await changeAll(items, 'deleted', ({key, value}) => (value
-      ? countOne(send('DELETE', valueOf(key)), 404) : changeMany('DELETE', url('/kv', {prefix: key}), 'deleted')));
-    notice(`Deleted ${amount(done, items)}.`, kept > 0 ? () => restore(items, done, began) : undefined);
+    /** @type {string[]} */
+    const emptied = [];
+    let done = 0;
+    let trouble;
+    try {
+      done = await changeAll(items, 'deleted', async item => {
+        if (item.value) return countOne(send('DELETE', valueOf(item.key)), 404);
+        const count = await changeMany('DELETE', url('/kv', {prefix: item.key}), 'deleted');
+        if (isWholeBucket(item)) emptied.push(item.key);
+        return count;
+      });
+    } finally {
+      // Also if the files of other items are left.
+      trouble = await deleteEmptied(emptied);
+      await changed().catch(() => {});
+      if (trouble && !done) notice('', undefined, trouble);
+    }
+    if (done || !trouble) notice(`Deleted ${amount(done, items)}.`, kept > 0 && done > 0 ? () => restore(items, done, began) : undefined, trouble);
   };
   if (canUndo && items.length <= 100 && items.every(item => item.value)) return action();
   const total = {keys: 0, bytes: 0};
@@ -68,7 +85,10 @@ export async function remove(items) {
   });
   confirm({
     title: `Delete ${amount(total.keys, items)}`,
-    content: `That is ${size(total.bytes)}. ${canUndo ? `You can undo it for ${duration(kept)}.` : 'It may be for good: undo is off, or a disk is nearly full.'}`,
+    content: [
+      total.keys > 0 && h('p', {}, `That is ${size(total.bytes)}. `,
+        canUndo ? `You can undo it for ${duration(kept)}.` : 'It may be for good: undo is off, or a disk is nearly full.'),
+      items.some(isWholeBucket) && h('p', {}, SETTINGS_GO)],
     word: !canUndo && 'delete',
     label: 'Delete',
     isDangerous: true,

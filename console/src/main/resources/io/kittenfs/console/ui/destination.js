@@ -4,7 +4,8 @@ import {h, show} from './dom.js';
 import {button, confirm, field} from './controls.js';
 import {counted, reason, visible} from './format.js';
 import {icon} from './icons.js';
-import {folderOf, contents, nameOf, parentOf} from './folder.js';
+import {SETTINGS_GO, findBucket} from './directory.js';
+import {folderOf, contents, isBucket, isWholeBucket, nameOf, parentOf} from './folder.js';
 import {transfer} from './transfer.js';
 
 /** @import {Item} from './folder.js' */
@@ -19,7 +20,7 @@ export const rename = (caller, item) => {
   const name = nameInput(nameOf(item.key));
   confirm({
     title: 'Rename',
-    content: field('New name', name),
+    content: [field('New name', name), isWholeBucket(item) && h('p', {}, SETTINGS_GO)],
     label: 'Rename',
     action: () => transfer(caller, 'Move', [[item, parentOf(item.key) + name.value + (item.value ? '' : '/')]]),
   });
@@ -62,13 +63,14 @@ export const askWhereTo = (caller, verb, items) => {
     const path = target.value.split('/').filter(Boolean).join('/');
     if (/(^|\/)\.\.?(\/|$)/.test(path)) throw new Error('Write the whole path, without . and .. in it.');
     const folder = path && `${path}/`;
-    const isFolder = !isOneFile || !path || target.value.endsWith('/') || (await contents(caller, folder).next()).value?.exists;
+    const isFolder = !isOneFile || !path || target.value.endsWith('/') || (await contents(caller, folder).next()).value?.exists
+      || (isBucket(folder) && await findBucket(folder));
     await transfer(caller, verb, items.map(item => [item, isFolder ? folder + item.key.slice(parentOf(item.key).length) : path]));
   };
   confirm({
     title: `${verb} ${items.length === 1 ? visible(nameOf(items[0].key)) : counted(items.length, 'item')}`,
     content: [field(isOneFile ? 'To this folder, or this new name' : 'To this folder', target, 'End a new folder with a slash. Files are as public as the folder that they go to.'),
-      folderPicker(caller, target, items)],
+      folderPicker(caller, target, items), verb === 'Move' && items.some(isWholeBucket) && h('p', {}, SETTINGS_GO)],
     label: verb,
     action,
   });

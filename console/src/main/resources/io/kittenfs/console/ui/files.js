@@ -10,7 +10,7 @@ import {covers, may} from './login.js';
 import {MAX_ITEMS, createFolder, deleted, folderOf, contents, usage} from './folder.js';
 import {Listing} from './listing.js';
 import {changed, drawOnChange, follow} from './live.js';
-import {isBelow, visibility} from './buckets.js';
+import {isBelow, mayPublish, visibility} from './buckets.js';
 import {viewer} from './details.js';
 import {remove, restore} from './deletion.js';
 import {askWhereTo, nameInput, rename} from './destination.js';
@@ -80,7 +80,6 @@ export async function files(visit) {
   const {find} = address();
   const folder = folderOf(path);
   const mayWrite = may(caller, 'write') && covers(caller, path);
-  const mayPublish = may(caller, 'admin') && caller.kind !== 'anybody';
   const whole = !find && path === folder && covers(caller, folder) && [{key: folder}];
   /** @type {PublicFolders} */
   let open = {read: [], list: []};
@@ -92,8 +91,7 @@ export async function files(visit) {
     isDeleted: false,
     opener: ({key, value}, content) => (value ? button(content, () => dialogs.open(value), {className: 'text item'}) : h('a.item', {href: linkTo(key)}, content)),
     isPublic: ({key}) => isBelow(open.read, key) && !isBelow(open.read, folder),
-    measure: async key => [...(await usage(key, left)).values()]
-      .reduce((all, one) => ({keys: all.keys + one.keys, bytes: all.bytes + one.bytes}), {keys: 0, bytes: 0}),
+    measure: key => usage(key, left),
     actions: covers(caller, path) && ((items, areAll) => [
       button([icon('download'), 'Download'], () => download(caller, folder, (areAll && items.length > 1 && whole) || items)),
       mayWrite && [
@@ -113,8 +111,8 @@ export async function files(visit) {
   const read = find ? searcher(listing, visit, find) : reader(listing, visit, false);
   /** @returns {Promise<void>} */
   async function draw() {
-    if (mayPublish) open = await ask('GET', '/kv:public');
-    show(access, mayPublish && folder && visibility(folder, open, draw));
+    if (mayPublish(caller)) open = await ask('GET', '/kv:public');
+    show(access, mayPublish(caller) && folder && visibility(folder, open, draw));
     await read();
   }
   drawOnChange(left, draw);

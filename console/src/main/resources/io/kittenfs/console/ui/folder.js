@@ -1,9 +1,10 @@
 // The content of a folder: how it is read, sorted and measured.
 
 import {ask, hasStatus, pages, send, url, valueOf} from './api.js';
+import {createBucket, listBuckets} from './directory.js';
 import {covers, prefixesWithin} from './login.js';
 
-/** @typedef {{key: string, value?: Value, marker?: Value, usage?: Usage}} Item a file with its value, or a folder; a bucket may have a marker outside */
+/** @typedef {{key: string, value?: Value, usage?: Usage}} Item a file with its value, or a folder */
 /** @typedef {{items: Item[], exists: boolean, hasMore: boolean}} Part of a list */
 /** @typedef {{keys: number, bytes: number}} Usage */
 /** @typedef {{column: 'name' | 'size' | 'time', isDescending: boolean}} Order */
@@ -33,6 +34,9 @@ export const contains = (name, part) => name.normalize().toLowerCase().includes(
 /** @param {string} folder */
 export const isBucket = folder => BUCKET.test(folder);
 
+/** @param {Item} item */
+export const isWholeBucket = ({key, value}) => !value && isBucket(key);
+
 /** @param {string} key */
 export const isInternal = key => key.startsWith('.s3/');
 
@@ -46,8 +50,9 @@ export const markerOf = folder => (isBucket(folder) ? BUCKET_MARKERS + nameOf(fo
 export const isMarker = ({key, size}) => size === 0 && (key.endsWith('/') || key.startsWith(BUCKET_MARKERS));
 
 /** @param {string} folder */
-export const createFolder = folder => send('PUT', valueOf(markerOf(folder)), {headers: {'If-None-Match': '*', 'Content-Type': 'application/x-directory'}, body: ''})
-  .catch(failure => Promise.reject(hasStatus(failure, 412) ? new Error('That name exists already.') : failure));
+export const createFolder = folder => (isBucket(folder) ? createBucket(folder)
+  : send('PUT', valueOf(folder), {headers: {'If-None-Match': '*', 'Content-Type': 'application/x-directory'}, body: ''})
+    .catch(failure => Promise.reject(hasStatus(failure, 412) ? new Error('That name exists already.') : failure)));
 
 /** @type {(key: string, parameters?: import('./api.js').Parameters) => Promise<Value | undefined>} */
 export const lookUp = async (key, parameters) => {
@@ -79,27 +84,18 @@ const itemsOf = (page, prefix) => [
 ];
 
 /**
- * The buckets that exist even without files, with their markers.
- * @type {(caller: Caller, signal?: AbortSignal) => Promise<Map<string, Item>>}
- */
-const createdBuckets = async (caller, signal) => {
-  /** @type {Item[]} */
-  const items = caller.buckets.map(name => ({key: `${name}/`}));
-  for await (const page of pages({prefix: BUCKET_MARKERS}, signal)) items.push(...page.keys.map(marker => ({key: `${nameOf(marker.key)}/`, marker})));
-  return new Map(items.map(item => [item.key, item]));
-};
-
-/**
  * What is directly in a folder, as far as the caller may see it.
  * @type {(caller: Caller, prefix: string, signal?: AbortSignal) => AsyncGenerator<Part, void>}
  */
 export const contents = async function* (caller, prefix, signal) {
   if (!covers(caller, prefix)) return yield {items: prefixesWithin(caller, prefix).map(key => ({key})), exists: true, hasMore: false};
-  const buckets = covers(caller, '') && (!prefix || isBucket(prefix)) ? await createdBuckets(caller, signal) : new Map();
-  const pending = prefix ? [] : [...buckets.values()];
+  const seen = new Set();
   for await (const page of pages({prefix, delimiter: '/'}, signal)) {
-    const items = [...pending.splice(0), ...itemsOf(page, prefix).filter(({key}) => prefix || !(isInternal(key) || buckets.has(key)))];
-    yield {items, exists: items.length + page.keys.length > 0 || buckets.has(prefix), hasMore: Boolean(page.next)};
+    const items = itemsOf(page, prefix).filter(({key}) => prefix || !isInternal(key));
+    page.prefixes?.forEach(key => seen.add(key));
+    // A bucket can exist without a file.
+    if (!prefix && !page.next) (await listBuckets(signal)).buckets.forEach(({name}) => seen.has(`${name}/`) || items.push({key: `${name}/`}));
+    yield {items, exists: items.length + page.keys.length > 0, hasMore: Boolean(page.next)};
   }
 };
 
@@ -123,20 +119,17 @@ export const sorted = (items, {column, isDescending}) => {
     .map(({item}) => item);
 };
 
+/** @type {(values: Value[], before?: Usage) => Usage} */
+export const usageOf = (values, before = {keys: 0, bytes: 0}) => values.filter(value => !isMarker(value))
+  .reduce(({keys, bytes}, {size}) => ({keys: keys + 1, bytes: bytes + size}), before);
+
 /**
- * What each folder directly below a prefix holds; the files beside them count for the prefix itself.
+ * What a folder holds, by listing all of it.
  * @param {string} prefix
  * @param {AbortSignal} signal
  */
 export async function usage(prefix, signal) {
-  /** @type {Map<string, Usage>} */
-  const folders = new Map();
-  for await (const page of pages({prefix}, signal)) {
-    for (const {key, size} of page.keys.filter(value => !isMarker(value))) {
-      const folder = key.slice(0, key.indexOf('/', prefix.length) + 1) || prefix;
-      const {keys, bytes} = folders.get(folder) ?? {keys: 0, bytes: 0};
-      folders.set(folder, {keys: keys + 1, bytes: bytes + size});
-    }
-  }
-  return folders;
+  let total = usageOf([]);
+  for await (const page of pages({prefix}, signal)) total = usageOf(page.keys, total);
+  return total;
 }

@@ -7,6 +7,9 @@ import {ask, hasStatus} from './api.js';
 /** @type {(caller: Caller, right: string) => boolean} */
 export const may = (caller, right) => caller.rights.some(own => own === right || own === 'admin' || own === `safe_${right}`);
 
+/** @param {Caller} caller */
+export const mayDestroy = caller => !caller.rights.includes('safe_write');
+
 /** @type {(caller: Caller, prefix: string) => boolean} */
 export const covers = (caller, prefix) => !caller.prefixes.length || caller.prefixes.some(own => prefix.startsWith(own));
 

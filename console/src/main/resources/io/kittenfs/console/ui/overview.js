@@ -3,12 +3,15 @@
 import {h, show} from './dom.js';
 import {attempt, bar, button, card, heading, legend} from './controls.js';
 import {counted, duration, message, number, size, time, visible} from './format.js';
-import {ask} from './api.js';
+import {ask, inParallel, pages} from './api.js';
 import {MILLISECONDS, PER_SECOND, chart} from './charts.js';
 import {disk, health, isUp, keepDrawing, progress, state} from './health.js';
 import {linkTo} from './address.js';
-import {usage} from './folder.js';
+import {listBuckets} from './directory.js';
+import {isBucket, isInternal, usage, usageOf} from './folder.js';
 import {covers} from './login.js';
+
+/** @import {Usage} from './folder.js' */
 
 const STEP_SECONDS = 10;
 
@@ -42,13 +45,38 @@ function spaceOnDisks(workers) {
   return [bar(parts.map(({bytes, colour}) => [bytes / total, colour])), legend(parts.map(({label, bytes, colour}) => [`${label} ${size(bytes)}`, colour]))];
 }
 
-/** @param {AbortSignal} left */
-async function largestFolders(left) {
-  const largest = [...await usage('', left)].sort(([, one], [, other]) => other.bytes - one.bytes).slice(0, 5);
-  return largest.length === 0 ? h('p.quiet', {}, 'Nothing is stored yet. ', h('a', {href: linkTo('')}, 'Upload files'))
-    : h('ul.ranking', {}, largest.map(([folder, {bytes, keys}]) => h('li', {},
-      h('a', {href: linkTo(folder), title: `${number(keys)} files`}, visible(folder) || 'In no folder'),
-      bar([[bytes / largest[0][1].bytes, 'var(--orange)']]), h('span.number', {}, size(bytes)))));
+/**
+ * Measures the folders at the top that are no buckets, and so have no counters.
+ * @param {AbortSignal} left
+ */
+async function outsideBuckets(left) {
+  /** @type {Map<string, Usage>} */
+  const folders = new Map();
+  for await (const {keys, prefixes = []} of pages({delimiter: '/'}, left)) {
+    folders.set('', usageOf(keys, folders.get('')));
+    await inParallel(prefixes.filter(key => !isBucket(key) && !isInternal(key)), async key => folders.set(key, await usage(key, left)));
+  }
+  return folders;
+}
+
+/** @type {(place: HTMLElement, left: AbortSignal, keys: number, limit: number) => Promise<void>} lists at most a limit of the cluster's keys */
+const showLargest = async (place, left, keys, limit) => {
+  const {buckets} = await listBuckets(left);
+  if (buckets.some(bucket => bucket.counting)) return show(place, h('p.quiet', {}, 'The store is still counting what its buckets hold.'));
+  /** @type {[string, Usage][]} */
+  const inside = buckets.map(({name, usage: used}) => [`${name}/`, {keys: used?.objects ?? 0, bytes: used?.bytes ?? 0}]);
+  const isComplete = inside.reduce((rest, [, each]) => rest - each.keys, keys) <= limit;
+  const all = [...inside, ...isComplete ? await outsideBuckets(left) : []].filter(([, each]) => each.keys + each.bytes > 0);
+  show(place, all.length > 0 ? ranking(all) : isComplete && h('p.quiet', {}, 'Nothing is stored yet. ', h('a', {href: linkTo('')}, 'Upload files')),
+    !isComplete && h('div', {}, button('Add the folders that are no buckets', () => showLargest(place, left, keys, Infinity))));
+};
+
+/** @param {[string, Usage][]} folders */
+function ranking(folders) {
+  const largest = folders.sort(([, one], [, other]) => other.bytes - one.bytes).slice(0, 5);
+  return h('ul.ranking', {}, largest.map(([folder, {bytes, keys}]) => h('li', {},
+    h('a', {href: linkTo(folder), title: `${number(keys)} files`}, visible(folder) || 'In no folder'),
+    bar([[bytes / largest[0][1].bytes, 'var(--orange)']]), h('span.number', {}, size(bytes)))));
 }
 
 /** @param {WorkerStatus[]} workers */
@@ -93,9 +121,9 @@ export async function overview({page, caller, left}) {
     h('div.columns', {}, card('What takes the space', space, folders), card('Machines', hosts), charts.map(each => each.element)),
     card('Latest events', latest));
   if (!covers(caller, '')) return;
-  const measure = async () => show(folders, await largestFolders(left));
+  const measure = () => showLargest(folders, left, keys, MEASURED_UNASKED);
   const control = button('Find the largest folders', measure);
   show(folders, h('div', {}, control));
   // After a failure the button stays, and names the cause when it is clicked.
-  if (keys <= MEASURED_UNASKED) await attempt(control, () => measure().catch(() => {}));
+  await attempt(control, () => measure().catch(() => {}));
 }

@@ -4,31 +4,42 @@ import {h, byId} from './dom.js';
 import {button, confirm, notice} from './controls.js';
 import {counted, number, reason, visible} from './format.js';
 import {ask, hasStatus, inParallel, pages, send, url, valueOf} from './api.js';
-import {MAX_ITEMS, isMarker, lookUp, markerOf} from './folder.js';
+import {deleteEmptied, findBucket} from './directory.js';
+import {MAX_ITEMS, isBucket, isMarker, isWholeBucket, lookUp, markerOf} from './folder.js';
 import {changed} from './live.js';
+import {covers, mayDestroy} from './login.js';
 
 /** @import {Item} from './folder.js' */
 /** @typedef {'Copy' | 'Move'} Verb */
-/** @typedef {{value: Value, target: string}} Step */
+/** @typedef {{ends?: string, begins?: string}} Buckets the one that moves away as a whole, and the new one that a folder becomes */
+/** @typedef {{value: Value, target: string} & Buckets} Step */
 /** @typedef {Step & {etag: string, existed: boolean}} Done with the version at the target, and whether the target existed */
 
-/** @type {(pairs: [Item, string][]) => Promise<Step[]>} */
-const plan = async pairs => {
+/** @type {(caller: Caller, pairs: [Item, string][]) => Promise<Step[]>} */
+const plan = async (caller, pairs) => {
   /** @type {Map<string, Step>} */
   const steps = new Map();
-  /** @type {(value: Value, wanted: string) => void} */
-  const add = (value, wanted) => {
+  /** @type {(value: Value, wanted: string, buckets?: Buckets) => void} */
+  const add = (value, wanted, buckets) => {
     const target = isMarker(value) && !steps.has(markerOf(wanted)) ? markerOf(wanted) : wanted;
     if (steps.has(target)) throw new Error(`Two files would be named ${visible(target)}. Nothing was changed.`);
     if (steps.size === MAX_ITEMS) throw new Error(`That is more than ${number(MAX_ITEMS)} files. Use \`kittenfs mv\`. Nothing was changed.`);
-    steps.set(target, {value, target});
+    steps.set(target, {value, target, ...buckets});
   };
-  for (const [{key, value, marker}, target] of pairs) {
+  for (const [item, target] of pairs) {
+    const {key, value} = item;
     if (target === key) throw new Error(`${visible(key)} is there already. Choose another name or folder.`);
     if (!value && target.startsWith(key)) throw new Error('A folder cannot go into itself.');
-    if (marker) add(marker, target);
-    if (value) add(value, target);
-    else for await (const page of pages({prefix: key})) page.keys.forEach(each => add(each, target + each.key.slice(key.length)));
+    if (value) {
+      add(value, target);
+      continue;
+    }
+    const buckets = {ends: isWholeBucket(item) ? key : undefined, begins: isBucket(target) && !await findBucket(target) ? target : undefined};
+    const before = steps.size;
+    const marker = buckets.ends && covers(caller, '') && await lookUp(markerOf(key));
+    if (marker) add(marker, target, buckets);
+    for await (const page of pages({prefix: key})) page.keys.forEach(each => add(each, target + each.key.slice(key.length), buckets));
+    if (buckets.ends && steps.size === before) throw new Error(`The bucket ${key.slice(0, -1)} has no files to move. Nothing was changed.`);
   }
   const clash = [...steps.values()].find(({value}) => steps.has(value.key));
   if (clash) throw new Error(`${visible(clash.value.key)} would be replaced before it has moved. Rename it first.`);
@@ -49,9 +60,6 @@ const copy = async (step, keepsTimes, replaces) => {
     return isMarker(value) ? {...step, etag: present.etag, existed: true} : null;
   }
 };
-
-/** @param {Caller} caller */
-const mayDestroy = caller => !caller.rights.includes('safe_write');
 
 /**
  * Deletes a file that has a copy, so that it does not appear under Deleted. Deleting for good would also remove a held version.
@@ -90,10 +98,16 @@ async function withProgress(steps, action) {
   });
 }
 
+/** @type {(all: Step[], rest: Step[], side: keyof Buckets) => Promise<string>} deletes the buckets that no step is left for */
+const deleteVacated = (all, rest, side) => {
+  const occupied = new Set(rest.map(step => step[side]));
+  return deleteEmptied([...new Set(all.flatMap(step => step[side] ?? []))].filter(bucket => !occupied.has(bucket)));
+};
+
 /** @type {(caller: Caller, moved: Set<Done>) => Promise<void>} what fails stays in the set, for another attempt */
 const moveBack = async (caller, moved) => {
   const steps = [...moved];
-  await withProgress(steps, async step => {
+  const trouble = await withProgress(steps, async step => {
     const {value, target, etag, existed} = step;
     if (!await copy({value: {...value, key: target, etag}, target: value.key}, mayDestroy(caller), false)) throw new Error('Another file has this name now.');
     moved.delete(step);
@@ -102,8 +116,8 @@ const moveBack = async (caller, moved) => {
       await ask('POST', url('/kv:undo', {key: target}), undefined, {headers: {'If-Match': etag}})
         .catch(() => Promise.reject(new Error('It is back, but the file that it replaced could not be restored.')));
     }
-  }).finally(changed);
-  notice(`Moved ${amount(steps)} back.`);
+  }).then(() => deleteVacated(steps, [], 'begins')).finally(changed);
+  notice(`Moved ${amount(steps)} back.`, undefined, trouble);
 };
 
 /** @type {(caller: Caller, verb: Verb, steps: Step[], replaces: boolean) => Promise<void>} */
@@ -112,15 +126,18 @@ const run = async (caller, verb, steps, replaces) => {
   const done = new Set();
   /** @type {Step[]} */
   const blocked = [];
+  const rest = new Set(steps);
   const failure = await withProgress(steps, async step => {
     const copied = await copy(step, verb === 'Move' && mayDestroy(caller), replaces);
     if (!copied) return blocked.push(step);
     if (verb === 'Move') await vacate(caller, step.value.key, step.value.etag);
+    rest.delete(step);
     return done.add(copied);
   }).then(() => '', reason);
+  const trouble = `${failure} ${verb === 'Move' ? await deleteVacated(steps, [...rest], 'ends') : ''}`.trim();
   await changed().catch(() => {});
   const result = done.size ? `${verb === 'Move' ? 'Moved' : 'Copied'} ${done.size < steps.length ? 'only ' : ''}${amount([...done])}.` : '';
-  if (failure || result) notice(`${failure} ${result}`.trim(), verb === 'Move' && done.size ? () => moveBack(caller, done) : undefined);
+  if (trouble || result) notice(result, verb === 'Move' && done.size ? () => moveBack(caller, done) : undefined, trouble);
   if (failure || blocked.length === 0) return;
   confirm({
     title: blocked.length === 1 ? 'The file exists already' : `${amount(blocked)} exist already`,
@@ -136,7 +153,7 @@ const run = async (caller, verb, steps, replaces) => {
  * @type {(caller: Caller, verb: Verb, pairs: [item: Item, target: string][]) => Promise<void>}
  */
 export const transfer = async (caller, verb, pairs) => {
-  const steps = await plan(pairs);
+  const steps = await plan(caller, pairs);
   if (steps.length === 0) throw new Error('The folder has no files.');
   void run(caller, verb, steps, false);
 };

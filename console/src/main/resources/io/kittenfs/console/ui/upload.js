@@ -91,16 +91,21 @@ const run = async (uploads, stored) => {
     text.textContent = `${number(done)} of ${counted(uploads.length, 'file')}, ${size(bytes)}${total ? ` of ${size(total)}` : ''}`;
   }, 250);
   addEventListener('beforeunload', event => event.preventDefault(), {signal: stop.signal});
+  /** @type {Map<string, number>} the size of the smallest file that the quota of each bucket has refused */
+  const refused = new Map();
   await inParallel(uploads, async upload => {
+    const [bucket] = upload.key.split('/');
     let sent = 0;
     try {
       stop.signal.throwIfAborted();
+      if (!upload.replaces && refused.has(bucket) && upload.file.size >= Number(refused.get(bucket))) throw new Error('not sent, since it would exceed the quota, too');
       await store(upload, stop.signal, loaded => {
         bytes += loaded - sent;
         sent = loaded;
       });
       done++;
     } catch (cause) {
+      if (cause instanceof Refusal && cause.exceedsQuota) refused.set(bucket, Math.min(upload.file.size, refused.get(bucket) ?? Infinity));
       failures.push({upload, cause});
     }
   });

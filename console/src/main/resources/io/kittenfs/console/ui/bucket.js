@@ -1,0 +1,111 @@
+// The dialogs that create a bucket, and show, change or delete one.
+
+import {h} from './dom.js';
+import {button, confirm, dialog, field, notice} from './controls.js';
+import {counted, number, size, time, visible} from './format.js';
+import {may, mayDestroy} from './login.js';
+import {createBucket, deleteBucket, findBucket, setQuota} from './directory.js';
+import {BUCKET_NAME} from './folder.js';
+import {changed} from './live.js';
+import {quotaFields, quotaOf} from './quota.js';
+
+/**
+ * Also draws the page after a failure, which may have changed something.
+ * @type {(request: Promise<unknown>, success: string) => Promise<void>}
+ */
+const change = (request, success) => request.then(() => notice(success)).finally(() => void changed().catch(() => {}));
+
+/** @param {Caller} caller */
+export function newBucket(caller) {
+  const rule = '3 to 63 lower-case letters, digits, dots and hyphens';
+  const name = h('input', {required: true, pattern: BUCKET_NAME, title: rule, autocapitalize: 'none'});
+  const [fields, limits] = quotaFields();
+  confirm({
+    title: 'New bucket',
+    content: [field('Name', name, `${rule}.`), may(caller, 'admin') && fields],
+    label: 'Create',
+    action: () => change(createBucket(name.value, limits()), `Created the bucket ${name.value}.`),
+  });
+}
+
+/** @param {Bucket} bucket */
+function changeQuota({name, settings}) {
+  const [fields, read] = quotaFields(settings?.quota);
+  confirm({
+    title: `Quota of ${name}`,
+    content: [fields, h('p.quiet', {}, 'A lower quota deletes nothing.')],
+    label: 'Save',
+    action: () => {
+      const limits = read();
+      return Object.values(limits).some(Boolean) && change(setQuota(name, limits), `Changed the quota of ${name}.`);
+    },
+  });
+}
+
+/** @param {Bucket} bucket */
+const askToDelete = ({name}) => confirm({
+  title: `Delete ${name}`,
+  content: 'All its settings are removed, which cannot be undone. Its tokens stay.',
+  label: 'Delete',
+  isDangerous: true,
+  action: () => change(deleteBucket(name), `Deleted the bucket ${name}.`),
+});
+
+/** @type {(caller: Caller, bucket: Bucket) => boolean} whoever may destroy files may also remove CORS rules and tags */
+const mayDelete = (caller, {name, settings = {}}) => !caller.buckets.includes(name) && (may(caller, 'admin')
+  || (may(caller, 'write') && Object.keys(settings).every(kind => mayDestroy(caller) && (kind === 'cors' || kind === 'tags'))));
+
+/** @type {(parts: [amount: number | undefined, write: (amount: number) => string][]) => string[]} */
+const nonZero = parts => parts.flatMap(([amount, write]) => (amount ? [write(amount)] : []));
+
+/** @param {LifecycleRule} rule */
+const describeLifecycle = rule => `In ${rule.prefix}, delete ${nonZero([
+  [rule.days, days => `files after ${counted(days, 'day')}`],
+  [rule.noncurrent_days, days => `old versions after ${counted(days, 'day')}`],
+  [rule.abort_uploads_after_days, days => `unfinished uploads after ${counted(days, 'day')}`],
+]).join(', ')}${rule.enabled ? '' : ' (turned off)'}`;
+
+/** @param {CorsRule} rule */
+const describeCors = ({methods, origins, headers, exposed, max_age_seconds: age}) => [
+  `${methods.join(', ')} from ${origins.join(', ')}`,
+  headers && `may send ${headers.join(', ')}`,
+  exposed && `may read ${exposed.join(', ')}`,
+  age !== undefined && `cached for ${counted(age, 'second')}`,
+].filter(Boolean).join('; ');
+
+/** @param {BucketUsage} usage */
+const describeSize = usage => [size(usage.bytes), ...nonZero([
+  [usage.upload_bytes, bytes => `${size(bytes)} of unfinished uploads`],
+  [usage.held_bytes, bytes => `${size(bytes)} of held values`],
+])].join(', with ');
+
+/** @param {string[]} [texts] */
+const lines = texts => (texts?.length ? h('ul', {}, texts.map(text => h('li', {}, visible(text)))) : 'None');
+
+/** @type {(caller: Caller, name: string) => Promise<void>} */
+export const showBucket = async (caller, name) => {
+  const bucket = await findBucket(name);
+  if (!bucket) {
+    notice(`The bucket ${name} no longer exists.`);
+    return changed();
+  }
+  const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}} = {}} = bucket;
+  /** @type {(label: string, action: (bucket: Bucket) => void) => HTMLElement} */
+  const next = (label, action) => button(label, () => {
+    box.close();
+    action(bucket);
+  });
+  const box = dialog(name,
+    h('dl.facts', {}, Object.entries({
+      ...(bucket.created_at && {Created: time(bucket.created_at)}),
+      Objects: usage ? number(usage.objects) : 'counting',
+      Size: usage ? describeSize(usage) : 'counting',
+      Quota: quotaOf(bucket),
+      Public: lines(open && [...[...open.read, ...open.patterns ?? []].map(prefix => `Read ${prefix}`), ...open.list.map(prefix => `List ${prefix}`)]),
+      Lifecycle: lines(rules?.map(describeLifecycle)),
+      CORS: lines(cors?.map(describeCors)),
+      Tags: lines(Object.entries(tags).map(([key, value]) => `${key}=${value}`)),
+    }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
+    h('div.row', {}, may(caller, 'admin') && next('Change quota', changeQuota),
+      !usage?.objects && mayDelete(caller, bucket) && next('Delete', askToDelete)));
+};
