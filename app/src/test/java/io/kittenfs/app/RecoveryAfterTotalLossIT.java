@@ -65,7 +65,7 @@ class RecoveryAfterTotalLossIT {
       shell.set("KITTEN_TOKEN", CHOSEN);
       assertThat(shell.run("backup keys.tar")).as(shell::messages).isZero();
       assertThat(shell.messages())
-          .contains("Not included: 2 held values", "lifecycle rules (they need");
+          .contains("Not included: 2 held values", "bucket settings (they need");
       ofReader = Files.readAllBytes(shell.file("keys.tar"));
     }
   }
@@ -168,7 +168,7 @@ class RecoveryAfterTotalLossIT {
             new OneMachine(data, Optional.empty(), Map.of("KITTEN_KEEP_DELETED", "0"));
         Shell shell = shell(machine, "")) {
       assertThat(shell.run("restore --no-settings all.tar")).as(shell::messages).isZero();
-      assertThat(shell.messages()).contains("lifecycle rules; 2 held values");
+      assertThat(shell.messages()).contains("bucket settings; 2 held values");
       assertThat(machine.send("GET", "/settings:backup", "").text()).doesNotContain("site/");
 
       for (String consent : new String[] {"restore all.tar", "restore --yes all.tar"}) {
