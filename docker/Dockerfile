@@ -1,6 +1,6 @@
 # Images of KittenFS. docker build -f docker/Dockerfile -t kittenfs . makes one that is a whole store in a single
 # container; --target master and --target worker make those of a cluster.
-# Works without BuildKit. The runtime image needs bash, useradd and Java 17 or later.
+# Works without BuildKit, which Debian's engine lacks. The runtime image needs bash, useradd and Java 17 or later.
 # An empty argument, which compose passes for an unset variable, selects the default image.
 ARG KITTEN_BUILD_IMAGE
 ARG KITTEN_RUNTIME_IMAGE

@@ -38,7 +38,8 @@ services:
     # Each worker takes a free port.
     ports:
       - "127.0.0.1:${KITTEN_WORKER_PORTS:-3001-3099}:3001"
-    # All workers share the volume. Each uses one directory in it, also after a restart.
+    # Replicas of a service are started alike, so all workers share the volume.
+    # Each uses one directory in it, also after a restart.
     volumes:
       - worker-data:/data
     restart: unless-stopped

@@ -4,6 +4,9 @@
 # usage: archive.sh ARCHIVE JAVA [OPTION_OF_JAVA...] -jar JAR [ARGUMENT...]
 # An ARCHIVE named *.aot becomes an AOT cache of Java 25, which also has profiles for the compiler. One without
 # .aot or .jsa gets the ending that suits JAVA.
+# A class archive costs about ten seconds and 80 MB for each Java. An AOT cache takes a minute and 120 MB: TrainingRun
+# makes its profiles with three copies under load. Java ignores an archive that does not fit, but one that breaks off
+# would crash it, so the result is tried before it is moved into place. -XX:+AutoCreateSharedArchive needs Java 19.
 # Works without curl, which the images lack. Uses a temporary directory and a free port.
 set -euo pipefail
 case ${1:---help} in -*) sed -n 's/^# \(usage: .*\)/\1/p' "$0" && exit ;; esac
