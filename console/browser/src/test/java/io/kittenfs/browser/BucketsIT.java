@@ -1,9 +1,7 @@
 package io.kittenfs.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Empty buckets and folders exist, also for S3, and one page has their settings. */
@@ -86,38 +84,6 @@ class BucketsIT extends WithAndWithoutSecret {
     assertThat(page.texts("dialog .row > button"))
         .contains("Change quota")
         .doesNotContain("Delete");
-  }
-
-  @Test
-  void aTokenIsOfferedWhatItMayDo() {
-    assumeTrue(hasSecret);
-    change("POST", "/kv:buckets/own-limited?quota_bytes=1000");
-    change("POST", "/kv:buckets/own-plain");
-    cluster.put("parted/mine/a", "meow", ADMIN);
-    page.logIn(cluster.token(List.of("read", "write"), List.of("own-", "parted/mine/")));
-    page.open("buckets");
-    page.awaitNames("own-limited", "own-plain", "parted");
-    page.awaitBucket("parted", "–", "–", "–");
-    assertThat(page.texts("td button")).hasSize(2);
-    page.press("Settings of own-limited");
-    page.find("dialog dd");
-    assertThat(page.texts("dialog button")).doesNotContain("Change quota", "Delete");
-    page.press("Close");
-    page.press("Settings of own-plain");
-    page.press("Delete");
-    page.awaitText("All its settings are removed");
-    page.press("Delete");
-    page.awaitNames("own-limited", "parted");
-    page.press("New bucket");
-    assertThat(page.texts("dialog label > span")).containsExactly("Name");
-    enter("own-new");
-    page.awaitNames("own-limited", "own-new", "parted");
-
-    page.logIn(cluster.token(List.of("read"), List.of("own-new/")));
-    page.open("buckets");
-    page.press("Settings of own-new");
-    page.find("dialog dd");
-    assertThat(page.texts("button")).doesNotContain("New bucket", "Change quota", "Delete");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.kittenfs.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.http.Reply;
@@ -115,10 +114,9 @@ class CorsUploadsIT extends WithAndWithoutSecret {
     }
   }
 
-  /** A browser sends a form without asking, and nothing checks its signature here. */
+  /** A browser sends a form without asking. Without a secret, only the rule can stop it. */
   @Test
-  void withoutASecretAlsoFormsObeyTheRule() {
-    assumeFalse(hasSecret);
+  void unsignedFormsNeedAnOpenStoreAndARule() {
     allow("cors-form", "POST");
     for (String origin : List.of(other(), allowed())) {
       browser.get(origin);
@@ -133,6 +131,6 @@ class CorsUploadsIT extends WithAndWithoutSecret {
           "http://127.0.0.1:" + cluster.master().port() + "/cors-form");
     }
     assertThat(get("/kv?prefix=cors-form/").json().findValuesAsText("key"))
-        .containsExactly("cors-form/localhost");
+        .isEqualTo(hasSecret ? List.of() : List.of("cors-form/localhost"));
   }
 }

@@ -1,7 +1,6 @@
 package io.kittenfs.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -129,14 +128,20 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
   }
 
   @Test
-  void aTokenThatMayNotRemoveTheSettingsIsTold() {
-    assumeTrue(hasSecret);
-    page.logIn(cluster.token(List.of("read", "write"), List.of()));
+  void aWriterRemovesTheSettingsOfAnOpenStoreOrIsTold() {
+    if (hasSecret) {
+      page.logIn(cluster.token(List.of("read", "write"), List.of()));
+    }
     String trouble =
         "The bucket %s still exists, with its settings. This bucket has settings, and removing them needs the admin right. %s";
     fill("staying", "a");
     start("Delete", "staying");
     page.press("Delete");
+    if (!hasSecret) {
+      page.awaitText("Deleted 1 file.");
+      assertGone("staying");
+      return;
+    }
     page.awaitText(trouble.formatted("staying", "Deleted 1 file."));
     fill("remaining", "a");
     start("Rename", "remaining");
