@@ -31,6 +31,16 @@ class AnswersAreAsDescribedIT {
           "worker PUT /kv:public?prefix=a/",
           "worker GET /kv:public",
           "worker DELETE /kv:public?prefix=a/",
+          "master POST /kv:buckets/{name}?quota_bytes=9 box",
+          "master PUT /kv:buckets/{name}/quota?quota_objects=9 box",
+          "master GET /kv:buckets",
+          "master GET /kv:buckets/{name} box",
+          "master DELETE /kv:buckets/{name} box",
+          "worker POST /kv:buckets/{name}?quota_bytes=9 box",
+          "worker PUT /kv:buckets/{name}/quota?quota_objects=9 box",
+          "worker GET /kv:buckets",
+          "worker GET /kv:buckets/{name} box",
+          "worker DELETE /kv:buckets/{name} box",
           "master POST /workers/{index}/drain 1",
           "master DELETE /workers/{index}/drain 1",
           "master PUT /replicas?n=1",
@@ -77,7 +87,7 @@ class AnswersAreAsDescribedIT {
 
   private void askLast(DevCluster cluster, String... parts) {
     DevNode node = parts[0].equals("master") ? cluster.master() : cluster.worker(0);
-    String target = parts.length > 3 ? parts[2].replace("{index}", parts[3]) : parts[2];
+    String target = parts.length > 3 ? parts[2].replaceFirst("\\{\\w+}", parts[3]) : parts[2];
     check(parts[0], parts[1], parts[2], node.send(parts[1], target));
   }
 
