@@ -40,7 +40,7 @@ class PackageArrowsTest {
         .from("log", "leveldb", "tasks", "error")
         .from("store.record", "leveldb", "wire", "model", "error")
         .from("store.database", "store.record", "log", "leveldb", "files", "model", "error")
-        .from("store.runtime", "log", "tasks", "model", "error")
+        .from("store.runtime", "log", "tasks", "wire", "model", "error")
         .from(
             "store.blob",
             "store.runtime",
@@ -282,6 +282,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker.moves",
+            "store.maintenance",
             "store.keys",
             "kv",
             "cluster",
@@ -298,6 +299,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker",
+            "store.runtime",
             "worker.cache",
             "store.feed",
             "worker.moves",
