@@ -43,7 +43,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -232,7 +231,7 @@ class UsageOfBucketsTest {
               if (isRefused(store, step)) {
                 assertThat(step.kind())
                     .isIn(Kind.PUT, Kind.PUT_AND_HOLD, Kind.UNDO, Kind.PUT_PART, Kind.COMPLETE);
-                assertThat(isWithinQuota(withoutQuota(taken, step))).as("%s", step).isFalse();
+                assertThat(wouldFit(taken, step)).as("%s", step).isFalse();
               } else {
                 taken.add(step);
               }
@@ -243,12 +242,16 @@ class UsageOfBucketsTest {
         });
   }
 
-  /** What another store holds after these steps and one more. */
-  private Map<String, Usage> withoutQuota(List<Step> taken, Step last) throws IOException {
+  /** Whether a store without a quota takes one more step after these, and stays within it. */
+  private boolean wouldFit(List<Step> taken, Step last) throws IOException {
     try (Store store = open(WorkerFormat.BUCKETS)) {
-      Stream.concat(taken.stream(), Stream.of(last))
-          .forEach(step -> assertThat(isRefused(store, step)).isFalse());
-      return count(store);
+      taken.forEach(step -> assertThat(isRefused(store, step)).isFalse());
+      take(store, last);
+      return isWithinQuota(count(store));
+    } catch (KittenException e) {
+      // A safe write may have two reasons to be refused.
+      assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT);
+      return false;
     }
   }
 
