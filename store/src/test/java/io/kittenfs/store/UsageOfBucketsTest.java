@@ -140,7 +140,7 @@ class UsageOfBucketsTest {
     return parts.size();
   }
 
-  /** The parts stay for a moment, and count no more. */
+  /** Joins the parts, checks that they no longer count as an upload, and deletes them. */
   private static long complete(Store store) {
     List<ValuePart> parts = list(store, ListScope.of(UPLOAD)).stream().map(ValuePart::of).toList();
     keys(store).join(Key.of("box/a"), PutOptions.ofType("a/b"), parts, -1);
