@@ -26,9 +26,9 @@ public record DeleteCommand(int slot, KeyHash hash, Precondition condition, long
   public Optional<Metadata> apply(StoreTransaction transaction) {
     SlotState state = transaction.view().writable(slot);
     ExpiryTime time = transaction.view().time(nowMillis);
-    Optional<StoredRecord> before = transaction.view().record(slot, state.generation(), hash);
-    Optional<StoredRecord> deleted = before.filter(record -> !time.isOver(record));
-    Optional<Metadata> present = deleted.map(StoredRecord::metadata);
+    History history = new History(transaction, slot, state, hash, time);
+    Optional<StoredRecord> before = history.row();
+    Optional<Metadata> present = history.present().map(StoredRecord::metadata);
     condition.require(present);
     if (transaction.holds() && present.isPresent()) {
       HoldingCommand.requireRoom(
@@ -39,17 +39,13 @@ public record DeleteCommand(int slot, KeyHash hash, Precondition condition, long
             ? Optional.empty()
             : transaction.removeKept(slot, state.generation(), hash);
     if (before.isPresent()) {
-      long version = transaction.nextVersion(time.millis());
-      transaction.remove(slot, state.generation(), hash, before.get());
-      if (transaction.keeps() && deleted.isPresent()) {
-        transaction.keep(slot, state.generation(), hash, deleted.get(), version);
-      }
+      history.delete(transaction.nextVersion(time.millis()));
       transaction.changed(
           slot,
           state,
           hash,
           before.get().metadata().key(),
-          deleted.isPresent() ? Mark.DELETED : Mark.EXPIRED,
+          present.isPresent() ? Mark.DELETED : Mark.EXPIRED,
           time.millis());
     } else if (forgotten.isPresent()) {
       transaction.logChange(slot, state, hash);

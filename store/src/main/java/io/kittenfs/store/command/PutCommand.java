@@ -50,9 +50,8 @@ public record PutCommand(
   Stored apply(StoreTransaction transaction, Instant modified, Optional<Instant> expires) {
     SlotState state = transaction.view().writable(slot);
     ExpiryTime time = transaction.view().time(nowMillis);
-    Optional<StoredRecord> before = transaction.view().record(slot, state.generation(), hash);
-    Optional<StoredRecord> replaced = before.filter(record -> !time.isOver(record));
-    Optional<Metadata> present = replaced.map(StoredRecord::metadata);
+    History history = new History(transaction, slot, state, hash, time);
+    Optional<Metadata> present = history.present().map(StoredRecord::metadata);
     condition.require(present);
     if (transaction.holds() && present.isPresent()) {
       if (ttl.isPresent() || expires.isPresent()) {
@@ -69,10 +68,7 @@ public record PutCommand(
             modified,
             expires.or(() -> ttl.map(time::after)));
     transaction.usage().obeyQuotas();
-    transaction.write(slot, state.generation(), hash, before, record);
-    if (transaction.keeps() && replaced.isPresent()) {
-      transaction.keep(slot, state.generation(), hash, replaced.get(), record.metadata().version());
-    }
+    history.store(record);
     transaction.changed(slot, state, hash, key);
     return new Stored(record.metadata(), present.isEmpty());
   }

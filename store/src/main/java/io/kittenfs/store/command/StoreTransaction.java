@@ -252,28 +252,6 @@ final class StoreTransaction {
     usage.changed(slot, generation, hash, Optional.of(record), Optional.empty());
   }
 
-  /**
-   * Keeps a record that was removed from a generation or replaced in it, instead of the one that is
-   * kept for its key now. A held one stays; holding it again restarts its time.
-   *
-   * @param version that of the change, which shows when it happened
-   */
-  void keep(int slot, int generation, KeyHash hash, StoredRecord record, long version) {
-    Optional<StoredRecord> held = view.held(slot, generation, hash);
-    if (held.isPresent()) {
-      if (holds()) {
-        writeKeepingValue(
-            slot, Layer.HELD.in(generation), hash, held.get(), held.get().withVersion(version));
-      }
-      return;
-    }
-    if (holds()) {
-      remove(Layer.KEPT, slot, generation, hash);
-    }
-    put(holds() ? Layer.HELD : Layer.KEPT, slot, generation, hash, record.withVersion(version));
-    record.blob().ifPresent(this::forgetDeadBlob);
-  }
-
   /** Removes the kept or held record of a key. Returns it, if there is one. */
   @CanIgnoreReturnValue
   Optional<StoredRecord> removeKept(int slot, int generation, KeyHash hash) {

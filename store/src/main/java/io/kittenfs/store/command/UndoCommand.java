@@ -27,9 +27,8 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     SlotState state = transaction.view().writable(slot);
     ExpiryTime time = transaction.view().time(nowMillis);
     int generation = state.generation();
-    Optional<StoredRecord> before = transaction.view().record(slot, generation, hash);
-    Optional<StoredRecord> present = before.filter(record -> !time.isOver(record));
-    condition.require(present.map(StoredRecord::metadata));
+    History history = new History(transaction.keepingIn(Layer.KEPT), slot, state, hash, time);
+    condition.require(history.present().map(StoredRecord::metadata));
     Optional<StoredRecord> kept =
         transaction
             .view()
@@ -43,9 +42,8 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     StoredRecord restored = kept.get().withVersion(version);
     transaction.usage().obeyQuotas();
     transaction.removeKept(slot, generation, hash);
-    transaction.write(slot, generation, hash, before, restored);
+    history.store(restored);
     restored.blob().ifPresent(transaction::forgetDeadBlob);
-    present.ifPresent(record -> transaction.keep(slot, generation, hash, record, version));
     transaction.changed(slot, state, hash, restored.metadata().key());
     return Optional.of(restored.metadata());
   }
