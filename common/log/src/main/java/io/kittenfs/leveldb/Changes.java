@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
@@ -19,14 +19,24 @@ public final class Changes {
   private final Map<ByteBuffer, Optional<byte[]>> rows = new HashMap<>();
   private final Map<ByteBuffer, Integer> sizesBefore = new HashMap<>();
 
+  /** The keys in order. Null until {@link #keyFrom} needs them, since most writes never do. */
+  private NavigableSet<byte[]> sorted;
+
   /** Sets the value of a key; returns its previous change, as {@link #get} does. */
   public Optional<byte[]> put(byte[] key, byte[] value) {
-    return rows.put(ByteBuffer.wrap(key), Optional.of(value));
+    return set(key, Optional.of(value));
   }
 
   /** Deletes a key, which need not exist; returns its previous change, as {@link #get} does. */
   public Optional<byte[]> delete(byte[] key) {
-    return rows.put(ByteBuffer.wrap(key), Optional.empty());
+    return set(key, Optional.empty());
+  }
+
+  private Optional<byte[]> set(byte[] key, Optional<byte[]> change) {
+    if (sorted != null) {
+      sorted.add(key);
+    }
+    return rows.put(ByteBuffer.wrap(key), change);
   }
 
   /**
@@ -40,6 +50,9 @@ public final class Changes {
   public void restore(byte[] key, Optional<byte[]> before) {
     if (before == null) {
       rows.remove(ByteBuffer.wrap(key));
+      if (sorted != null) {
+        sorted.remove(key);
+      }
     } else {
       rows.put(ByteBuffer.wrap(key), before);
     }
@@ -59,16 +72,14 @@ public final class Changes {
     return size == null ? OptionalInt.empty() : OptionalInt.of(size);
   }
 
-  /** A sorted copy of the changes of keys with a prefix, as {@link #get} returns them. */
-  public NavigableMap<byte[], Optional<byte[]>> within(byte[] prefix) {
-    NavigableMap<byte[], Optional<byte[]>> found = new TreeMap<>(Arrays::compareUnsigned);
-    forEach(
-        (key, value) -> {
-          if (Cursor.startsWith(key, prefix)) {
-            found.put(key, value);
-          }
-        });
-    return found;
+  /** The first changed key at or after this one, or null unless it has the prefix. */
+  public byte[] keyFrom(byte[] from, byte[] prefix) {
+    if (sorted == null) {
+      sorted = new TreeSet<>(Arrays::compareUnsigned);
+      forEach((key, value) -> sorted.add(key));
+    }
+    byte[] key = sorted.ceiling(from);
+    return key != null && Cursor.startsWith(key, prefix) ? key : null;
   }
 
   /** Whether there is nothing to write. */

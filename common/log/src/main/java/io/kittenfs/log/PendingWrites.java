@@ -6,7 +6,6 @@ import io.kittenfs.leveldb.Database;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -62,19 +61,24 @@ final class PendingWrites implements Transaction {
 
   @Override
   public void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
-    NavigableMap<byte[], Optional<byte[]>> ahead = changes.within(prefix).tailMap(from, true);
     try (Cursor cursor = database.cursor()) {
       cursor.seek(from);
       boolean hasStored = cursor.nextWithin(prefix);
-      while (hasStored || !ahead.isEmpty()) {
-        if (hasStored
-            && (ahead.isEmpty() || Arrays.compareUnsigned(cursor.key(), ahead.firstKey()) <= 0)) {
-          ahead.putIfAbsent(cursor.key(), Optional.of(cursor.value()));
+      byte[] changed = changes.keyFrom(from, prefix);
+      while (hasStored || changed != null) {
+        int order =
+            changed == null ? -1 : hasStored ? Arrays.compareUnsigned(cursor.key(), changed) : 1;
+        byte[] key = order < 0 ? cursor.key() : changed;
+        Optional<byte[]> value = order < 0 ? Optional.of(cursor.value()) : changes.get(key);
+        if (value.isPresent() && !row.test(key, value.get())) {
+          return;
+        }
+        if (order <= 0) {
           hasStored = cursor.nextWithin(prefix);
         }
-        Map.Entry<byte[], Optional<byte[]>> first = ahead.pollFirstEntry();
-        if (first.getValue().isPresent() && !row.test(first.getKey(), first.getValue().get())) {
-          return;
+        if (order >= 0) {
+          // No key lies between a key and the same with a zero byte at its end.
+          changed = changes.keyFrom(Arrays.copyOf(key, key.length + 1), prefix);
         }
       }
     }

@@ -15,10 +15,11 @@ public interface Transaction {
   NavigableMap<byte[], byte[]> residentRows();
 
   /**
-   * Reads the rows with a prefix in the order of their keys, as they are when this is called.
+   * Reads the rows with a prefix in the order of their keys.
    *
    * @param from the first key that is wanted
-   * @param row receives a key and its value, and returns whether it wants the next row
+   * @param row receives a key and its value, and returns whether it wants the next row; it must
+   *     change no row with the prefix
    */
   void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row);
 

@@ -46,6 +46,11 @@ class ScanOfATransactionTest {
                   pending.delete(key);
                   model.remove(key);
                 }
+                case 4 -> {
+                  pending.begin(step);
+                  pending.put(key, Ints.toByteArray(step));
+                  pending.rollback();
+                }
                 default -> {
                   pending.put(key, Ints.toByteArray(step));
                   model.put(key, step);
