@@ -56,7 +56,8 @@ class ManualTest {
   void itHasFewerThan36000Words() throws IOException {
     int words = 0;
     for (Path page : pages()) {
-      words += find("(\\S+)", page).size();
+      // The borders of tables and the marks of lists and headings are no words.
+      words += find("(\\S*\\w\\S*)", page).size();
     }
     assertThat(words).isLessThan(36_000);
   }
