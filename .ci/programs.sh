@@ -25,7 +25,7 @@ packages_of() { # PROGRAM
     pip) echo apt python3-pip ;;
     promtool) echo apt prometheus ;;
     wine) echo apt wine wine64 ;;
-    gitea | litestream) echo conda "$1" ;;
+    gitea | litestream | s5cmd) echo conda "$1" ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;
     npm) echo conda nodejs ;;

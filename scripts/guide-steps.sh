@@ -17,6 +17,7 @@ serve_photos() { # FLAG...
 }
 
 before_README() { ln -s "$ROOT/kittenfs" .; }
+before_versions() { serve "kittenfs serve"; }
 before_recipes() { serve "kittenfs serve"; }
 before_s3() { make_photos && export RESTIC_PASSWORD=a-password; }
 before_s3_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }

@@ -9,7 +9,7 @@
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 url=http://127.0.0.1:3000
-left_out="version or delete_marker or object_lock or encryption or sse_ or logging
+left_out="object_lock or encryption or sse_ or logging
   or website or iam or cloud_ or public_block or block_public or ignore_public or bucket_ownership
   or create_bucket_bucket_owner or object_writer"
 # These wait for days to pass, which only Ceph can shorten.

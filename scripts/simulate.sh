@@ -55,6 +55,6 @@ fi
 # The journals of failed seeds go to simulation/target/simulations.
 cd "$ROOT/simulation"
 # A large young generation outlasts most of what a seed allocates; less inlining saves compile time.
-"$java" -XX:+UseParallelGC -Xmn700m -Xmx1500m -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
+"$java" -ea:io.kittenfs... -XX:+UseParallelGC -Xmn700m -Xmx1500m -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
   -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages \
   -cp "$classpath" io.kittenfs.simulation.ManyRuns "$scratch" "$seed" "$seeds"

@@ -19,6 +19,8 @@ import java.time.Instant;
  * @param expiresAt when the key expires; null for never
  * @param deletedAt when the key was deleted; null if it exists
  * @param held whether this former value is held; null for a present one, and from earlier releases
+ * @param version its id in the history of its key; null unless its bucket has versions
+ * @param nullVersion true if S3 calls that version {@code null}; otherwise null
  */
 public record ListingEntry(
     String key,
@@ -31,4 +33,36 @@ public record ListingEntry(
     Instant modifiedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String version,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean nullVersion) {
+
+  /** One without a version. */
+  public ListingEntry(
+      String key,
+      long size,
+      String etag,
+      String contentType,
+      String digest,
+      String md5,
+      String partsMd5,
+      Instant modifiedAt,
+      Instant expiresAt,
+      Instant deletedAt,
+      Boolean held) {
+    this(
+        key,
+        size,
+        etag,
+        contentType,
+        digest,
+        md5,
+        partsMd5,
+        modifiedAt,
+        expiresAt,
+        deletedAt,
+        held,
+        null,
+        null);
+  }
+}

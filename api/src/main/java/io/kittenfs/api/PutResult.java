@@ -10,6 +10,7 @@ import java.time.Instant;
  * @param size in bytes
  * @param etag names this version in conditions; with its quotes
  * @param expiresAt null for never
+ * @param version the id of this version; null unless its bucket keeps versions
  */
 public record PutResult(
     String key,
@@ -18,4 +19,18 @@ public record PutResult(
     String etag,
     Instant createdAt,
     Instant modifiedAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String version) {
+
+  /** One without a version. */
+  public PutResult(
+      String key,
+      String hash,
+      long size,
+      String etag,
+      Instant createdAt,
+      Instant modifiedAt,
+      Instant expiresAt) {
+    this(key, hash, size, etag, createdAt, modifiedAt, expiresAt, null);
+  }
+}

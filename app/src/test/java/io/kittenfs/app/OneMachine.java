@@ -77,6 +77,10 @@ public final class OneMachine implements Closeable {
     return messages.toString();
   }
 
+  int port() {
+    return port;
+  }
+
   public RawClient client() {
     return client;
   }

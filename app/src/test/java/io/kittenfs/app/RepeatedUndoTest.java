@@ -41,7 +41,9 @@ class RepeatedUndoTest {
     // As far as an interrupted run has come.
     assertThat(shell.run("undo kv:un/2")).isZero();
     assertThat(shell.run("undo --replaced kv:un/" + flags)).as(shell::messages).isZero();
-    assertThat(shell.messages()).contains("Left as they are: 1 ");
+    // With a time, that key has the value that is wanted.
+    assertThat(shell.messages())
+        .contains(flags.contains("--since") ? "Restored 3 keys" : "Left as they are: 1 ");
     assertThat(shell.run("undo --replaced kv:un/" + flags)).isEqualTo(3);
     assertThat(List.of("un/1", "un/2", "un/3")).map(machine::get).containsOnly("good");
 

@@ -7,8 +7,10 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.PutResult;
 import io.kittenfs.api.SignedUrl;
 import io.kittenfs.api.Token;
+import io.kittenfs.api.VersionEntry;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.api.internal.NodeInfo;
+import io.kittenfs.api.internal.VersionPage;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.RequestFailure;
 import io.kittenfs.client.internal.Transport;
@@ -35,6 +37,7 @@ import java.util.function.Supplier;
  * Each request may fail with a {@link KittenClientException}.
  */
 public final class KittenClient implements AutoCloseable {
+  private static final String VERSIONS = "/kv:versions";
   private static final int PAGE_KEYS = 1_000;
   private static final Duration WATCH_WAIT = Duration.ofSeconds(20);
 
@@ -124,6 +127,32 @@ public final class KittenClient implements AutoCloseable {
                     .map(
                         after ->
                             transport.askWithRetries(first.with("after", after), KeyPage.class)));
+  }
+
+  /**
+   * The history of the keys with a prefix: keys in order, and for each the newest entry first.
+   * Without versioning, it has the present value and what undo keeps. Fetched as {@link #list} is.
+   */
+  public Iterable<VersionEntry> listVersions(String prefix) {
+    Call first = Call.of("GET", VERSIONS).with("prefix", prefix).with("limit", PAGE_KEYS);
+    return () ->
+        new Pages<>(
+            transport.askWithRetries(first, VersionPage.class),
+            VersionPage::versions,
+            page ->
+                page.following()
+                    .map(
+                        place ->
+                            transport.askWithRetries(first.withAll(place), VersionPage.class)));
+  }
+
+  /**
+   * Opens one version of a key; empty if there is none, or it is a deletion.
+   *
+   * @param version as in {@link VersionEntry#version} and {@link PutResult#version}
+   */
+  public Optional<Value> getVersion(String key, String version) {
+    return unlessMissing(() -> transport.open(Call.ofVersion("GET", key, version)));
   }
 
   /**

@@ -21,14 +21,15 @@ import javax.net.ssl.SSLContext;
 public final class NodeSetup {
   /**
    * The second compiler and a parallel collector pay off only after minutes. Loading classes causes
-   * no full collections.
+   * no full collections. The store asserts its invariants.
    */
   static final List<String> SHORT_LIFE =
       List.of(
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseSerialGC",
           "-XX:MetaspaceSize=256m",
-          "-XX:-UsePerfData");
+          "-XX:-UsePerfData",
+          "-ea:io.kittenfs...");
 
   /** The role of {@code kittenfs serve}, which has three ports: master, worker and Raft. */
   static final String SERVER = "app";

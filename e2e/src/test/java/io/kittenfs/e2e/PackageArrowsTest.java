@@ -96,6 +96,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "store",
+            "keys",
             "store.feed",
             "store.transfer",
             "store.maintenance",

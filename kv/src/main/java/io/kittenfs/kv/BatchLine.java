@@ -18,7 +18,9 @@ import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -43,7 +45,8 @@ import java.util.stream.Stream;
  * @param ttl as in {@code ?ttl=}
  * @param headers header fields of the request; the case of their names does not matter
  * @param body the value of a PUT; empty otherwise
- * @param forever as in {@code ?forever=}
+ * @param removal by {@code ?forever=} and {@code ?since=}
+ * @param version as in {@code ?version=} of an undo
  */
 record BatchLine(
     String method,
@@ -51,7 +54,8 @@ record BatchLine(
     Optional<String> ttl,
     Map<String, String> headers,
     byte[] body,
-    boolean forever) {
+    Removal removal,
+    Optional<VersionId> version) {
   /** The largest value that a line puts or gets. */
   static final int VALUE_BYTES = 1 << 20;
 
@@ -79,9 +83,9 @@ record BatchLine(
           "put",
           List.of("value", "base64", "content_type", "ttl", "if_match", "if_none_match"),
           "delete",
-          List.of("if_match", "forever"),
+          List.of("if_match", "forever", "since"),
           "undo",
-          List.of("if_match", "if_none_match"));
+          List.of("if_match", "if_none_match", "version"));
 
   /** Refuses duplicate members and a second object, which would be dropped silently. */
   private static final ObjectReader READER =
@@ -130,7 +134,15 @@ record BatchLine(
     }
     byte[] body = request.equals("put") ? value(line, headers) : new byte[0];
     String method = request.equals("undo") ? "POST" : request.toUpperCase(Locale.ROOT);
-    return new BatchLine(method, key, ttl, headers, body, flag(line, KvProtocol.FOREVER));
+    return new BatchLine(
+        method,
+        key,
+        ttl,
+        headers,
+        body,
+        TimeParameters.removal(
+            flag(line, KvProtocol.FOREVER), optional(line, PrefixOperations.SINCE)),
+        optional(line, KvProtocol.VERSION).map(VersionId::of));
   }
 
   boolean isUndo() {
@@ -144,7 +156,7 @@ record BatchLine(
    * @throws KittenException as the same request by itself would be refused
    */
   KeyCall call(ChangeOptions change, int maxBytes) {
-    if (change.holds() && (forever || isUndo())) {
+    if (change.holds() && (!removal.equals(Removal.PRESENT) || isUndo())) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write allows neither \"undo\" nor \"forever\". Nothing was changed.");
@@ -159,8 +171,8 @@ record BatchLine(
               RepresentationFields.checked(headers),
               TimeToLive.of(ttl),
               body);
-      case "DELETE" -> new KeyCall.Delete(key, change.when(Conditions.ofChange(fields)), forever);
-      default -> new KeyCall.Undo(key, change.when(Conditions.ofPut(fields)));
+      case "DELETE" -> new KeyCall.Delete(key, change.when(Conditions.ofChange(fields)), removal);
+      default -> new KeyCall.Undo(key, change.when(Conditions.ofPut(fields)), version);
     };
   }
 
@@ -184,6 +196,10 @@ record BatchLine(
       throw invalid(WireJson.explain(e, ONE_OBJECT));
     }
     throw invalid(ONE_OBJECT);
+  }
+
+  private static Optional<String> optional(JsonNode line, String name) {
+    return line.has(name) ? Optional.of(text(line, name)) : Optional.empty();
   }
 
   private static String text(JsonNode line, String name) {

@@ -75,7 +75,8 @@ final class BatchRun {
           new ChangeOptions(
               new Precondition.None(),
               once.map(key -> key.forLine(pending.size())),
-              !exchange.mayDestroy());
+              !exchange.mayDestroy(),
+              WriteHeaders.author(exchange));
       pending.add(
           new Pending(line, change, exchange.notes().list(line.method(), line.key().text())));
     }

@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.Query;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Route;
@@ -15,6 +16,7 @@ import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
@@ -25,24 +27,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Lists, describes, creates and deletes buckets, and sets their quotas. Safe for use by many
- * threads.
+ * Lists, describes, creates and deletes buckets, and sets their quotas and versions. Safe for use
+ * by many threads.
  */
 record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lists) {
   private static final String ONE = KvProtocol.BUCKETS + "/{name}";
   private static final String BYTES = "quota_bytes";
   private static final String OBJECTS = "quota_objects";
+  private static final String VERSIONING = "versioning";
+  private static final String DAYS = "keep_versions";
+  private static final int MAX_DAYS = 999_999;
 
   void addTo(Routes routes) {
     routes
         .openTo(Access.KNOWN)
         .get(KvProtocol.BUCKETS, limited(this::list))
         .get(ONE, limited(this::describe))
-        .command(ONE, limited(this::create), BYTES, OBJECTS)
+        .command(ONE, limited(this::create), BYTES, OBJECTS, VERSIONING, DAYS)
         .delete(ONE, limited(this::delete));
-    routes.set(ONE + "/quota", limited(this::setQuota), BYTES, OBJECTS);
+    routes
+        .set(
+            ONE + "/quota",
+            limited(
+                exchange ->
+                    set(
+                        exchange,
+                        "?" + BYTES + "=, ?" + OBJECTS + "= or both, each a number or none")),
+            BYTES,
+            OBJECTS)
+        .set(
+            ONE + "/versions",
+            limited(exchange -> set(exchange, "?" + VERSIONING + "=, ?" + DAYS + "= or both")),
+            VERSIONING,
+            DAYS);
   }
 
   /** Each of these asks all groups. */
@@ -109,9 +129,9 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
   private void create(Exchange exchange) {
     String name = name(exchange);
     control.requireForKey(exchange, "PUT", name + "/");
-    PrefixRules.Change quota = quota(exchange, name);
+    PrefixRules.Change settings = settings(exchange, name);
     Optional<AccessToken> token = control.tokenOf(exchange);
-    if (quota.concernsWrites()) {
+    if (settings.concernsFurther()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
     }
     if (!BucketName.canBeCreated(name)) {
@@ -125,44 +145,56 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
               + name
               + " exists already. kittenfs bucket set changes it. Nothing was changed.");
     }
-    // First, so that the bucket is never there without it.
-    if (quota.concernsWrites()) {
-      buckets.changes().apply(quota);
+    // First, so that the bucket is never there without them.
+    if (settings.concernsFurther()) {
+      buckets.changes().apply(settings);
       token.ifPresent(it -> control.log(exchange, it, 201));
     }
     try {
       buckets.forRequest(exchange.requestId()).create(name);
     } catch (KittenException e) {
-      throw quota.concernsWrites()
+      throw settings.concernsFurther()
           ? new KittenException(
               ErrorCode.OUTCOME_UNKNOWN,
-              "The bucket exists with its quota, but perhaps without the date of its creation.",
+              "The bucket exists with its settings, but perhaps without the date of its creation.",
               e)
           : e;
     }
     exchange.status(201);
   }
 
-  private void setQuota(Exchange exchange) {
+  private void set(Exchange exchange, String parameters) {
     String name = name(exchange);
-    PrefixRules.Change quota = quota(exchange, name);
-    if (!quota.concernsWrites()) {
-      throw KittenException.invalid(
-          "Give ?"
-              + BYTES
-              + "=, ?"
-              + OBJECTS
-              + "= or both, each a number or none. Nothing was changed.");
+    PrefixRules.Change settings = settings(exchange, name);
+    if (!settings.concernsFurther()) {
+      throw KittenException.invalid("Give " + parameters + ". Nothing was changed.");
     }
     if (!buckets.exists(name)) {
       throw missing(name);
     }
-    buckets.changes().apply(quota);
+    buckets.changes().apply(settings);
     exchange.status(204);
   }
 
-  private static PrefixRules.Change quota(Exchange exchange, String name) {
-    return PrefixRules.Change.ofQuota(name, limit(exchange, BYTES), limit(exchange, OBJECTS));
+  private static PrefixRules.Change settings(Exchange exchange, String name) {
+    Query query = exchange.query();
+    return PrefixRules.Change.ofQuota(name, limit(exchange, BYTES), limit(exchange, OBJECTS))
+        .with(
+            query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null),
+            query
+                .get(DAYS)
+                .map(text -> text.equals("forever") ? 0 : query.number(DAYS, 0, 1, MAX_DAYS))
+                .orElse(null));
+  }
+
+  private static Versioning versioning(String text) {
+    return Stream.of(Versioning.ENABLED, Versioning.SUSPENDED)
+        .filter(state -> state.wireName().equals(text))
+        .findAny()
+        .orElseThrow(
+            () ->
+                KittenException.invalid(
+                    "The ?" + VERSIONING + "= is enabled or suspended. Nothing was changed."));
   }
 
   /** Null if the request leaves it as it is. */

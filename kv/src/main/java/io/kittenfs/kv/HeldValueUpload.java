@@ -29,7 +29,9 @@ record HeldValueUpload(ClusterKeys keys, Bulkhead bulkhead) {
       throw KittenException.invalid("Such a key holds no value. Nothing was stored.");
     }
     PutOptions head = PutHead.ofRaw(exchange);
-    PutOptions options = head.with(ChangeOptions.IF_ABSENT).withDigest(sha256(head.digests()));
+    PutOptions options =
+        head.with(ChangeOptions.IF_ABSENT.by(head.change().author()))
+            .withDigest(sha256(head.digests()));
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     ClientBody body = new ClientBody(exchange);
     body.readAhead();

@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.http.request.KeyPath;
@@ -16,11 +17,13 @@ import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +40,9 @@ final class KeyCopy {
 
   /** Header field with the ETag that the source must have. */
   private static final String IF_MATCH = "Kitten-Copy-If-Match";
+
+  /** Header field with the id of the version of the source, unless that is the present one. */
+  private static final String VERSION = "Kitten-Copy-Version";
 
   private static final Set<String> BROWSER_CACHE_CONTROLS = Set.of("no-cache", "max-age=0");
 
@@ -58,18 +64,27 @@ final class KeyCopy {
   }
 
   /** Answers the request as if the client had sent the value. */
-  void copy(Exchange exchange, Key to) throws IOException {
+  void copy(Exchange exchange, Key to, AccessControl control) throws IOException {
     requireOnlyCopy(exchange);
     Key from = KeyPath.ofCopy(exchange.header(FROM).orElseThrow());
     ChangeOptions change =
         new ChangeOptions(
             Conditions.ofPut(exchange),
             WriteHeaders.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))),
-            !exchange.mayDestroy());
+            !exchange.mayDestroy(),
+            WriteHeaders.author(exchange));
     Optional<Duration> ttl = TimeToLive.of(exchange);
     GivenTimes times = TimeParameters.of(exchange);
+    ReadSource which =
+        exchange
+            .header(VERSION)
+            .map(id -> VersionRoutes.source(exchange, VersionId.of(id), control))
+            .orElse(ReadSource.CURRENT);
     ReadOptions onSource =
-        EntityTags.of(exchange, IF_MATCH).map(ReadOptions.NONE::matching).orElse(ReadOptions.NONE);
+        EntityTags.of(exchange, IF_MATCH)
+            .map(ReadOptions.NONE::matching)
+            .orElse(ReadOptions.NONE)
+            .from(which);
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     bulkhead.run(
         () -> {
@@ -84,7 +99,9 @@ final class KeyCopy {
                     .withDigest(source.digest());
             result =
                 cluster.put(
-                    to, options, new CopiedValues(cluster).add(from, source.etag(), source.size()));
+                    to,
+                    options,
+                    new CopiedValues(cluster).from(which).add(from, source.etag(), source.size()));
           } catch (KittenException e) {
             result = CopySteps.earlierResult(cluster, to, change, e);
           }
@@ -97,7 +114,11 @@ final class KeyCopy {
         Stream.of("If-Match", "If-None-Match")
             .flatMap(name -> exchange.headers(name).stream().map(value -> name + "=" + value))
             .toList();
-    return List.of(from, exchange.headers(IF_MATCH), conditions, TimeParameters.sent(exchange));
+    return List.of(
+        from + exchange.header(VERSION).orElse(""),
+        exchange.headers(IF_MATCH),
+        conditions,
+        TimeParameters.sent(exchange));
   }
 
   private static void requireOnlyCopy(Exchange exchange) {

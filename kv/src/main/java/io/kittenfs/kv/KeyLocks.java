@@ -149,7 +149,9 @@ final class KeyLocks {
 
   /** Returns false if there is a lock already. */
   private boolean create(Exchange exchange, Key key, byte[] document) {
-    PutOptions options = PutOptions.ofType("application/json").with(ChangeOptions.IF_ABSENT);
+    PutOptions options =
+        PutOptions.ofType("application/json")
+            .with(ChangeOptions.IF_ABSENT.by(WriteHeaders.author(exchange)));
     try {
       keys.forRequest(exchange.requestId()).put(lockOf(key), options, ReplayableBody.of(document));
       return true;
@@ -160,7 +162,8 @@ final class KeyLocks {
 
   /** Returns false if the lock has changed meanwhile. */
   private boolean remove(Exchange exchange, Key key, Held held) {
-    ChangeOptions same = ChangeOptions.NONE.when(Precondition.matching(held.etag));
+    ChangeOptions same =
+        ChangeOptions.NONE.when(Precondition.matching(held.etag)).by(WriteHeaders.author(exchange));
     try {
       return keys.forRequest(exchange.requestId()).delete(lockOf(key), same, false);
     } catch (PreconditionFailedException e) {

@@ -5,6 +5,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
@@ -18,6 +19,7 @@ public final class KvResponses {
   public static void written(Exchange exchange, Key key, WriteResult result) throws IOException {
     exchange.header("ETag", result.etag());
     result.md5().ifPresent(md5 -> exchange.header(RepresentationFields.nameOfMd5(md5), md5));
+    result.version().ifPresent(version -> ValueHeaders.write(version, exchange::header));
     PutResult document =
         new PutResult(
             key.text(),
@@ -26,7 +28,8 @@ public final class KvResponses {
             result.etag(),
             result.created(),
             result.modified(),
-            result.expires().orElse(null));
+            result.expires().orElse(null),
+            result.version().map(version -> version.id().text()).orElse(null));
     Json.write(exchange, status(result), document);
   }
 
@@ -37,6 +40,13 @@ public final class KvResponses {
   /** The refusal for a key that does not exist. */
   public static KittenException missing() {
     return new KittenException(ErrorCode.NOT_FOUND, "There is no value under this key.");
+  }
+
+  /** The refusal for an id that the history of a key does not have. */
+  static KittenException noSuchVersion() {
+    return new KittenException(
+        ErrorCode.NOT_FOUND,
+        "This key has no such version. Values that only undo keeps can be read only with the admin right.");
   }
 
   /** The refusal of an undo without a value to bring back. */

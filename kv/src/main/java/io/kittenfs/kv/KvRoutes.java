@@ -37,6 +37,7 @@ public final class KvRoutes {
   private final PrefixOperations prefixes;
   private final Function<Key, ?> explanation;
   private final Bulkheads limits;
+  private final InstantSource clock;
   private final Scheduler scheduler;
 
   /**
@@ -51,6 +52,7 @@ public final class KvRoutes {
       Scheduler scheduler) {
 
     this.scheduler = scheduler;
+    this.clock = clock;
     this.keys = keys;
     this.feeds = feeds;
     this.limits = limits;
@@ -72,6 +74,7 @@ public final class KvRoutes {
     KvBatch batch = new KvBatch(keys, routes.control(), limits.batches(), limits.lists());
     WatchRoutes watch = new WatchRoutes(keys, feeds, routes.control(), limits.waiters(), scheduler);
     watch.addTo(routes);
+    new VersionRoutes(keys, routes.control(), limits, clock).addTo(routes);
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
@@ -80,12 +83,12 @@ public final class KvRoutes {
         .putKey(
             "/kv",
             this::tryPut,
-            this::put,
+            (exchange, key) -> put(exchange, key, routes.control()),
             "ttl",
             KvProtocol.MODIFIED_AT,
             KvProtocol.EXPIRES_AT,
             KeyLocks.ID)
-        .deleteKey("/kv", this::delete, KvProtocol.FOREVER);
+        .deleteKey("/kv", this::delete, KvProtocol.FOREVER, PrefixOperations.SINCE);
     routes.openTo(Access.PER_LIST).getList("/kv", exchange -> list(exchange, routes.control()));
     perKey
         .patchKey("/kv", this::touch, "ttl")
@@ -102,7 +105,7 @@ public final class KvRoutes {
             KvProtocol.FOREVER,
             KvProtocol.HELD,
             PrefixOperations.SINCE)
-        .postKey("/kv:undo", this::undo)
+        .postKey("/kv:undo", this::undo, KvProtocol.VERSION)
         .postList(
             "/kv:undo",
             prefixes::undo,
@@ -110,7 +113,8 @@ public final class KvRoutes {
             "exact",
             "dry_run",
             PrefixOperations.SINCE,
-            PrefixOperations.REPLACED)
+            PrefixOperations.REPLACED,
+            VersionRoutes.AT)
         .getKey("/explain", this::explain);
     routes
         .openTo(Access.KNOWN)
@@ -182,10 +186,10 @@ public final class KvRoutes {
     answer(exchange, values -> values.get(exchange, key, ReadSource.HELD));
   }
 
-  private void put(Exchange exchange, Key key) throws IOException {
+  private void put(Exchange exchange, Key key, AccessControl control) throws IOException {
     locks.requireNamed(exchange, key);
     if (KeyCopy.isAskedFor(exchange)) {
-      copy.copy(exchange, key);
+      copy.copy(exchange, key, control);
     } else {
       answer(exchange, values -> values.put(exchange, key));
     }

@@ -1,6 +1,5 @@
 package io.kittenfs.kv;
 
-import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
@@ -8,18 +7,18 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.request.Conditions;
-import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
-import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.NoIndexException;
+import io.kittenfs.kv.FolderPlans.Planned;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.KvProtocol;
-import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,8 +29,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Deletes all cluster keys with a prefix, {@code DELETE /kv?prefix=}, or brings deleted ones back,
@@ -56,118 +54,64 @@ final class PrefixOperations {
     this.clock = clock;
   }
 
-  /**
-   * What happens to each key.
-   *
-   * @param done the same in the past tense, for the response
-   * @param beside which other value of each key matters
-   * @param call changes a key
-   */
-  private record Change(String done, Beside beside, Function<Found, KeyCall> call) {}
-
-  private enum Beside {
-    NOTHING,
-    /** The value that a key holds beside the present one. */
-    HELD,
-    /** The value that a kept one would replace. */
-    PRESENT
-  }
-
-  /**
-   * A key to change.
-   *
-   * @param beside its other value, if it has the one that matters
-   */
-  private record Found(Key key, Optional<ListingEntry> beside) {}
-
   /** Answers a request that deletes keys. */
   void delete(Exchange exchange) throws IOException {
-    boolean forever = exchange.query().flag(KvProtocol.FOREVER);
-    ListScope scope =
-        scope(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
-    ChangeOptions options = WriteHeaders.of(exchange, new Precondition.None());
-    Optional<Instant> since = since(exchange);
-    Predicate<ListingEntry> isNew = entry -> since.filter(entry.modifiedAt()::isBefore).isEmpty();
-    if (exchange.query().flag(KvProtocol.HELD)) {
+    FolderPlans plans =
+        plans(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
+    Instant since = TimeParameters.past(exchange, SINCE, clock).orElse(Instant.EPOCH);
+    boolean isOnlyHeld = exchange.query().flag(KvProtocol.HELD);
+    if (isOnlyHeld || exchange.query().flag(KvProtocol.FOREVER)) {
       answer(
           exchange,
-          new Change("deleted", Beside.NOTHING, found -> new KeyCall.ForgetHeld(found.key())),
-          List.of(scope.ofKept()),
-          isNew.and(FolderUndo::mayBeHeld));
-      return;
+          true,
+          () -> plans.remove((isOnlyHeld ? Removal.HELD : Removal.FOREVER).onlySince(since)));
+    } else {
+      answer(exchange, true, () -> plans.delete(since));
     }
-    // A held value from before that time stays; the present one is then not kept either.
-    Change change =
-        new Change(
-            "deleted",
-            since.isPresent() || isDryRun(exchange) ? Beside.HELD : Beside.NOTHING,
-            found ->
-                new KeyCall.Delete(
-                    found.key(), options, forever && found.beside().map(isNew::test).orElse(true)));
-    List<ListScope> scopes = forever ? List.of(scope, scope.ofDeleted()) : List.of(scope);
-    answer(exchange, change, scopes, isNew);
-  }
-
-  /** A time such as 2026-03-01T12:00:00Z, or a time span before now. */
-  private Optional<Instant> since(Exchange exchange) {
-    return exchange
-        .query()
-        .get(SINCE)
-        .filter(text -> text.contains("-"))
-        .map(text -> TimeParameters.parse(SINCE, text))
-        .or(() -> TimeToLive.parse(exchange, SINCE).map(clock.instant()::minus));
   }
 
   /**
-   * Answers a request that brings deleted keys back. Those that exist again stay as they are,
-   * unless it asks for replaced values, too. A repeated request reverts nothing.
+   * Answers a request that brings deleted keys back, or all of a folder as it was at a time. A
+   * repeated request reverts nothing.
    */
   void undo(Exchange exchange) throws IOException {
-    ListScope scope =
-        scope(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
-    boolean replaces = exchange.query().flag(REPLACED);
-    FolderUndo undo = new FolderUndo(since(exchange), replaces);
-    ChangeOptions options = WriteHeaders.of(exchange, new Precondition.Absent());
+    FolderPlans plans =
+        plans(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
+    FolderUndo undo =
+        new FolderUndo(
+            TimeParameters.past(exchange, SINCE, clock), exchange.query().flag(REPLACED));
+    Optional<Instant> at = TimeParameters.past(exchange, VersionRoutes.AT, clock);
+    if (at.isPresent() && (undo.since().isPresent() || undo.withReplaced())) {
+      throw invalid("Give ?at= without ?since= and ?replaced=.");
+    }
     answer(
-        exchange,
-        new Change(
-            "restored",
-            replaces ? Beside.PRESENT : Beside.NOTHING,
-            found -> restore(found, options)),
-        List.of(replaces ? scope.ofKept() : scope.ofDeleted()),
-        undo::covers);
+        exchange, false, () -> at.isPresent() ? plans.restore(at.get(), true) : plans.undo(undo));
   }
 
-  /** A key that has changed since it was listed stays as it is. */
-  private static KeyCall restore(Found found, ChangeOptions ifAbsent) {
-    return new KeyCall.Undo(
-        found.key(),
-        found
-            .beside()
-            .map(present -> ifAbsent.when(Precondition.matching(present.etag())))
-            .orElse(ifAbsent));
+  private FolderPlans plans(Exchange exchange, String usage) {
+    return new FolderPlans(
+        keys, scope(exchange, usage), WriteHeaders.of(exchange, new Precondition.None()));
   }
 
-  private void answer(
-      Exchange exchange, Change change, List<ListScope> scopes, Predicate<ListingEntry> which)
+  private void answer(Exchange exchange, boolean isDeletion, Supplier<Iterator<Planned>> plan)
       throws IOException {
     Conditions.refuse(exchange);
-    boolean isDryRun = isDryRun(exchange);
-
+    boolean isDryRun = exchange.query().flag("dry_run");
     bulkhead.run(
         () -> {
-          Run run = new Run(change, scopes, which);
+          Run run;
+          try {
+            run = new Run(isDeletion, plan.get());
+          } catch (NoIndexException e) {
+            throw VersionRoutes.tooOld(e);
+          }
           if (isDryRun) {
             run.count();
-            Json.write(exchange, 200, run.tally());
+            Json.write(exchange, 200, run.totals(null, null));
           } else {
             run.change(exchange);
           }
         });
-  }
-
-  private static boolean isDryRun(Exchange exchange) {
-    return exchange.query().flag("dry_run");
   }
 
   private static ListScope scope(Exchange exchange, String usage) {
@@ -199,85 +143,48 @@ final class PrefixOperations {
 
   /** One request. */
   private final class Run {
-    private final Change change;
-    private final Iterator<ListScope> scopes;
-    private final Predicate<ListingEntry> which;
-    private final Optional<ListLookup> others;
-    private KeyListing listing;
+    private final boolean isDeletion;
+    private final Iterator<Planned> plan;
     private long found;
     private long bytes;
-    private long changed;
-    private long notKept;
+    private long deleted;
+    private long restored;
     private long notOlder;
+    private long lost;
+    private long overtaken;
 
-    Run(Change change, List<ListScope> scopes, Predicate<ListingEntry> which) {
-      this.change = change;
-      this.scopes = scopes.iterator();
-      this.which = which;
-      ListScope first = scopes.get(0);
-      this.others =
-          switch (change.beside()) {
-            case NOTHING -> Optional.empty();
-            case HELD -> Optional.of(new ListLookup(keys, first.ofKept()));
-            case PRESENT -> Optional.of(new ListLookup(keys, ListScope.of(first.prefix())));
-          };
-      nextScope();
+    Run(boolean isDeletion, Iterator<Planned> plan) {
+      this.isDeletion = isDeletion;
+      this.plan = plan;
     }
 
-    private void nextScope() {
-      listing = keys.list(scopes.next(), Optional.empty(), Integer.MAX_VALUE);
-    }
-
-    /** Counts a listed key. Returns it, unless it stays as it is. */
-    private Optional<Found> admit(Key key, ListingEntry entry) throws IOException {
-      Optional<ListingEntry> beside = Optional.empty();
-      if (change.beside() == Beside.PRESENT) {
-        beside = others.orElseThrow().of(key);
-        if (beside.isPresent() && !FolderUndo.isOlder(entry, beside.get())) {
-          notOlder++;
-          return Optional.empty();
-        }
-      } else if (change.beside() == Beside.HELD && entry.deletedAt() == null) {
-        beside = others.orElseThrow().of(key).filter(FolderUndo::mayBeHeld);
-        notKept += beside.isPresent() ? 1 : 0;
-      }
-      bytes += entry.size();
-      return Optional.of(new Found(key, beside));
-    }
-
-    private List<Found> nextStep() throws IOException {
-      List<Found> step = new ArrayList<>();
-      while (step.size() < ClusterKeys.KEYS_PER_STEP) {
-        Optional<ListedKey> listed = listing.next();
-        if (listed.isPresent()) {
-          ListingEntry entry = listed.get().entry();
-          if (which.test(entry)) {
-            admit(listed.get().key(), entry).ifPresent(step::add);
-          }
-        } else if (scopes.hasNext()) {
-          nextScope();
-        } else {
-          break;
-        }
+    private List<KeyCall> nextStep() {
+      List<KeyCall> step = new ArrayList<>();
+      while (step.size() < ClusterKeys.KEYS_PER_STEP && plan.hasNext()) {
+        Planned next = plan.next();
+        next.call().ifPresent(step::add);
+        bytes += next.bytes();
+        lost += next.isLost() ? 1 : 0;
+        notOlder += next.equals(Planned.NOT_OLDER) ? 1 : 0;
       }
       found += step.size();
       return step;
     }
 
-    void count() throws IOException {
+    void count() {
       while (!nextStep().isEmpty()) {
         // Only counted.
       }
     }
 
-    FolderTotals tally() {
-      return new FolderTotals(found, bytes, notKept, notOlder, null, null);
+    FolderTotals totals(Long allDeleted, Long allRestored) {
+      return new FolderTotals(found, bytes, notOlder, lost, overtaken, allDeleted, allRestored);
     }
 
     /** Changes the keys, and writes a line after each step. */
     void change(Exchange exchange) throws IOException {
       try {
-        List<Found> step = nextStep();
+        List<KeyCall> step = nextStep();
         do {
           change(keys.forRequest(exchange.requestId()), step);
           writeProgress(exchange);
@@ -287,7 +194,11 @@ final class PrefixOperations {
         KittenException told =
             new KittenException(
                 e.code(),
-                e.getMessage() + " Before that, " + changed + " keys were " + change.done() + ".",
+                e.getMessage()
+                    + " Before that, "
+                    + (isDeletion
+                        ? deleted + " keys were deleted."
+                        : (restored + deleted) + " keys were restored."),
                 e);
         if (exchange.committed()) {
           line(exchange, Problem.of(told).document(exchange.requestId()));
@@ -296,20 +207,21 @@ final class PrefixOperations {
       }
     }
 
-    private void change(ClusterKeys cluster, List<Found> step) {
-      List<KeyCall> calls = step.stream().map(change.call()).toList();
+    private void change(ClusterKeys cluster, List<KeyCall> calls) {
       List<KeyOutcome> outcomes = cluster.runAll(calls);
       List<KittenException> failures = new ArrayList<>();
-      for (int i = 0; i < step.size(); i++) {
+      for (int i = 0; i < calls.size(); i++) {
         try {
-          // Only an undo has a condition that may fail.
-          KeyOutcome outcome =
-              calls.get(i) instanceof KeyCall.Undo
-                  ? outcomes.get(i).ignoringUnmet()
-                  : outcomes.get(i);
-          changed += outcome.hasChanged() ? 1 : 0;
+          // Only an undo has conditions that may fail.
+          if (!(isDeletion ? outcomes.get(i) : outcomes.get(i).ignoringUnmet()).hasChanged()) {
+            overtaken += isDeletion ? 0 : 1;
+          } else if (calls.get(i) instanceof KeyCall.Undo) {
+            restored++;
+          } else {
+            deleted++;
+          }
         } catch (KittenException e) {
-          failures.add(naming(step.get(i).key(), e));
+          failures.add(naming(calls.get(i).key(), e));
         }
       }
       if (!failures.isEmpty()) {
@@ -322,11 +234,9 @@ final class PrefixOperations {
       if (!exchange.committed()) {
         exchange.begin(200, KvList.LINES);
       }
-      boolean deletes = change.done().equals("deleted");
       line(
           exchange,
-          new FolderTotals(
-              found, bytes, notKept, notOlder, deletes ? changed : null, deletes ? null : changed));
+          totals(isDeletion || deleted > 0 ? deleted : null, isDeletion ? null : restored));
     }
 
     private void line(Exchange exchange, Object document) throws IOException {

@@ -4,12 +4,18 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the parameters of a PUT that set the times of its value. */
 public final class TimeParameters {
@@ -34,7 +40,48 @@ public final class TimeParameters {
     }
     return new GivenTimes(
         query.get(KvProtocol.MODIFIED_AT).map(text -> parse(KvProtocol.MODIFIED_AT, text)),
-        query.get(KvProtocol.EXPIRES_AT).map(text -> parse(KvProtocol.EXPIRES_AT, text)));
+        query.get(KvProtocol.EXPIRES_AT).map(text -> parse(KvProtocol.EXPIRES_AT, text)),
+        ValueHandler.version(exchange).map(id -> place(query, id)));
+  }
+
+  private static GivenVersion place(Query query, VersionId id) {
+    String kind = query.get("kind").orElse(GivenVersion.Kind.VERSION.wireName());
+    return new GivenVersion(
+        id,
+        Stream.of(GivenVersion.Kind.values())
+            .filter(known -> known.wireName().equals(kind) && !id.isNull())
+            .findAny()
+            .orElseThrow(
+                () ->
+                    KittenException.invalid(
+                        "Give ?version= as 16 hex digits, and ?kind= as version, marker or held. Nothing was stored.")),
+        query.flag("null_version"),
+        query.get("ended_at").map(text -> parse("ended_at", text)));
+  }
+
+  /**
+   * The deletion of one key.
+   *
+   * @param since the time from which on values go for good
+   */
+  static Removal removal(boolean isForever, Optional<String> since) {
+    if (since.isPresent() && !isForever) {
+      throw KittenException.invalid("For one key, since needs forever. Nothing was changed.");
+    }
+    return isForever
+        ? Removal.FOREVER.onlySince(
+            since.map(text -> parse(PrefixOperations.SINCE, text)).orElse(Instant.EPOCH))
+        : Removal.PRESENT;
+  }
+
+  /** A parameter with a time such as 2026-03-01T12:00:00Z, or with a time span before now. */
+  static Optional<Instant> past(Exchange exchange, String name, InstantSource clock) {
+    return exchange
+        .query()
+        .get(name)
+        .filter(text -> text.contains("-"))
+        .map(text -> parse(name, text))
+        .or(() -> TimeToLive.parse(exchange, name).map(clock.instant()::minus));
   }
 
   /** These parameters and the time to live as they were sent. */

@@ -4,6 +4,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.NotModifiedException;
@@ -11,9 +12,12 @@ import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.Value;
+import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
@@ -136,11 +140,26 @@ public record ValueHandler(KeyOperations keys) {
 
   /** Deletes a key: 204, or 404 when there is no value. */
   public void delete(Exchange exchange, Key key) {
-    if (!keys.delete(
-        key, WriteHeaders.ofChange(exchange), exchange.query().flag(KvProtocol.FOREVER))) {
-      throw KvResponses.missing();
-    }
+    boolean isForever = exchange.query().flag(KvProtocol.FOREVER);
+    remove(
+        exchange,
+        key,
+        TimeParameters.removal(isForever, exchange.query().get(PrefixOperations.SINCE)));
+  }
+
+  /** The same for any kind of deletion. */
+  public void remove(Exchange exchange, Key key, Removal removal) {
+    keys.remove(key, WriteHeaders.ofChange(exchange), removal)
+        .orElseThrow(KvResponses::missing)
+        .version()
+        .filter(version -> removal.kind() != Removal.Kind.FOREVER)
+        .ifPresent(version -> ValueHeaders.write(version, exchange::header));
     exchange.status(204);
+  }
+
+  /** The version that a request names. */
+  public static Optional<VersionId> version(Exchange exchange) {
+    return exchange.query().get(KvProtocol.VERSION).map(VersionId::of);
   }
 
   /**
@@ -154,27 +173,20 @@ public record ValueHandler(KeyOperations keys) {
   }
 
   /**
-   * Brings back the value that a key had before it was last deleted or replaced: 200 with its
-   * metadata, or 404 when none is kept.
+   * Brings back the value that a key had before it was last deleted or replaced, or the one with an
+   * id: 200 with its metadata, or 404 when none is kept.
    */
   public void undo(Exchange exchange, Key key) throws IOException {
-    Optional<WriteResult> restored = keys.undo(key, WriteHeaders.ofPut(exchange));
+    Optional<WriteResult> restored =
+        keys.restore(key, WriteHeaders.ofPut(exchange), version(exchange));
     KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
   }
 
   /** Replaces the tags of a value: 204, or 404 when there is none. */
   public void tag(Exchange exchange, Key key) {
-    if (!keys.tag(key, exchange.header(RepresentationFields.TAGS).orElse(""))) {
-      throw KvResponses.missing();
-    }
-    exchange.status(204);
-  }
-
-  /** Removes the held value of a key: 204, or 404 when there is none. */
-  public void forgetHeld(Exchange exchange, Key key) {
-    if (!keys.forgetHeld(key)) {
-      throw KvResponses.nothingKept();
-    }
+    String tags = exchange.header(RepresentationFields.TAGS).orElse("");
+    ValueHeaders.write(
+        keys.tag(key, version(exchange), tags).orElseThrow(KvResponses::missing), exchange::header);
     exchange.status(204);
   }
 }

@@ -1,5 +1,7 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.UnsatisfiableRangeException;
 import io.kittenfs.http.AsyncExchange;
@@ -30,6 +32,11 @@ record ValueResponse(Exchange exchange, ReadSource source) implements ValueRecei
 
   /** Closes the value, now or when all of it is sent. */
   void send(Value value) throws IOException {
+    if (value.info().isMarker() && !exchange.rawPath().startsWith("/local/")) {
+      value.close();
+      throw new KittenException(
+          ErrorCode.NOT_FOUND, "This version is a deletion, and has no value.");
+    }
     if (source == ReadSource.Current.UNLESS_LARGE
         && value.info().size() > ReplayableBody.SMALL_BYTES) {
       value.close();
@@ -94,7 +101,11 @@ record ValueResponse(Exchange exchange, ReadSource source) implements ValueRecei
 
   void sendMissing() throws IOException {
     Problem.of(
-            source instanceof ReadSource.Held ? KvResponses.nothingKept() : KvResponses.missing())
+            source instanceof ReadSource.Version
+                ? KvResponses.noSuchVersion()
+                : source instanceof ReadSource.Held
+                    ? KvResponses.nothingKept()
+                    : KvResponses.missing())
         .write(exchange);
   }
 

@@ -2,6 +2,7 @@ package io.kittenfs.kv;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.IdempotencyKey;
@@ -36,6 +37,21 @@ public final class WriteHeaders {
   /** The same with this condition. */
   static ChangeOptions of(Exchange exchange, Precondition condition) {
     return new ChangeOptions(
-        condition, key(exchange), !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD));
+        condition,
+        key(exchange),
+        !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD),
+        author(exchange));
+  }
+
+  /**
+   * Names the sender of a request for the history of a key. A node names the client that it serves.
+   */
+  static String author(Exchange exchange) {
+    Optional<RequestNotes.Sender> sender = exchange.notes().sender();
+    boolean isOfNode =
+        exchange.rawPath().startsWith("/local/")
+            && sender.map(RequestNotes.Sender.SECRET::equals).orElse(true);
+    return (isOfNode ? exchange.header(KvProtocol.AUTHOR) : sender.map(RequestNotes.Sender::author))
+        .orElse("");
   }
 }

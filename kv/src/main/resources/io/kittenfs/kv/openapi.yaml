@@ -96,6 +96,7 @@ paths:
         - {name: expires_at, in: query, description: when the key expires; instead of ttl, schema: {type: string, format: date-time}}
         - {name: Kitten-MD5, in: header, description: "with any content, the MD5 of the value is stored with it", schema: {type: string}}
         - {name: Kitten-Copy-From, in: header, description: "copy this key instead of sending a body; percent-encoded", schema: {type: string}}
+        - {name: Kitten-Copy-Version, in: header, description: the version to copy; the present one by default, schema: {type: string}}
         - {name: Kitten-Copy-If-Match, in: header, description: the ETag that the copied value must have, schema: {type: string}}
       requestBody: {$ref: "#/components/requestBodies/Value"}
       responses:
@@ -119,6 +120,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/Forever"}
+        - {name: since, in: query, description: "with forever: what was stored earlier stays in the history", schema: {type: string, format: date-time}}
         - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "204": {description: it is gone}
@@ -144,10 +146,12 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     post:
       tags: [keys]
-      summary: Create a bucket; with a quota, that needs the admin right
+      summary: Create a bucket; with settings, that needs the admin right
       parameters:
         - {name: quota_bytes, in: query, description: "a number, or none", schema: {type: string}, example: "50000000000"}
         - {name: quota_objects, in: query, description: "a number, or none", schema: {type: string}, example: none}
+        - {$ref: "#/components/parameters/Versioning"}
+        - {$ref: "#/components/parameters/KeepVersions"}
       responses:
         "201": {description: it exists}
         default: {$ref: "#/components/responses/Problem"}
@@ -168,6 +172,70 @@ paths:
         - {name: quota_objects, in: query, description: "a number, or none", schema: {type: string}, example: none}
       responses:
         "204": {description: every later write obeys it}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:buckets/{name}/versions:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}, example: photos}
+    put:
+      tags: [keys]
+      summary: Set whether a bucket keeps versions, for how long, or both
+      parameters:
+        - {$ref: "#/components/parameters/Versioning"}
+        - {$ref: "#/components/parameters/KeepVersions"}
+      responses:
+        "204": {description: every later write obeys it}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:versions:
+    get:
+      tags: [keys]
+      summary: List the histories of keys, each with the newest entry first
+      parameters:
+        - {name: prefix, in: query, description: only keys that begin so, schema: {type: string}}
+        - {name: delimiter, in: query, description: sums up the keys below it in prefixes, schema: {type: string}, example: /}
+        - {$ref: "#/components/parameters/At"}
+        - {name: former, in: query, description: leave out present values, schema: {type: boolean}}
+        - {name: after, in: query, description: the member next of the last page, schema: {type: string}}
+        - {$ref: "#/components/parameters/AfterVersion"}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        "200":
+          description: a page of entries
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Versions"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:versions/{key}:
+    parameters:
+      - {$ref: "#/components/parameters/Key"}
+    get:
+      tags: [keys]
+      summary: List the history of a key, or read one version
+      parameters:
+        - {$ref: "#/components/parameters/Version"}
+        - {$ref: "#/components/parameters/AfterVersion"}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        "200":
+          description: a page of entries; with version, its value
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Versions"}}
+            "*/*": {schema: {type: string, format: binary}}
+        "206": {$ref: "#/components/responses/Value"}
+        "304": {description: the value is unchanged}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      tags: [keys]
+      summary: Add an entry to the history of a key, with its id; for restores
+      parameters:
+        - {name: version, in: query, required: true, schema: {type: string}}
+        - {name: kind, in: query, schema: {enum: [version, marker, held], default: version}}
+        - {name: null_version, in: query, description: whether S3 calls it null, schema: {type: boolean}}
+        - {name: ended_at, in: query, description: when it was deleted or replaced, schema: {type: string, format: date-time}}
+        - {name: modified_at, in: query, description: when the value was last changed; now by default, schema: {type: string, format: date-time}}
+        - {name: expires_at, in: query, description: when the value expires, schema: {type: string, format: date-time}}
+      requestBody: {$ref: "#/components/requestBodies/Value"}
+      responses:
+        "200": {$ref: "#/components/responses/Stored"}
+        "201": {$ref: "#/components/responses/Stored"}
         default: {$ref: "#/components/responses/Problem"}
   /kv:public:
     get:
@@ -201,7 +269,8 @@ paths:
         - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
         - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
         - {name: since, in: query, description: "only keys that were deleted in this time, or since this timestamp", schema: {type: string}, example: 2h}
-        - {name: replaced, in: query, description: "replaced values too, if they are older than the present ones; with since, only values from before it", schema: {type: boolean}}
+        - {name: replaced, in: query, description: "replaced values too, if they are older than the present ones; with since, the values of that time", schema: {type: boolean}}
+        - {$ref: "#/components/parameters/At"}
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
         - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
@@ -216,8 +285,9 @@ paths:
       - {$ref: "#/components/parameters/Key"}
     post:
       tags: [keys]
-      summary: Bring back the value that a key had before it was last deleted or replaced
+      summary: Bring back the value that a key had before it was last deleted or replaced, or one version
       parameters:
+        - {$ref: "#/components/parameters/Version"}
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
         - {$ref: "#/components/parameters/IdempotencyKey"}
@@ -868,6 +938,11 @@ components:
     Group: {name: group, in: path, required: true, description: the id of a replicated group, schema: {type: integer}}
     Ttl: {name: ttl, in: query, description: time to live, schema: {$ref: "#/components/schemas/Time"}}
     Forever: {name: forever, in: query, description: "delete at once, also what was deleted before; nothing can be brought back", schema: {type: boolean}}
+    Version: {name: version, in: query, description: the id of a version, schema: {type: string}}
+    AfterVersion: {name: after_version, in: query, description: the member next_version of the last page, schema: {type: string}}
+    At: {name: at, in: query, description: "the keys as they were at this timestamp, or so long ago", schema: {type: string}, example: 2h}
+    Versioning: {name: versioning, in: query, schema: {enum: [enabled, suspended]}}
+    KeepVersions: {name: keep_versions, in: query, description: "the days after which an old version is removed, or forever", schema: {type: string}, example: "30"}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: "with the same one, a repeated request gets the same answer for ten minutes", schema: {type: string, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: the ETag the key must have, schema: {type: string}}
     IfNoneMatch: {name: If-None-Match, in: header, description: "*, for a key that must not exist; to read, the ETag that you have", schema: {type: string}}
@@ -919,6 +994,7 @@ components:
         created_at: {type: string, format: date-time}
         modified_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
+        version: {type: string, description: in a bucket with versions}
     Entry:
       type: object
       required: [key, size, content_type, digest, modified_at]
@@ -934,6 +1010,32 @@ components:
         expires_at: {type: string, format: date-time}
         deleted_at: {type: string, format: date-time}
         held: {type: boolean, description: whether a token with safe_write deleted or replaced this value}
+        version: {type: string, description: in a bucket with versions}
+        null_version: {type: boolean, description: whether S3 calls that version null}
+    Versions:
+      type: object
+      required: [versions, prefixes]
+      properties:
+        versions:
+          type: array
+          items:
+            type: object
+            required: [key, version, kind, latest]
+            properties:
+              key: {type: string}
+              version: {type: string}
+              kind: {enum: [version, marker, undo, lost], description: "a marker is a deletion; undo is kept only for undo; lost, with at, is no longer kept"}
+              latest: {type: boolean}
+              null_version: {type: boolean, description: whether S3 calls it null}
+              held: {type: boolean, description: whether a token with safe_write deleted or replaced it}
+              stored_at: {type: string, format: date-time}
+              ended_at: {type: string, format: date-time, description: when it was deleted or replaced}
+              stored_by: {type: string, description: "the token; only an admin sees it"}
+              ended_by: {type: string}
+              value: {$ref: "#/components/schemas/Entry"}
+        prefixes: {type: array, items: {type: string}}
+        next: {type: [string, "null"], description: ask with this as after for the next page}
+        next_version: {type: [string, "null"], description: and with this as after_version}
     Keys:
       type: object
       required: [keys, next]
@@ -948,7 +1050,6 @@ components:
         keys: {type: integer}
         bytes: {type: integer}
         deleted: {type: integer}
-        not_kept: {type: integer, description: "with since or dry_run: the keys that hold an earlier value, so that undo cannot bring back the deleted one"}
     Restored:
       type: object
       required: [keys, bytes]
@@ -957,6 +1058,9 @@ components:
         bytes: {type: integer}
         restored: {type: integer}
         not_older: {type: integer, description: "with replaced: the keys that stay, because their kept value is not older than the present one"}
+        deleted: {type: integer, description: "with at: the keys that did not exist then"}
+        lost: {type: integer, description: "the keys that stay, because their value of that time is no longer kept"}
+        overtaken: {type: integer, description: "the keys that stay, because they have changed meanwhile"}
     BatchLine:
       type: object
       description: has get, put, delete or undo, each with a key
@@ -966,6 +1070,8 @@ components:
         delete: {type: string}
         undo: {type: string}
         forever: {type: boolean}
+        since: {type: string, format: date-time, description: with forever}
+        version: {type: string, description: for undo}
         value: {type: string}
         base64: {type: string}
         content_type: {type: string}

@@ -45,8 +45,8 @@ import io.kittenfs.master.routes.MasterProxy;
 import io.kittenfs.master.routes.MembershipRoutes;
 import io.kittenfs.master.routes.NewTokens;
 import io.kittenfs.master.routes.NodeLocalKeyRoutes;
-import io.kittenfs.master.routes.QuotaConfirmation;
 import io.kittenfs.master.routes.RebalanceRoutes;
+import io.kittenfs.master.routes.RuleConfirmation;
 import io.kittenfs.master.routes.RuleRoutes;
 import io.kittenfs.master.routes.SettingsRoutes;
 import io.kittenfs.master.routes.StandbyRoutes;
@@ -201,9 +201,11 @@ public final class MasterServer implements Closeable {
             new Jitter(machine.random()));
     ViewPropagation propagation = new ViewPropagation(client, scheduler);
     ExpirySweep expiry =
-        parts.register(new ExpirySweep(node, new RoutedKeys(keys), history, scheduler));
-    QuotaConfirmation quotas = new QuotaConfirmation(node, new RoutedKeys(keys), scheduler);
-    RuleRoutes rules = new RuleRoutes(node, proxy, propagation, quotas, expiry::wake);
+        parts.register(
+            new ExpirySweep(
+                node, new RoutedKeys(keys), history, settings.keepDeleted(), scheduler));
+    RuleConfirmation confirmation = new RuleConfirmation(node, new RoutedKeys(keys), scheduler);
+    RuleRoutes rules = new RuleRoutes(node, proxy, propagation, confirmation, expiry::wake);
     BucketWatch buckets =
         parts.register(
             new BucketWatch(() -> node.view().prefixRules(), new RoutedKeys(keys), scheduler));
@@ -255,7 +257,7 @@ public final class MasterServer implements Closeable {
                           settings,
                           new RoutedKeys(keys),
                           propagation,
-                          quotas,
+                          confirmation,
                           expiry::wake,
                           machine.random())
                       .addTo(forwarded);

@@ -173,6 +173,8 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /kv:buckets",
             "GET /kv:buckets/{name}",
             "GET /kv:changes",
+            "GET /kv:versions",
+            "GET /kv:versions/{key}",
             "GET /kv:zip",
             "GET /map",
             "GET /metrics",

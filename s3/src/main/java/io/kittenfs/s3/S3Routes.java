@@ -28,6 +28,7 @@ import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Operation;
 import io.kittenfs.s3.operations.Permissions;
 import io.kittenfs.s3.operations.Unsupported;
+import io.kittenfs.s3.operations.VersionList;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
@@ -63,6 +64,7 @@ public final class S3Routes {
   private final Buckets buckets;
   private final BucketList bucketList;
   private final Listings listings;
+  private final VersionList versions;
   private final MultipartUploads uploads;
   private final UploadList uploadList;
   private final FormUploads forms;
@@ -96,10 +98,11 @@ public final class S3Routes {
     this.bucketList = new BucketList(directory);
     this.uploadList = new UploadList(keys);
     this.listings = new Listings(keys);
+    this.versions = new VersionList(keys);
     this.uploads =
         new MultipartUploads(directory, objects, random, clock, scheduler, limits.cleanup());
     this.forms = new FormUploads(objects, objectNames, buckets, signatures, control, clock);
-    this.descriptions = new Descriptions(keys, settings);
+    this.descriptions = new Descriptions(keys, buckets, settings);
     this.forwarding = limits.forwarding();
     this.lists = limits.lists();
   }
@@ -249,18 +252,19 @@ public final class S3Routes {
       case CREATE_BUCKET -> buckets.create(exchange, signer, target);
       case DELETE_BUCKET -> buckets.delete(exchange, signer, target);
       case GET_LOCATION -> Xml.of("LocationConstraint").write(exchange, 200);
-      case VERSIONING -> buckets.versioning(exchange, signer);
+      case VERSIONING -> buckets.versioning(exchange, signer, target, control);
       case FIXED_SETTING -> FixedSettings.answer(exchange, signer);
       case POLICY -> rules.policy(exchange, signer, target);
       case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
       case CORS -> rules.cors(exchange, signer, target);
       case BUCKET_TAGS -> rules.tags(exchange, signer, target);
-      case LIST_OBJECTS, LIST_VERSIONS -> listings.objects(exchange, target);
+      case LIST_OBJECTS -> listings.objects(exchange, target);
+      case LIST_VERSIONS -> versions.list(exchange, target);
       case LIST_UPLOADS -> uploadList.list(exchange, target);
       case DELETE_OBJECTS -> deletions.deleteListed(exchange, signer, target);
       case ACL -> descriptions.acl(exchange, signer, target);
       case GET_ATTRIBUTES -> descriptions.attributes(exchange, target);
-      case TAGS -> objects.tags(exchange, signer, target.key());
+      case TAGS -> objects.tags(exchange, signer, target);
       case GET_OBJECT -> downloads.get(exchange, target);
       case PUT_OBJECT -> objects.put(exchange, signer, target.key());
       case COPY_OBJECT -> objects.copy(exchange, signer, target);

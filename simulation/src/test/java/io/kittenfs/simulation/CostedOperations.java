@@ -3,6 +3,7 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.HashCode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.cluster.RemoteRules;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 final class CostedOperations {
 
   private static final String VALUE = "purr";
+  private static final int BATCH_LINES = 1_000;
   private static final String CRC32 = "u0PeXw==";
   private static final String LONG_AGO = "2019-01-01T00:00:00Z";
 
@@ -74,6 +76,7 @@ final class CostedOperations {
     addBuckets();
     addKeys();
     addFolders();
+    addVersions();
     addCommands();
     addJobs();
   }
@@ -245,6 +248,77 @@ final class CostedOperations {
           kv("GET", "/kv:changes?since=start&prefix=" + folder, "");
           return () -> kv("GET", "/kv:changes?since=start&limit=1000&prefix=" + folder, "");
         });
+  }
+
+  private void addVersions() {
+    plain(
+        "PUT /kv:buckets/{name}/versions",
+        () -> kv("PUT", "/kv:buckets/bucket-0/versions?versioning=enabled", ""));
+    onVersions(
+        "GET /kv:versions", folder -> kv("GET", "/kv:versions?limit=1000&prefix=" + folder, ""));
+    onVersions("GET /kv:versions/{key}", folder -> kv("GET", "/kv:versions/" + folder + 0, ""));
+    plain(
+        "PUT /kv:versions/{key}",
+        () -> kv("PUT", "/kv:versions/bucket-0/saved?version=0000018bcfe56800", VALUE));
+    onVersions("DELETE /kv with versions", folder -> kv("DELETE", "/kv?prefix=" + folder, ""));
+    onVersions(
+        "DELETE /kv with versions for good",
+        folder -> kv("DELETE", "/kv?forever=true&prefix=" + folder, ""));
+    cases.put(
+        "POST /kv:undo to a time",
+        name -> {
+          String folder = "bucket-0/" + name;
+          kv("PUT", "/kv:buckets/bucket-0/versions?versioning=enabled", "");
+          store(folder, elements);
+          test.pause(Duration.ofSeconds(100));
+          store(folder, elements);
+          return () ->
+              assertThat(kv("POST", "/kv:undo?at=50s&prefix=" + folder, "").text())
+                  .contains("\"restored\":" + elements);
+        });
+  }
+
+  /** The operation gets a folder whose keys have two versions each. */
+  private void onVersions(String name, Consumer<String> operation) {
+    cases.put(
+        name,
+        inBox -> {
+          String folder = "bucket-0/" + inBox;
+          kv("PUT", "/kv:buckets/bucket-0/versions?versioning=enabled", "");
+          store(folder, elements);
+          store(folder, elements);
+          return () -> operation.accept(folder);
+        });
+  }
+
+  /**
+   * Gives the key {@code papers/a/often} many old versions, and its folder many deleted keys.
+   * Returns what people ordinarily do there, by name.
+   */
+  Map<String, Runnable> besideHistory(int versions, int deleted) {
+    kv("POST", "/kv:buckets/papers?versioning=enabled", "");
+    for (int done = 0; done < versions; done += BATCH_LINES) {
+      batch(Math.min(BATCH_LINES, versions - done), number -> put("papers/a/often", VALUE));
+    }
+    for (int done = 0; done < deleted; done += BATCH_LINES) {
+      String start = "papers/a/gone-" + done + "-";
+      int count = Math.min(BATCH_LINES, deleted - done);
+      store(start, count);
+      batch(count, number -> Map.of("delete", start + number));
+    }
+    store("papers/a/", elements);
+    return ImmutableMap.<String, Runnable>builder()
+        .put("GET", () -> kv("GET", "/kv/papers/a/often", ""))
+        .put("PUT", () -> kv("PUT", "/kv/papers/a/often", VALUE))
+        .put("list", () -> kv("GET", "/kv?prefix=papers/a/", ""))
+        .put("list of one level", () -> kv("GET", "/kv?delimiter=/&prefix=papers/", ""))
+        .put("GetObject", () -> s3("GET", "/papers/a/often", ""))
+        .put("PutObject", () -> s3("PUT", "/papers/a/often", VALUE))
+        .put("ListObjects", () -> s3("GET", "/papers?prefix=a/", ""))
+        .put("a page of versions", () -> s3("GET", "/papers?versions&prefix=a/o&max-keys=5", ""))
+        .put("DeleteObject", () -> s3("DELETE", "/papers/a/often", ""))
+        .put("undo", () -> kv("POST", "/kv:undo/papers/a/often", ""))
+        .buildOrThrow();
   }
 
   private void addCommands() {

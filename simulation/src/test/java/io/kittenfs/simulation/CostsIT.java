@@ -82,6 +82,36 @@ class CostsIT {
         few);
   }
 
+  @Test
+  void oldVersionsCostNothing() throws IOException {
+    Map<String, Cost> few = measureBesideHistory(10, 10);
+
+    assertEach(
+        measureBesideHistory(10_000, 100_000),
+        (name, cost) -> {
+          Cost before = few.get(name);
+          return isWithin(cost, new Cost(before.rows() + 2, before.syncs(), before.calls()));
+        },
+        few);
+  }
+
+  private Map<String, Cost> measureBesideHistory(int versions, int deleted) throws IOException {
+    Map<String, Cost> costs = new LinkedHashMap<>();
+    Scenario.play(
+        directory,
+        1,
+        2,
+        test -> {
+          CostMeter meter = test.cluster().simulator().costs();
+          Map<String, Runnable> operations =
+              new CostedOperations(test, directory, FEW_ELEMENTS).besideHistory(versions, deleted);
+          test.ask("GET", "/kv?limit=1");
+          operations.forEach(
+              (name, run) -> costs.put(name, meter.measure(task -> isPartOf(name, task), run)));
+        });
+    return costs;
+  }
+
   private static boolean isWithin(Cost cost, Cost limit) {
     return cost.rows() <= limit.rows()
         && cost.syncs() <= limit.syncs()

@@ -3,6 +3,7 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.keys.ClusterKeys;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +72,44 @@ class ExpiryRulesIT {
           test.cluster().crash(test.cluster().master(), true);
           test.await("expiry by another master", () -> keys(test).equals(staying));
         });
+  }
+
+  @Test
+  void oldVersionsGoAfterTheirDaysAndThenTheirMarker() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          assertThat(
+                  test.ask("POST", "/kv:buckets/box?versioning=enabled&keep_versions=2").status())
+              .isEqualTo(201);
+          Stream.of("gone", "kept", "kept").forEach(name -> test.put("box/" + name, "x"));
+          test.ask("DELETE", "/kv/box/gone");
+          setClocks(test, Duration.ofHours(36));
+          test.put("box/kept", "y");
+          assertThat(versions(test)).hasSize(5);
+
+          setClocks(test, Duration.ofHours(84));
+          test.await("expiry", () -> versions(test).size() < 5);
+          test.pause(Duration.ofSeconds(5));
+          assertThat(versions(test)).containsExactly("box/kept", "box/kept");
+
+          setClocks(test, Duration.ofDays(100));
+          test.await("expiry", () -> versions(test).size() == 1);
+          assertThat(test.ask("GET", "/kv/box/kept").text()).isEqualTo("y");
+        });
+  }
+
+  private static void setClocks(Scenario test, Duration ahead) {
+    test.cluster().nodes().forEach(node -> node.setClockError(ahead));
+    test.pause(Duration.ofMinutes(2));
+  }
+
+  private static List<String> versions(Scenario test) {
+    return Streams.stream(test.ask("GET", "/kv:versions?prefix=box/").json().path("versions"))
+        .map(entry -> entry.path("key").asText())
+        .toList();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.kittenfs.store;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.UnsignedBytes;
 import io.kittenfs.error.ErrorCode;
@@ -12,6 +13,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.IndexState;
+import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
@@ -42,7 +44,9 @@ final class Lister {
    * @param hash of the key that has the record
    * @param isPrefix whether it stands for all keys that begin with it
    */
-  private record Name(Key key, KeyHash hash, int slot, int generation, boolean isPrefix) {}
+  private record Name(Key key, KeyHash hash, NameEntry entry, boolean isPrefix) {}
+
+  private record Shown(Metadata metadata, boolean isHeld) {}
 
   private static final Comparator<Name> PLACE =
       Comparator.comparing(name -> name.hash().bytes(), ORDER);
@@ -84,8 +88,14 @@ final class Lister {
     List<Name> keys = page.stream().filter(name -> !name.isPrefix()).toList();
     List<Key> prefixes = page.stream().filter(Name::isPrefix).map(Name::key).toList();
     try {
+      List<Shown> entries = entries(scope, keys);
       return new Listing(
-          entries(scope, keys), held(keys), List.of(), prefixes, next, states.owned());
+          Lists.transform(entries, Shown::metadata),
+          held(entries),
+          List.of(),
+          prefixes,
+          next,
+          states.owned());
     } catch (KittenException e) {
       if (!scope.salvage() || e.code() != ErrorCode.INTERNAL) {
         throw e;
@@ -101,16 +111,16 @@ final class Lister {
     }
   }
 
-  private static Set<Key> held(List<Name> names) {
-    return names.stream()
-        .filter(name -> Layer.of(name.generation()) == Layer.HELD)
-        .map(Name::key)
+  private static Set<Key> held(List<Shown> entries) {
+    return entries.stream()
+        .filter(Shown::isHeld)
+        .map(entry -> entry.metadata().key())
         .collect(Collectors.toSet());
   }
 
   /** Reads the records in the order of the database, which is faster than in the order of names. */
-  private List<Metadata> entries(ListScope scope, List<Name> names) {
-    Metadata[] found = new Metadata[names.size()];
+  private List<Shown> entries(ListScope scope, List<Name> names) {
+    Shown[] found = new Shown[names.size()];
     IntStream.range(0, found.length)
         .boxed()
         .sorted(Comparator.comparing(names::get, PLACE))
@@ -118,20 +128,25 @@ final class Lister {
     return Arrays.stream(found).filter(Objects::nonNull).toList();
   }
 
-  /** The metadata of a listed name; null if its key has expired, or was stored again. */
-  private Metadata visible(ListScope scope, Name name) {
-    boolean isHidden =
-        scope.kind() == ListScope.Kind.DELETED
-            && record(name, states.get(name.slot()).generation()).isPresent();
-    return isHidden
+  /** The value of a listed name; null if it has expired, or its key was stored again. */
+  private Shown visible(ListScope scope, Name name) {
+    int generation = states.get(name.entry().slot()).generation();
+    Optional<StoredRecord> present =
+        scope.kind() == ListScope.Kind.KEPT
+            ? Optional.empty()
+            : view.record(name.entry().slot(), generation, name.hash())
+                .filter(record -> !time.isOver(record));
+    if (!scope.deleted()) {
+      return present
+          .map(found -> new Shown(found.metadata().withKey(name.key()), false))
+          .orElse(null);
+    }
+    return present.isPresent()
         ? null
-        : record(name, name.generation())
-            .map(found -> found.metadata().withKey(name.key()))
+        : new KeyHistory(view, KeyHistory.Seek.of(cursor), name.entry(), generation, name.hash())
+            .former(time)
+            .map(found -> new Shown(found.metadata(), found.layer() == Layer.HELD))
             .orElse(null);
-  }
-
-  private Optional<StoredRecord> record(Name name, int generation) {
-    return view.record(name.slot(), generation, name.hash()).filter(record -> !time.isOver(record));
   }
 
   private boolean isTooLong(List<Name> names, int limit) {
@@ -142,25 +157,27 @@ final class Lister {
   private List<Name> names(ListScope scope, Optional<Key> after, int limit) {
     byte[] within = name(scope, scope.prefix().getBytes(StandardCharsets.UTF_8));
     List<Name> names = new ArrayList<>();
-    byte[] from = after.map(key -> behind(scope, key)).orElse(within);
+    byte[] from = after.map(key -> name(scope, scope.behind(key))).orElse(within);
     cursor.seek(ORDER.compare(from, within) < 0 ? within : from);
     while (!isTooLong(names, limit) && cursor.nextWithin(within)) {
       Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
       NameEntry entry = NameEntry.decode(cursor.value());
       int shown = states.get(entry.slot()).generation();
-      Layer kept = entry.isIn(Layer.HELD.in(shown)) ? Layer.HELD : Layer.KEPT;
-      int generation = scope.deleted() ? kept.in(shown) : shown;
-      if (states.shows(entry.slot(), shown) && entry.isIn(generation)) {
-        Name name = new Name(key, scope.storedAs(key).hash(), entry.slot(), generation, false);
+      boolean isIn =
+          scope.deleted()
+              ? Layer.FORMER.stream().anyMatch(layer -> entry.isIn(layer.in(shown)))
+              : entry.isIn(shown);
+      if (states.shows(entry.slot(), shown) && isIn) {
+        Name name = new Name(key, scope.storedAs(key).hash(), entry, false);
         Optional<Key> beginning = scope.beginning(key);
         if (beginning.isEmpty()) {
           add(names, name);
         } else if (visible(scope, name) == null) {
           // The lookup moved this cursor.
-          cursor.seek(behindOne(scope, key));
+          cursor.seek(name(scope, Bytes.concat(key.utf8(), new byte[1])));
         } else {
-          add(names, new Name(beginning.get(), name.hash(), entry.slot(), generation, true));
-          cursor.seek(behindAllWith(scope, beginning.get()));
+          add(names, new Name(beginning.get(), name.hash(), entry, true));
+          cursor.seek(name(scope, scope.behind(key)));
         }
       }
     }
@@ -172,23 +189,6 @@ final class Lister {
     keyBytes += name.key().utf8().length;
   }
 
-  /** The place after a key that was listed, or after all keys with its common beginning. */
-  private byte[] behind(ListScope scope, Key key) {
-    return scope
-        .beginning(key)
-        .map(beginning -> behindAllWith(scope, beginning))
-        .orElseGet(() -> behindOne(scope, key));
-  }
-
-  private byte[] behindOne(ListScope scope, Key key) {
-    return name(scope, Bytes.concat(key.utf8(), new byte[] {0}));
-  }
-
-  /** UTF-8 never contains the byte 0xff. */
-  private byte[] behindAllWith(ListScope scope, Key beginning) {
-    return name(scope, Bytes.concat(beginning.utf8(), new byte[] {(byte) 0xff}));
-  }
-
   private byte[] name(ListScope scope, byte[] utf8) {
     return switch (scope.kind()) {
       case PRESENT -> RowKeys.name(utf8);
@@ -196,6 +196,7 @@ final class Lister {
       // The larger index has all deleted keys, too.
       case DELETED -> hasIndexes.get() ? RowKeys.deletedName(utf8) : RowKeys.keptName(utf8);
       case UPLOADS -> RowKeys.uploadName(utf8);
+      default -> throw new IllegalArgumentException("a list of histories");
     };
   }
 }

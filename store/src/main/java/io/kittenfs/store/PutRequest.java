@@ -1,7 +1,9 @@
 package io.kittenfs.store;
 
 import com.google.common.hash.Hashing;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
@@ -23,6 +25,7 @@ import java.util.Optional;
  * @param times those that the client gives
  * @param holds whether a value that it replaces is held; see {@link Store#deleteAndHold}
  * @param joins the key of a part, if the value is the object of its upload
+ * @param author as {@link ChangeOptions#author}
  */
 public record PutRequest(
     StagedValue value,
@@ -32,7 +35,8 @@ public record PutRequest(
     Optional<IdempotencyKey> once,
     GivenTimes times,
     boolean holds,
-    Optional<Key> joins) {
+    Optional<Key> joins,
+    String author) {
   /** A value that joins no parts. */
   public PutRequest(
       StagedValue value,
@@ -42,7 +46,7 @@ public record PutRequest(
       Optional<IdempotencyKey> once,
       GivenTimes times,
       boolean holds) {
-    this(value, fields, condition, ttl, once, times, holds, Optional.empty());
+    this(value, fields, condition, ttl, once, times, holds, Optional.empty(), "");
   }
 
   /** A value whose request is not recognised when it is repeated. */
@@ -66,7 +70,14 @@ public record PutRequest(
         .putUnencodedChars(fields.ofFormat4().values().toString())
         .putUnencodedChars(condition.toString())
         .putUnencodedChars(ttl.toString())
-        .putUnencodedChars(times.isEmpty() ? "" : times.toString())
+        .putUnencodedChars(
+            times.isEmpty()
+                ? ""
+                : "GivenTimes[modified=%s, expires=%s]%s"
+                    .formatted(
+                        times.modified(),
+                        times.expires(),
+                        times.version().map(GivenVersion::toString).orElse("")))
         .hash()
         .asBytes();
   }

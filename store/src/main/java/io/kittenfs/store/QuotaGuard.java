@@ -7,11 +7,11 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.model.Usage;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.store.database.OwnedSlots;
 import io.kittenfs.store.record.BucketShare;
 import io.kittenfs.store.record.Layer;
@@ -95,35 +95,16 @@ public final class QuotaGuard {
         : Optional.of(new Demand(key, share, holds));
   }
 
-  /** The same for an undo. A held value counts already, but not as an object. */
-  public Optional<Demand> ofUndo(Key key) {
-    return ofPut(key, RepresentationFields.NONE, 0, false)
-        .flatMap(
-            any ->
-                ofPut(
-                    key,
-                    RepresentationFields.NONE,
-                    record(Layer.KEPT, key).map(Metadata::size).orElse(0L),
-                    false))
-        .filter(any -> record(Layer.KEPT, key).or(() -> record(Layer.HELD, key)).isPresent());
-  }
-
-  private Optional<Metadata> record(Layer layer, Key key) {
-    int slot = key.hash().slot(options.slots());
-    return view.record(layer, slot, view.slot(slot).generation(), key.hash())
-        .map(StoredRecord::metadata);
-  }
-
   /** By how much a write would change its bucket now. */
   private Usage growth(Demand demand) {
     Usage size = demand.share().usage();
-    return record(Layer.VALUES, demand.key())
+    Key key = demand.key();
+    int slot = key.hash().slot(options.slots());
+    return view.record(Layer.VALUES, slot, view.slot(slot).generation(), key.hash())
+        .map(StoredRecord::metadata)
+        .filter(replaced -> !replaced.hasId() && view.versioning(key) != Versioning.ENABLED)
         .map(replaced -> BucketShare.of(Layer.VALUES, replaced).usage())
-        .map(
-            freed ->
-                demand.holds() && record(Layer.HELD, demand.key()).isEmpty()
-                    ? Usage.of(freed.objects(), 0)
-                    : freed)
+        .map(freed -> demand.holds() ? Usage.of(freed.objects(), 0) : freed)
         .map(size::minus)
         .orElse(size);
   }

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Decides which changes the right safe_write may make: none after which undo lacks a value that it
- * had, and none that lets such a value end later.
+ * Decides which changes the right safe_write may make in format 4, where a key has one former
+ * value: none after which undo lacks a value that it had, and none that lets such a value end
+ * later.
  *
  * <p>The leader decides, and not {@link HoldingCommand}, whose effect must be the same in all
  * releases. The command gets the condition that the key is still as the leader saw it. A key that
@@ -60,12 +61,17 @@ final class SafeWrites {
       boolean expires,
       StoreReader.Records records,
       Function<Precondition, PreparedWrite<R>> change) {
+    refuseUploads(key);
+    return attempt(new Request<>(key.hash(), condition, expires, change), records, 1);
+  }
+
+  /** Refuses a key of an upload with FORBIDDEN. */
+  static void refuseUploads(Key key) {
     if (InternalKeys.isOfUpload(key)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write changes no keys of S3 uploads, below .s3/. Nothing was changed.");
     }
-    return attempt(new Request<>(key.hash(), condition, expires, change), records, 1);
   }
 
   private record Request<R>(
@@ -101,7 +107,7 @@ final class SafeWrites {
             });
   }
 
-  private static Precondition unchanged(Optional<Metadata> present) {
+  static Precondition unchanged(Optional<Metadata> present) {
     return present.map(it -> Precondition.matching(it.etag())).orElseGet(Precondition.Absent::new);
   }
 
@@ -119,10 +125,7 @@ final class SafeWrites {
   private static Optional<KittenException> refusal(
       Optional<Metadata> present, Optional<Metadata> former, boolean expires) {
     if (expires && (present.isPresent() || former.isPresent())) {
-      // The same bytes with a time to live would hide the loss until undo has nothing left.
-      return conflict(
-          "The right safe_write sets no time to live on a key that exists, or that undo can bring"
-              + " back. Use a new key.");
+      return Optional.of(HoldingCommand.wouldExpire());
     }
     if (present.isPresent()
         && former.isPresent()

@@ -6,6 +6,7 @@ import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.log.LogStatus;
@@ -15,7 +16,11 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SpaceUse;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.ValueWriter;
@@ -25,6 +30,8 @@ import io.kittenfs.store.database.PinnedCursor;
 import io.kittenfs.store.feed.StoreFeed;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.StoreTotals;
 import io.kittenfs.store.record.Stored;
@@ -36,6 +43,7 @@ import io.kittenfs.store.transfer.SnapshotInstall;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
 import io.kittenfs.store.transfer.StoreSnapshot;
+import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.ValuePart;
 import java.io.Closeable;
 import java.io.IOException;
@@ -174,7 +182,7 @@ public final class Store implements Closeable {
    * @throws NotOwnerException when the slot of the first key is not here
    */
   public <T> T prepare(Key first, Function<StoreBatch, T> preparing) {
-    StoreBatch batch = new StoreBatch(parts.reader, parts.writer, parts.uploads);
+    StoreBatch batch = new StoreBatch(parts);
     return parts.reader.readWith(first.hash(), () -> preparing.apply(batch));
   }
 
@@ -197,9 +205,24 @@ public final class Store implements Closeable {
     return parts.reader.get(key.hash());
   }
 
-  /** As {@link #get}, for the value that the key holds for undo. */
+  /** As {@link #get}, for the newest value that the key holds for undo. */
   public Optional<OpenValue> getHeld(Key key) {
-    return parts.reader.getHeld(key.hash());
+    return parts.reader.getHeld(key);
+  }
+
+  /**
+   * As {@link #get}, for an entry in the history of a key. It may be a delete marker.
+   *
+   * @param id empty for the newest version
+   * @param withUndo whether it may also be a value that is kept or held
+   */
+  public Optional<OpenValue> getVersion(Key key, Optional<VersionId> id, boolean withUndo) {
+    return parts.reader.getVersion(key, id, withUndo ? KeyHistory.ALL : KeyHistory.VERSIONS);
+  }
+
+  /** Whether the bucket of a key has versions, or has had them. */
+  public boolean hasVersions(Key key) {
+    return parts.view.versioning(key) != Versioning.OFF;
   }
 
   /** As {@link #get}, without opening the value. */
@@ -275,62 +298,71 @@ public final class Store implements Closeable {
   }
 
   /**
-   * Deletes a key. Its value is kept for a while, see {@link #undo}.
+   * Deletes a key, or removes entries of its history.
    *
-   * @param forever whether the value is deleted at once, and also one that is already kept
-   * @return the metadata of the deleted key; empty when there was none and the condition allows
-   *     that
+   * @return the delete marker that it has added, or else a value that it has removed; empty when
+   *     there was none and the condition allows that
    * @throws PreconditionFailedException when the condition does not hold; nothing changed
    * @throws NotOwnerException when the key's slot is not here; nothing changed
    * @throws SlotFrozenException when the key's slot currently refuses writes; nothing changed
    */
-  public Optional<Metadata> delete(Key key, Precondition condition, boolean forever) {
-    return delete(key, condition, forever, Optional.empty());
-  }
-
-  /** The same for a request that gets the same result when it is repeated. */
-  public Optional<Metadata> delete(
-      Key key, Precondition condition, boolean forever, Optional<IdempotencyKey> once) {
-    return parts.writer.delete(key, condition, forever, once, parts.reader::record).run();
+  public Optional<Metadata> remove(Key key, ChangeOptions options, Removal removal) {
+    if (removal.kind() == Removal.Kind.HELD) {
+      parts.submitter.awaitReadable();
+    }
+    return parts.removals.prepare(key, options, removal, parts.reader::record).run();
   }
 
   /**
-   * As {@link #delete}, but holds the value: neither a later change nor a full disk displaces it.
+   * As {@link #remove}, for a key.
    *
-   * @throws KittenException CONFLICT while undo has another value of the key
+   * @param forever whether its history goes, too
    */
-  public Optional<Metadata> deleteAndHold(
-      Key key, Precondition condition, Optional<IdempotencyKey> once) {
-    return parts.writer.deleteAndHold(key, condition, once, parts.reader::record).run();
-  }
-
-  /** Removes the held value of a key, and returns whether there was one. */
-  public boolean forgetHeld(Key key) {
-    parts.submitter.awaitReadable();
-    return parts.writer.forgetHeld(key).run();
+  public Optional<Metadata> delete(Key key, Precondition condition, boolean forever) {
+    return remove(
+        key, ChangeOptions.NONE.when(condition), forever ? Removal.FOREVER : Removal.PRESENT);
   }
 
   /**
    * Replaces the tags of a value, whose ETag stays. Returns its metadata; empty without a value.
+   *
+   * @param id empty for the present value
    */
-  public Optional<Metadata> tag(Key key, String tags) {
-    return parts.writer.tag(key, tags);
+  public Optional<Metadata> tag(Key key, Optional<VersionId> id, String tags) {
+    return parts.writer.tag(key, id, tags);
   }
 
   /**
-   * Brings back the value that a key had before it was last deleted or replaced. The present value
-   * is kept instead, so a second undo reverts the first.
+   * Brings back a former value of a key. The present one goes into the history.
    *
-   * @return the new metadata of the key; empty when no value is kept and the condition allows that
-   * @throws KittenException as {@link #delete}
+   * @param id empty for the newest former value, so that a second undo reverts the first
+   * @return the new metadata of the key; empty when there is no such value and the condition allows
+   *     that
+   * @throws KittenException as {@link #remove}
    */
-  public Optional<Metadata> undo(Key key, Precondition condition) {
-    return undo(key, condition, Optional.empty());
+  public Optional<Metadata> undo(Key key, ChangeOptions options, Optional<VersionId> id) {
+    parts.submitter.awaitReadable();
+    return parts.restores.prepare(key, options, id, true).run();
   }
 
-  /** The same for a request that gets the same result when it is repeated. */
-  public Optional<Metadata> undo(Key key, Precondition condition, Optional<IdempotencyKey> once) {
-    return parts.writer.undo(key, condition, once).run();
+  /**
+   * What such an undo would add to a bucket with a quota; empty for any other, or without that
+   * value.
+   */
+  public Optional<QuotaGuard.Demand> demandOfUndo(Key key, Optional<VersionId> id) {
+    QuotaGuard quotas = parts.buckets.quotas();
+    // A held value counts already, but not as an object.
+    return quotas
+        .ofPut(key, RepresentationFields.NONE, 0, false)
+        .filter(any -> parts.slots.isHere(key.hash().slot(parts.slotReader.slots())))
+        .flatMap(any -> parts.restores.wanted(key, id))
+        .flatMap(
+            entry ->
+                quotas.ofPut(
+                    key,
+                    RepresentationFields.NONE,
+                    entry.layer() == Layer.HELD ? 0 : entry.metadata().size(),
+                    false));
   }
 
   /**
@@ -339,7 +371,7 @@ public final class Store implements Closeable {
    * @param ttl the time from now until the key expires, 1 ms to 100 years; empty for never
    * @return the new metadata of the key; empty when there is no such key and the condition allows
    *     that
-   * @throws KittenException as {@link #delete}
+   * @throws KittenException as {@link #remove}
    */
   public Optional<Metadata> touch(Key key, Precondition condition, Optional<Duration> ttl) {
     return touch(key, condition, ttl, Optional.empty());
@@ -388,6 +420,14 @@ public final class Store implements Closeable {
    */
   public Listing list(ListScope scope, Optional<Key> after, int limit, long bytes) {
     return parts.reader.list(scope, after, limit, bytes);
+  }
+
+  /**
+   * The same for a scope that {@linkplain ListScope#isOfHistory is of histories}, in the form that
+   * nodes exchange.
+   */
+  public ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long bytes) {
+    return parts.reader.listHistory(scope, after, limit, bytes);
   }
 
   /** Opens a consistent view of everything in a slot. The caller closes it. */
@@ -473,7 +513,7 @@ public final class Store implements Closeable {
    * 100.
    */
   public long damagedValues() {
-    return parts.damage.values(parts.reader::copyOf);
+    return parts.damage.values(parts.reader::copyIn);
   }
 
   /** Records that this copy is damaged, unless that is known already. */

@@ -1,9 +1,10 @@
 package io.kittenfs.store;
 
-import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
@@ -15,14 +16,12 @@ import java.util.Optional;
  */
 public final class StoreBatch {
 
+  private final StoreParts parts;
   private final StoreReader reader;
-  private final StoreWriter writer;
-  private final UploadDigests uploads;
 
-  StoreBatch(StoreReader reader, StoreWriter writer, UploadDigests uploads) {
-    this.reader = reader;
-    this.writer = writer;
-    this.uploads = uploads;
+  StoreBatch(StoreParts parts) {
+    this.parts = parts;
+    this.reader = parts.reader;
   }
 
   /** As {@link Store#get}. */
@@ -37,36 +36,25 @@ public final class StoreBatch {
 
   /** As {@link Store#put}. */
   public PreparedWrite<Stored> put(Key key, PutRequest request) {
-    return writer
+    return parts
+        .writer
         .put(key, request, reader::recordWithinRead)
         .then(
             result -> {
               Stored stored = result.get();
-              uploads.stored(key);
+              parts.uploads.stored(key);
               return stored;
             });
   }
 
-  /** As {@link Store#delete(Key, Precondition, boolean, Optional)}. */
-  public PreparedWrite<Optional<Metadata>> delete(
-      Key key, Precondition condition, boolean forever, Optional<IdempotencyKey> once) {
-    return writer.delete(key, condition, forever, once, reader::recordWithinRead);
+  /** As {@link Store#remove}. */
+  public PreparedWrite<Optional<Metadata>> remove(Key key, ChangeOptions options, Removal removal) {
+    return parts.removals.prepare(key, options, removal, reader::recordWithinRead);
   }
 
-  /** As {@link Store#deleteAndHold}. */
-  public PreparedWrite<Optional<Metadata>> deleteAndHold(
-      Key key, Precondition condition, Optional<IdempotencyKey> once) {
-    return writer.deleteAndHold(key, condition, once, reader::recordWithinRead);
-  }
-
-  /** As {@link Store#undo(Key, Precondition, Optional)}. */
+  /** As {@link Store#undo}, but refuses a large version with UNAVAILABLE. */
   public PreparedWrite<Optional<Metadata>> undo(
-      Key key, Precondition condition, Optional<IdempotencyKey> once) {
-    return writer.undo(key, condition, once);
-  }
-
-  /** As {@link Store#forgetHeld}. */
-  public PreparedWrite<Boolean> forgetHeld(Key key) {
-    return writer.forgetHeld(key);
+      Key key, ChangeOptions options, Optional<VersionId> id) {
+    return parts.restores.prepare(key, options, id, false);
   }
 }

@@ -76,6 +76,8 @@ final class StoreParts implements Closeable {
   final Submitter submitter;
   final StoreReader reader;
   final StoreWriter writer;
+  final Removals removals;
+  final Restores restores;
   final UploadDigests uploads;
   final StoreFeed feed;
   final StoreBuckets buckets;
@@ -189,7 +191,11 @@ final class StoreParts implements Closeable {
         new StoreReader(options.slots(), slotStates, database, view, keeper, log, clock, damage);
     this.blobs = new SharedBlobs(database, files, values, reaper, reader);
     this.uploads = new UploadDigests(reader, scheduler);
-    this.writer = new StoreWriter(options, view, reader, values, submitter, space, reclaimer);
+    Commands commands = new Commands(options, view, reader, submitter);
+    SafeWrites safeWrites = new SafeWrites(options.slots(), view, reader, submitter);
+    this.writer = new StoreWriter(commands, values, space, safeWrites);
+    this.removals = new Removals(commands, values, space, reclaimer, safeWrites);
+    this.restores = new Restores(commands, writer, values, space);
 
     this.slots =
         new Slots(

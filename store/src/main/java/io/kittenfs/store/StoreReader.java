@@ -9,20 +9,27 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.BlobKeeper;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.database.SlotStatesCache;
+import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.InlineValue;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -110,14 +117,61 @@ final class StoreReader {
   }
 
   /** As {@link Store#getHeld}. */
-  Optional<OpenValue> getHeld(KeyHash hash) {
-    return get(hash, same -> damage.watch(() -> log.read(() -> held(hash))));
+  Optional<OpenValue> getHeld(Key key) {
+    return getFormer(
+        key,
+        (history, time) ->
+            history
+                .below(Long.MAX_VALUE, Set.of(Layer.HELD))
+                .filter(entry -> !time.isOver(entry.record()))
+                .findFirst());
   }
 
-  private Optional<StoredRecord> held(KeyHash hash) {
-    int slot = hash.slot(slots);
-    return view.held(slot, view.owned(slot).generation(), hash)
-        .filter(record -> !isExpired(record));
+  /** As {@link Store#getVersion}. */
+  Optional<OpenValue> getVersion(Key key, Optional<VersionId> id, Set<Layer> layers) {
+    return getFormer(
+        key,
+        (history, time) ->
+            (id.isPresent()
+                    ? history.find(id.get(), layers)
+                    : history.newest(layers).filter(entry -> !time.isOver(entry.record())))
+                .filter(new HistoryDescription(history, time, () -> view.versioning(key))::exists));
+  }
+
+  private Optional<OpenValue> getFormer(Key key, Choice choice) {
+    return get(
+        key.hash(),
+        same -> log.read(() -> entryWithinRead(key, choice)).map(HistoryEntry::readable));
+  }
+
+  /** Picks an entry of a history. */
+  @FunctionalInterface
+  interface Choice {
+    Optional<HistoryEntry> in(KeyHistory history, ExpiryTime time);
+  }
+
+  /** Finds an entry in this copy, as of one moment. */
+  Optional<HistoryEntry> entryWithinRead(Key key, Choice choice) {
+    int slot = key.hash().slot(slots);
+    long now = clock.millisForExpiry();
+    return damage.watch(
+        () -> {
+          try (Cursor cursor = database.cursor()) {
+            StoreView then = new StoreView(cursor::get);
+            return choice.in(
+                KeyHistory.of(
+                    then, KeyHistory.Seek.of(cursor), slot, then.owned(slot).generation(), key),
+                view.time(now));
+          }
+        });
+  }
+
+  /** Finds a value that {@link Damage} knows, in this copy. */
+  Optional<StoredRecord> copyIn(Layer layer, KeyHash address) {
+    int slot = address.slot(slots);
+    return layer == Layer.VALUES
+        ? copyOf(address)
+        : view.record(layer, slot, view.slot(slot).generation(), address);
   }
 
   /** As {@link Store#tryGet}. */
@@ -236,6 +290,18 @@ final class StoreReader {
           long now = clock.millisForExpiry();
           try (Cursor cursor = database.cursor()) {
             return new Lister(cursor, slotStates.of(cursor), now, bytes).list(scope, after, limit);
+          }
+        });
+  }
+
+  /** As {@link Store#listHistory}. */
+  ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long bytes) {
+    return log.read(
+        () -> {
+          long now = clock.millisForExpiry();
+          try (Cursor cursor = database.cursor()) {
+            return new HistoryLister(cursor, slotStates.of(cursor), now, scope)
+                .page(after, limit, bytes);
           }
         });
   }

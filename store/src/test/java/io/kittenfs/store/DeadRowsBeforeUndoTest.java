@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.model.Key;
@@ -60,8 +61,8 @@ class DeadRowsBeforeUndoTest {
 
       free.addAndGet(-10 * SIZE);
       await().until(() -> !space.relieve() && store.spaceUse().kept() < COUNT * SIZE);
-      assertThat(store.undo(Key.of("key9"), new Precondition.None())).isEmpty();
-      assertThat(store.undo(Key.of("key10"), new Precondition.None())).isPresent();
+      assertThat(store.undo(Key.of("key9"), ChangeOptions.NONE, Optional.empty())).isEmpty();
+      assertThat(store.undo(Key.of("key10"), ChangeOptions.NONE, Optional.empty())).isPresent();
     }
   }
 }

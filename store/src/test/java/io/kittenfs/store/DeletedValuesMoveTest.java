@@ -4,6 +4,7 @@ import static io.kittenfs.store.SlotFixture.DESTINATION;
 import static io.kittenfs.store.SlotFixture.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
@@ -59,7 +60,9 @@ class DeletedValuesMoveTest {
   }
 
   private String restored(String key) {
-    assertThat(destination.undo(Key.of(key), new Precondition.None())).as(key).isPresent();
+    assertThat(destination.undo(Key.of(key), ChangeOptions.NONE, Optional.empty()))
+        .as(key)
+        .isPresent();
     return new String(TestStores.get(destination, key).orElseThrow(), StandardCharsets.UTF_8);
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.fixture.FilesBelow;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -86,7 +87,7 @@ class DeletedValuesTest {
   }
 
   private Optional<Metadata> undo(String key) {
-    return store.undo(Key.of(key), new Precondition.None());
+    return store.undo(Key.of(key), ChangeOptions.NONE, Optional.empty());
   }
 
   private int size(String key) {
@@ -169,7 +170,12 @@ class DeletedValuesTest {
     put("key", 1);
     delete("key");
     put("key", 2);
-    assertThatThrownBy(() -> store.undo(Key.of("key"), new Precondition.Absent()))
+    assertThatThrownBy(
+            () ->
+                store.undo(
+                    Key.of("key"),
+                    ChangeOptions.NONE.when(new Precondition.Absent()),
+                    Optional.empty()))
         .isInstanceOf(PreconditionFailedException.class);
     assertThat(size("key")).isEqualTo(2);
   }

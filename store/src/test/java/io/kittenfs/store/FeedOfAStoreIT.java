@@ -85,7 +85,7 @@ class FeedOfAStoreIT {
     List.of("a/deleted", "a/again").forEach(this::delete);
     List.of("a/again", "b").forEach(key -> TestStores.put(store, key, "y"));
     store.touch(Key.of("a/touched"), ANY, Optional.of(Duration.ofDays(1)));
-    store.tag(Key.of("a/tagged"), "k=v");
+    store.tag(Key.of("a/tagged"), Optional.empty(), "k=v");
     now.set(now.get().plusSeconds(10));
     assertThat(store.metadata(Key.of("a/expired"))).isEmpty();
     if (isRestarted) {

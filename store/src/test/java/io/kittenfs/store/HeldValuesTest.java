@@ -8,6 +8,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.fixture.FilesBelow;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
@@ -15,6 +16,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -33,7 +35,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nothing displaces a held value before its time. */
+/**
+ * Nothing displaces a held value before its time, also while a worker knows only one for each key.
+ */
 class HeldValuesTest {
   private static final Instant START = Instant.ofEpochMilli(1_700_000_000_000L);
   private static final Duration KEPT = Duration.ofHours(24);
@@ -87,11 +91,13 @@ class HeldValuesTest {
   }
 
   private void delete() {
-    assertThat(store.deleteAndHold(KEY, ALWAYS, Optional.empty())).isPresent();
+    assertThat(
+            store.remove(KEY, new ChangeOptions(ALWAYS, Optional.empty(), true), Removal.PRESENT))
+        .isPresent();
   }
 
   private int sizeAfterUndo() {
-    assertThat(store.undo(KEY, ALWAYS)).isPresent();
+    assertThat(store.undo(KEY, ChangeOptions.NONE.when(ALWAYS), Optional.empty())).isPresent();
     return TestStores.get(store, KEY.text()).orElseThrow().length;
   }
 
@@ -157,9 +163,11 @@ class HeldValuesTest {
   void aRepeatedRequestGetsItsFirstResultAlthoughANewOneIsRefused() {
     Optional<IdempotencyKey> once = IdempotencyKey.parse(List.of("once"));
     put(1);
-    Optional<Metadata> deleted = store.deleteAndHold(KEY, ALWAYS, once);
+    Optional<Metadata> deleted =
+        store.remove(KEY, new ChangeOptions(ALWAYS, once, true), Removal.PRESENT);
     put(2);
-    assertThat(store.deleteAndHold(KEY, ALWAYS, once)).isEqualTo(deleted);
+    assertThat(store.remove(KEY, new ChangeOptions(ALWAYS, once, true), Removal.PRESENT))
+        .isEqualTo(deleted);
     assertRefused(ErrorCode.CONFLICT, this::delete);
   }
 
@@ -168,7 +176,11 @@ class HeldValuesTest {
     put(1);
     assertRefused(
         ErrorCode.PRECONDITION_FAILED,
-        () -> store.deleteAndHold(KEY, Precondition.matching("\"0\""), Optional.empty()));
+        () ->
+            store.remove(
+                KEY,
+                new ChangeOptions(Precondition.matching("\"0\""), Optional.empty(), true),
+                Removal.PRESENT));
   }
 
   @Test
@@ -195,7 +207,12 @@ class HeldValuesTest {
     free.set(MIN_FREE - 1);
     await().until(() -> blobs() < 2);
     assertRefused(
-        ErrorCode.DISK_FULL, () -> store.deleteAndHold(Key.of("other"), ALWAYS, Optional.empty()));
+        ErrorCode.DISK_FULL,
+        () ->
+            store.remove(
+                Key.of("other"),
+                new ChangeOptions(ALWAYS, Optional.empty(), true),
+                Removal.PRESENT));
     assertThat(sizeAfterUndo()).isEqualTo(LARGE);
   }
 
@@ -206,11 +223,11 @@ class HeldValuesTest {
     now.set(START.plus(KEPT).plusSeconds(1));
     await().until(() -> blobs() == 0);
     put(3);
-    assertThat(store.forgetHeld(KEY)).isTrue();
-    assertThat(store.forgetHeld(KEY)).isFalse();
+    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.HELD).isPresent()).isTrue();
+    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.HELD).isPresent()).isFalse();
     delete();
     assertThat(store.delete(KEY, ALWAYS, true)).isPresent();
-    assertThat(store.undo(KEY, ALWAYS)).isEmpty();
+    assertThat(store.undo(KEY, ChangeOptions.NONE.when(ALWAYS), Optional.empty())).isEmpty();
   }
 
   @Test
@@ -219,6 +236,6 @@ class HeldValuesTest {
     format.set(WorkerFormat.GIVEN_TIMES);
     assertRefused(ErrorCode.CONFLICT, () -> put(2));
     assertRefused(ErrorCode.CONFLICT, this::delete);
-    assertRefused(ErrorCode.CONFLICT, () -> store.tag(KEY, "a=b"));
+    assertRefused(ErrorCode.CONFLICT, () -> store.tag(KEY, Optional.empty(), "a=b"));
   }
 }

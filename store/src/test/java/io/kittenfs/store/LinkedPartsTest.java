@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Precondition;
@@ -192,7 +193,7 @@ class LinkedPartsTest {
   void itComesBackWithAnUndoAndMovesToAnotherStore() throws IOException {
     completeAndDeleteParts();
     store.delete(WHOLE, ANY, false);
-    store.undo(WHOLE, ANY);
+    store.undo(WHOLE, ChangeOptions.NONE.when(ANY), Optional.empty());
     ByteArrayOutputStream stream = new ByteArrayOutputStream();
     try (StoreExport export = store.export(0);
         Store other = TestStores.open(directory.resolve("other"));

@@ -9,11 +9,13 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.MemoryEngine;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.store.blob.ValueWriter;
@@ -126,10 +128,11 @@ class ListIndexesTest {
             case PUT -> put(store, key, step.value(), Optional.empty());
             case PUT_WITH_TTL -> put(store, key, step.value(), ttl);
             case DELETE -> store.delete(key, NONE, false);
-            case DELETE_AND_HOLD -> store.deleteAndHold(key, NONE, Optional.empty());
+            case DELETE_AND_HOLD ->
+                store.remove(key, new ChangeOptions(NONE, Optional.empty(), true), Removal.PRESENT);
             case DELETE_FOREVER -> store.delete(key, NONE, true);
-            case FORGET_HELD -> store.forgetHeld(key);
-            case UNDO -> store.undo(key, NONE);
+            case FORGET_HELD -> store.remove(key, ChangeOptions.NONE, Removal.HELD).isPresent();
+            case UNDO -> store.undo(key, ChangeOptions.NONE.when(NONE), Optional.empty());
             case SET_TTL -> store.touch(key, NONE, ttl);
             case REMOVE_TTL -> store.touch(key, NONE, Optional.empty());
             case WAIT -> now.addAndGet(2_000);

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.HashCode;
 import io.kittenfs.fixture.Choices;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.store.command.AddVersionCommand;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
@@ -31,12 +36,17 @@ import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
+import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.command.PutCommand;
+import io.kittenfs.store.command.RemoveCommand;
+import io.kittenfs.store.command.RestoreCommand;
+import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.command.SaveRegistryCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.command.TagCommand;
+import io.kittenfs.store.command.TagVersionCommand;
 import io.kittenfs.store.command.TouchCommand;
 import io.kittenfs.store.command.UndoCommand;
 import io.kittenfs.store.command.WriteRulesCommand;
@@ -156,6 +166,34 @@ public final class RandomCommands {
     add(
         WriteRulesCommand.class,
         () -> new WriteRulesCommand(anyLong(), many(this::key), many(() -> choices.bytes(17))));
+    add(
+        RetiringCommand.class,
+        () ->
+            new RetiringCommand<>(choices.of(Layer.KEPT, Layer.HELD), choices.ascii(0, 80), put()));
+    add(
+        RemoveCommand.class,
+        () -> new RemoveCommand(anyInt(), key(), removal(), condition(), anyLong()));
+    add(
+        PurgeCommand.class,
+        () -> new PurgeCommand(anyInt(), key(), removal(), anyLong(), anyLong()));
+    add(
+        RestoreCommand.class,
+        () -> new RestoreCommand(anyInt(), key(), anyLong(), condition(), anyLong()));
+    add(
+        AddVersionCommand.class,
+        () ->
+            new AddVersionCommand(
+                new GivenTimes(optional(this::time), optional(this::time))
+                    .with(
+                        new GivenVersion(
+                            version(),
+                            choices.of(GivenVersion.Kind.values()),
+                            flag(),
+                            optional(this::time))),
+                put()));
+    add(
+        TagVersionCommand.class,
+        () -> new TagVersionCommand(anyInt(), key(), anyLong(), choices.bytes(32), anyLong()));
     add(JoinCommand.class, () -> new JoinCommand(key(), key(), put()));
     add(CheckpointCommand.class, () -> new CheckpointCommand(anyLong(), flag()));
   }
@@ -198,6 +236,18 @@ public final class RandomCommands {
     Key key = key();
     long now = choices.between(0, 2 * CENTURY_MILLIS);
     return new PutCommand(anyInt(), key, key.hash(), value(), fields(), condition(), ttl(), now);
+  }
+
+  private VersionId version() {
+    return new VersionId(choices.between(1, Long.MAX_VALUE));
+  }
+
+  private Removal removal() {
+    return choices.of(
+        Removal.PRESENT,
+        Removal.FOREVER.onlySince(time()),
+        Removal.HELD.onlySince(time()),
+        Removal.ofVersion(version()));
   }
 
   private SlotRange range() {

@@ -14,7 +14,7 @@ import io.kittenfs.log.LogStatus;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReader;
-import io.kittenfs.store.command.PutCommand;
+import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -40,6 +40,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import okio.Source;
 
 /**
  * Three copies of one store. The first one leads, and each command that it submits is applied on
@@ -170,7 +171,7 @@ public final class StoreCopies implements AutoCloseable {
       // When a test has the result, all copies have the command.
       answers.forEach(answer -> answer.handle((result, failure) -> result).join());
       CompletableFuture<R> answer = super.submit(command);
-      if (answersAreLost && command instanceof PutCommand) {
+      if (answersAreLost && command instanceof RetiringCommand) {
         return answer.thenCompose(
             unused ->
                 CompletableFuture.failedFuture(

@@ -8,6 +8,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -130,7 +131,7 @@ class StoreModelTest {
     }
 
     private void undo(Key key, Optional<Expected> present) {
-      Optional<Metadata> restored = store.undo(key, new Precondition.None());
+      Optional<Metadata> restored = store.undo(key, ChangeOptions.NONE, Optional.empty());
       Optional<Expected> before = Optional.ofNullable(kept.get(key));
       assertThat(restored.isPresent()).isEqualTo(before.isPresent());
       if (before.isPresent()) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import io.kittenfs.api.VersionEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
@@ -20,6 +21,7 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.Usage;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.command.CountCommand;
@@ -27,6 +29,7 @@ import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.store.keys.StoreKeys;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.ValuePart;
+import io.kittenfs.wire.VersionsOfKey;
 import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,7 +119,7 @@ class UsageOfBucketsTest {
           case DELETE, DELETE_FOREVER ->
               keys.delete(key, ChangeOptions.NONE, step.kind() == Kind.DELETE_FOREVER);
           case DELETE_AND_HOLD -> keys.delete(key, holding, false);
-          case FORGET_HELD -> keys.forgetHeld(key);
+          case FORGET_HELD -> keys.remove(key, ChangeOptions.NONE, Removal.HELD);
           case UNDO -> keys.undo(key, ChangeOptions.NONE);
           case PUT_PART ->
               keys.put(
@@ -152,27 +155,28 @@ class UsageOfBucketsTest {
 
   private static Map<String, Usage> count(Store store) {
     Map<String, Usage> all = new TreeMap<>();
-    BiConsumer<Metadata, Usage> add =
-        (value, usage) -> {
-          String top =
-              value.key().text().startsWith(UPLOAD)
-                  ? "box/"
-                  : value.key().text().replaceFirst("/.*", "/");
+    BiConsumer<String, Usage> add =
+        (key, usage) -> {
+          String top = key.startsWith(UPLOAD) ? "box/" : key.replaceFirst("/.*", "/");
           if (top.matches("[a-z0-9.]{3,}/")) {
             all.merge(top.replace("/", ""), usage, Usage::plus);
           }
         };
     for (Metadata value : list(store, ListScope.of(""))) {
       add.accept(
-          value,
+          value.key().text(),
           value.key().text().startsWith(UPLOAD)
               ? new Usage(0, value.size(), 0, value.size())
               : Usage.of(1, value.size()));
     }
-    Listing former = store.list(ListScope.of("").ofKept(), Optional.empty(), 10_000, 1 << 20);
-    former.entries().stream()
-        .filter(value -> former.held().contains(value.key()))
-        .forEach(value -> add.accept(value, new Usage(0, value.size(), value.size(), 0)));
+    store
+        .listHistory(ListScope.of("").as(ListScope.Kind.FORMER), Optional.empty(), 10_000, 1 << 20)
+        .entries()
+        .stream()
+        .flatMap(key -> VersionsOfKey.of(key).versions().stream())
+        .filter(VersionEntry::held)
+        .map(VersionEntry::value)
+        .forEach(value -> add.accept(value.key(), new Usage(0, value.size(), value.size(), 0)));
     all.values().removeIf(Usage.ZERO::equals);
     return all;
   }

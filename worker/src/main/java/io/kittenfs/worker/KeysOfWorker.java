@@ -139,14 +139,17 @@ record KeysOfWorker(
   /** A page of the keys of a store, in the form that other nodes receive. */
   static ListingPage page(
       Store store, ListScope scope, Optional<Key> after, int limit, long bytes) {
+    if (scope.isOfHistory()) {
+      return store.listHistory(scope, after, limit, bytes);
+    }
     Listing listing = store.list(scope, after, limit, bytes);
     return new ListingPage(
-        inOrder(listing, scope.deleted()),
+        inOrder(store, listing, scope.deleted()),
         listing.next().map(Key::text).orElse(null),
         listing.slots());
   }
 
-  private static List<ListedKey> inOrder(Listing listing, boolean isOfDeleted) {
+  private static List<ListedKey> inOrder(Store store, Listing listing, boolean isOfDeleted) {
     Stream<ListedKey> keys =
         Stream.concat(
             listing.entries().stream()
@@ -154,7 +157,7 @@ record KeysOfWorker(
                     found ->
                         isOfDeleted
                             ? ListedKey.ofFormer(found, listing.held().contains(found.key()))
-                            : ListedKey.of(found)),
+                            : ListedKey.of(found, store.hasVersions(found.key()))),
             listing.unread().stream().map(ListedKey::ofName));
     return listing.prefixes().isEmpty()
         ? keys.toList()

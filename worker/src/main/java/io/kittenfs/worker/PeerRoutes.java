@@ -1,5 +1,7 @@
 package io.kittenfs.worker;
 
+import com.google.common.base.Enums;
+import com.google.common.primitives.Longs;
 import io.kittenfs.cluster.KeyCallsJson;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.SlotRoute;
@@ -29,6 +31,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.Removal;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
@@ -87,14 +90,27 @@ final class PeerRoutes {
             KvProtocol.MODIFIED_AT,
             KvProtocol.EXPIRES_AT,
             KvProtocol.HOLD,
-            KvProtocol.JOINED)
-        .patchKey("/local/kv", answering(this::change), "ttl", KvProtocol.UNDO, KvProtocol.TAGS)
+            KvProtocol.JOINED,
+            KvProtocol.VERSION,
+            "kind",
+            "null_version",
+            "ended_at")
+        .patchKey(
+            "/local/kv",
+            answering(this::change),
+            "ttl",
+            KvProtocol.UNDO,
+            KvProtocol.TAGS,
+            KvProtocol.VERSION)
         .deleteKey(
             "/local/kv",
             answering(this::delete),
             KvProtocol.FOREVER,
             KvProtocol.HOLD,
-            KvProtocol.HELD)
+            KvProtocol.HELD,
+            KvProtocol.REMOVAL)
+        .getKey(KvProtocol.LOCAL_VERSIONS, answering(this::get))
+        .get(KvProtocol.HISTORIES, exchange -> answer(exchange, this::listHistories))
         .getKey(
             KvProtocol.HELD_VALUES,
             answering((exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
@@ -172,7 +188,7 @@ final class PeerRoutes {
 
   private CompletableFuture<Boolean> tryGet(Exchange exchange, Key key) {
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).tryGet(exchange, key, ReadConsistency.of(exchange));
+    return values(key).tryGet(exchange, key, source(exchange));
   }
 
   private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
@@ -185,11 +201,14 @@ final class PeerRoutes {
 
   private void get(Exchange exchange, Key key) throws IOException {
     boolean omitsLarge = exchange.header(KvProtocol.OMIT_LARGE).isPresent();
-    values(key)
-        .get(
-            exchange,
-            key,
-            omitsLarge ? ReadSource.Current.UNLESS_LARGE : ReadConsistency.of(exchange));
+    values(key).get(exchange, key, omitsLarge ? ReadSource.Current.UNLESS_LARGE : source(exchange));
+  }
+
+  private static ReadSource source(Exchange exchange) {
+    return exchange.query().get(KvProtocol.UNDO).isPresent()
+        ? new ReadSource.Version(
+            ValueHandler.version(exchange), exchange.query().flag(KvProtocol.UNDO))
+        : ReadConsistency.of(exchange);
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
@@ -200,9 +219,15 @@ final class PeerRoutes {
     }
   }
 
-  private void delete(Exchange exchange, Key key) throws IOException {
-    if (exchange.query().flag(KvProtocol.HELD)) {
-      values(key).forgetHeld(exchange, key);
+  private void delete(Exchange exchange, Key key) {
+    Optional<Removal> named =
+        exchange
+            .query()
+            .get(KvProtocol.REMOVAL)
+            .or(() -> exchange.header(KvProtocol.REMOVAL))
+            .map(Removal::parse);
+    if (named.isPresent() || exchange.query().flag(KvProtocol.HELD)) {
+      values(key).remove(exchange, key, named.orElse(Removal.HELD));
     } else {
       values(key).delete(exchange, key);
     }
@@ -240,6 +265,18 @@ final class PeerRoutes {
   private void listUploads(Exchange exchange) throws IOException {
     ListQuery query = ListQuery.of(exchange);
     list(exchange, query, query.scope().ofUploads());
+  }
+
+  private void listHistories(Exchange exchange) throws IOException {
+    ListQuery query = ListQuery.of(exchange);
+    ListScope.Kind kind =
+        Enums.getIfPresent(ListScope.Kind.class, exchange.query().get("kind").orElse(""))
+            .or(ListScope.Kind.HISTORY);
+    long before = exchange.query().get("before").map(Longs::tryParse).orElse(Long.MAX_VALUE);
+    list(
+        exchange,
+        query,
+        new ListScope(query.scope().prefix(), query.scope().delimiter(), kind, false, before));
   }
 
   private void list(Exchange exchange, ListQuery query, ListScope scope) throws IOException {

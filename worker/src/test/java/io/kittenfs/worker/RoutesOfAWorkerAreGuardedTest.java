@@ -123,6 +123,8 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /kv:buckets",
             "GET /kv:buckets/{name}",
             "GET /kv:changes",
+            "GET /kv:versions",
+            "GET /kv:versions/{key}",
             "GET /kv:zip",
             "GET /map",
             "GET /metrics",

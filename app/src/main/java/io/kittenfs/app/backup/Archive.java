@@ -17,11 +17,14 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -34,14 +37,6 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
  * be packed with gzip. Earlier releases read the first run and the last entry. Not thread-safe.
  */
 final class Archive implements Closeable {
-  /**
-   * Entry name of the list. The entry of a value with this key differs by its header {@link #KEY}.
-   */
-  static final String LIST = "kittenfs-keys";
-
-  /** Entry name of the list of held values. */
-  static final String HELD_LIST = "kittenfs-held-keys";
-
   static final String MANIFEST = "kittenfs-manifest";
 
   /** Prefix of the extended headers that hold the metadata of a value. */
@@ -52,25 +47,27 @@ final class Archive implements Closeable {
   static final String EXPIRES = FIELD + "expires";
   static final String DIGEST = FIELD + "digest";
 
-  /** Names the run of a value: its number, or {@link #HELD_RUN}. Omitted in the first. */
+  /**
+   * The id of a value in {@link Part#HISTORY}. Those of a key are sorted by it, the newest first.
+   */
+  static final String VERSION = FIELD + "version";
+
+  /** Names the run of a value: see {@link Part#run}. Omitted in the first. */
   static final String RUN = FIELD + "run";
 
   static final String FIRST_RUN = "1";
-  static final String HELD_RUN = "held";
 
   private final String name;
   private final Closer spools = Closer.create();
   private final Set<String> runs = new LinkedHashSet<>();
-  private final KeyList keys;
-  private final KeyList held;
+  private final Map<Part, KeyList> lists = new EnumMap<>(Part.class);
   private Path file;
   private FileTime written;
   private Optional<Manifest> manifest = Optional.of(Manifest.OF_EARLIER_RELEASE);
 
   private Archive(String name) {
     this.name = name;
-    this.keys = spools.register(new KeyList(name));
-    this.held = spools.register(new KeyList(name));
+    Stream.of(Part.values()).forEach(part -> lists.put(part, spools.register(new KeyList(name))));
   }
 
   /** The time in a header field, which may be null. */
@@ -111,10 +108,12 @@ final class Archive implements Closeable {
           runs.add(runOf(entry));
         } else if (entry.getName().equals(MANIFEST)) {
           manifest = Manifest.read(tar.readAllBytes(), entry.getExtraPaxHeader(DIGEST));
-        } else if (entry.getName().equals(HELD_LIST)) {
-          held.addAll(tar);
-        } else if (entry.getName().equals(LIST)) {
-          keys.addAll(tar);
+        } else if (entry.getName().equals(Part.HELD.list())) {
+          lists.get(Part.HELD).addAll(tar);
+        } else if (entry.getName().equals(Part.HISTORY.list())) {
+          lists.get(Part.HISTORY).addAll(tar);
+        } else if (entry.getName().equals(Part.PRESENT.list())) {
+          lists.get(Part.PRESENT).addAll(tar);
           written = entry.getLastModifiedTime();
           return;
         }
@@ -162,20 +161,20 @@ final class Archive implements Closeable {
     return !runs.isEmpty();
   }
 
-  /** Opens each run of its present values, or of its held ones. */
-  List<Values> values(boolean areHeld, Closer closer) throws IOException {
+  /** Opens each run of a part. */
+  List<Values> values(Part part, Closer closer) throws IOException {
     List<Values> opened = new ArrayList<>();
     for (String run : runs) {
-      if (run.equals(HELD_RUN) == areHeld) {
+      if (Part.ofRun(run) == part) {
         opened.add(closer.register(new Values(run)));
       }
     }
     return opened;
   }
 
-  /** Opens the list of its present values, or of its held ones. */
-  KeyList.Reader list(boolean areHeld) throws IOException {
-    return (areHeld ? held : keys).open();
+  /** Opens the list of a part. */
+  KeyList.Reader list(Part part) throws IOException {
+    return lists.get(part).open();
   }
 
   @Override
@@ -210,6 +209,9 @@ final class Archive implements Closeable {
         String key = entry.getExtraPaxHeader(KEY);
         int order =
             key == null || !runOf(entry).equals(run) ? -1 : Key.of(key).compareTo(wanted.key());
+        if (order == 0 && entry.getExtraPaxHeader(VERSION) != null) {
+          order = wanted.id().compareTo(entry.getExtraPaxHeader(VERSION));
+        }
         if (order >= 0) {
           return order == 0 && wanted.etag().equals(entry.getExtraPaxHeader(ETAG));
         }

@@ -48,9 +48,20 @@ final class ArchiveWriter {
     }
     long size = value.size();
     String key = line.key().text();
-    // Otherwise tar would unpack a held value over the present one.
+    // Otherwise tar would unpack a former value over the present one.
+    Part part = Part.ofRun(run);
     TarArchiveEntry entry =
-        entry(name(run.equals(Archive.HELD_RUN) ? "kittenfs-held/" + key : key), size);
+        entry(
+            name(
+                switch (part) {
+                  case PRESENT -> key;
+                  case HELD -> "kittenfs-held/" + key;
+                  case HISTORY -> "kittenfs-history/" + line.id() + "/" + key;
+                }),
+            size);
+    if (part == Part.HISTORY) {
+      entry.addPaxHeader(Archive.VERSION, line.id());
+    }
     if (!run.equals(Archive.FIRST_RUN)) {
       entry.addPaxHeader(Archive.RUN, run);
     }
@@ -95,17 +106,17 @@ final class ArchiveWriter {
   }
 
   /** Writes the end, without which the backup is not complete. */
-  void finish(Manifest manifest, KeyList held, KeyList keys) throws IOException {
+  void finish(Manifest manifest, Part ofFormer, KeyList former, KeyList keys) throws IOException {
     byte[] json = manifest.json();
     TarArchiveEntry entry = entry(Archive.MANIFEST, json.length);
     entry.addPaxHeader(Archive.DIGEST, Manifest.digest(json));
     tar.putArchiveEntry(entry);
     tar.write(json);
     tar.closeArchiveEntry();
-    if (held.bytes().size() > 0) {
-      add(Archive.HELD_LIST, held.bytes());
+    if (former.bytes().size() > 0) {
+      add(ofFormer.list(), former.bytes());
     }
-    add(Archive.LIST, keys.bytes());
+    add(Part.PRESENT.list(), keys.bytes());
     tar.finish();
   }
 

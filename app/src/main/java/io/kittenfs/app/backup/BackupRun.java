@@ -14,6 +14,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.FolderUndo;
+import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ final class BackupRun {
   private final Selection selection;
   private final Optional<Archive> since;
   private final FailureLog failures;
+  private final SavedHistory history;
   private final List<String> omissions = new ArrayList<>();
 
   private long saved;
@@ -62,11 +64,13 @@ final class BackupRun {
     this.selection = selection;
     this.since = since;
     this.failures = failures;
+    this.history =
+        new SavedHistory(keys, folder, key -> !selection.excludes(key, folder), since, failures);
   }
 
   /** Names the keys whose values {@link #write} would save. */
   void preview(Consumer<String> names) throws IOException {
-    try (KeyList.Reader before = before(false)) {
+    try (KeyList.Reader before = before(Part.PRESENT)) {
       list(
           (line, size) -> {
             if (has(before, line)) {
@@ -85,8 +89,13 @@ final class BackupRun {
       KeyList present = lists.register(new KeyList(NAME));
       run(archive, 1, lists.register(new KeyList(NAME)), present);
       // Before the further runs, which find a held value that undo brings back meanwhile.
-      KeyList heldKeys = lists.register(new KeyList(NAME));
-      saveHeld(archive, heldKeys);
+      boolean hasHistories = new KeyVersions(keys).hasHistories(folder);
+      KeyList former = lists.register(new KeyList(NAME));
+      if (hasHistories) {
+        history.run(archive, 1, new KeyList(NAME), former);
+      } else {
+        saveHeld(archive, former);
+      }
       boolean hasNews = true;
       for (int number = 2; hasNews && number <= MAX_RUNS; number++) {
         long before = requests;
@@ -94,12 +103,18 @@ final class BackupRun {
         run(archive, number, present, next);
         present = next;
         hasNews = requests > before;
+        if (hasNews && hasHistories) {
+          // What those keys had before is an old version now.
+          KeyList all = lists.register(new KeyList(NAME));
+          history.run(archive, number, former, all);
+          former = all;
+        }
       }
       if (hasNews) {
         omissions.add("the last changes of keys that kept changing");
       }
       Manifest manifest = manifest();
-      archive.finish(manifest, heldKeys, present);
+      archive.finish(manifest, hasHistories ? Part.HISTORY : Part.HELD, former, present);
       return manifest;
     }
   }
@@ -113,7 +128,7 @@ final class BackupRun {
         folder,
         entry -> {
           if (isWanted(entry.key())) {
-            reader.read(new Line(Key.of(entry.key()), entry.etag(), entry.times()), entry.size());
+            reader.read(Line.of(entry), entry.size());
           }
         });
   }
@@ -122,8 +137,8 @@ final class BackupRun {
     return !selection.excludes(key, folder);
   }
 
-  private KeyList.Reader before(boolean areHeld) throws IOException {
-    return since.isPresent() ? since.get().list(areHeld) : new KeyList(NAME).open();
+  private KeyList.Reader before(Part part) throws IOException {
+    return since.isPresent() ? since.get().list(part) : new KeyList(NAME).open();
   }
 
   /** Whether an earlier backup has this version where all releases find it. */
@@ -142,7 +157,7 @@ final class BackupRun {
   private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
       throws IOException {
     try (KeyList.Reader known = soFar.open();
-        KeyList.Reader before = before(false);
+        KeyList.Reader before = before(Part.PRESENT);
         ReadAhead steps = new ReadAhead(keys)) {
       list(
           (listed, size) -> {
@@ -156,7 +171,7 @@ final class BackupRun {
               steps.add(() -> next.add(listed));
             } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
               steps.add(
-                  listed.key().text(),
+                  Call.ofKey("GET", listed.key().text()),
                   size,
                   request -> addTo(next, save(archive, number, listed, line, request)));
             } else {
@@ -210,15 +225,16 @@ final class BackupRun {
 
   private static Line line(Key key, Value value) {
     return new Line(
-        key,
-        value.header("ETag").orElse(null),
-        new GivenTimes(
-            Archive.httpDate(value.header("Last-Modified").orElse(null)),
-            Archive.httpDate(value.header("Expires").orElse(null))));
+            key,
+            value.header("ETag").orElse(null),
+            new GivenTimes(
+                Archive.httpDate(value.header("Last-Modified").orElse(null)),
+                Archive.httpDate(value.header("Expires").orElse(null))))
+        .asNewest(value.header(KvProtocol.VERSION_ID), false);
   }
 
   private void saveHeld(ArchiveWriter archive, KeyList list) throws IOException {
-    try (KeyList.Reader before = before(true)) {
+    try (KeyList.Reader before = before(Part.HELD)) {
       new KeyVersions(keys)
           .held(folder)
           .forEach(
@@ -236,17 +252,12 @@ final class BackupRun {
       }
       omissions.add("held values (they could not be read)");
     }
-    if (heldLeftOut > 0) {
-      omissions.add(
-          "%,d held values (they need the admin right, and nodes of this release)"
-              .formatted(heldLeftOut));
-    }
   }
 
   private boolean saveHeld(ArchiveWriter archive, Line line) throws IOException {
     String key = line.key().text();
     try (Value value = keys.send(Call.of("GET", SavedValue.HELD_ROUTE).with("key", key))) {
-      archive.add(Archive.HELD_RUN, line, value);
+      archive.add(Part.HELD.run(1), line, value);
       bytes += value.size();
       return true;
     } catch (CommandFailure e) {
@@ -264,6 +275,11 @@ final class BackupRun {
   }
 
   private Manifest manifest() throws IOException {
+    if (heldLeftOut + history.heldLeftOut() > 0) {
+      omissions.add(
+          "%,d held values (they need the admin right, and nodes of this release)"
+              .formatted(heldLeftOut + history.heldLeftOut()));
+    }
     if (selection.excludesAny()) {
       omissions.add("keys that the backup's --exclude matches");
     }
@@ -297,10 +313,13 @@ final class BackupRun {
     return "%,d keys %s, %,d unchanged (earlier backup: %s)%s%s"
         .formatted(
             saved,
-            selection.isDryRun() ? "would be saved" : "saved (%,d bytes)".formatted(bytes),
+            selection.isDryRun()
+                ? "would be saved"
+                : "saved (%,d bytes)".formatted(bytes + history.bytes()),
             unchanged,
             since.map(Archive::toString).orElse("none"),
             Restore.unlessZero(failures.count(), "failed"),
-            Restore.unlessZero(held, "held values"));
+            Restore.unlessZero(held + history.held(), "held values")
+                + Restore.unlessZero(history.versions(), "old versions"));
   }
 }

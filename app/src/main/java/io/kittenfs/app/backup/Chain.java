@@ -5,6 +5,7 @@ import com.google.common.io.Closer;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.model.GivenVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -30,24 +31,22 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   /**
    * @param keys how many keys are wanted
    * @param held how many held values are
+   * @param versions how many old versions are
    * @param unused the files whose values are all outdated
    */
-  record Contents(long keys, long held, Set<Archive> unused) {}
+  record Contents(long keys, long held, long versions, Set<Archive> unused) {}
 
   Archive last() {
     return Iterables.getLast(archives);
   }
 
-  /**
-   * Visits the keys of the last backup, or its held values. All runs are sorted, so it reads each
-   * once.
-   */
-  void visit(boolean areHeld, Visitor visitor) throws IOException {
+  /** Visits a part of the last backup. All runs are sorted, so it reads each once. */
+  void visit(Part part, Visitor visitor) throws IOException {
     try (Closer closer = Closer.create();
-        KeyList.Reader list = last().list(areHeld)) {
+        KeyList.Reader list = last().list(part)) {
       List<Archive.Values> runs = new ArrayList<>();
       for (Archive archive : archives) {
-        runs.addAll(archive.values(areHeld, closer));
+        runs.addAll(archive.values(part, closer));
       }
       for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
         if (isWanted.test(line.get().key().text())
@@ -79,7 +78,14 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     }
     Set<Archive> unused = new LinkedHashSet<>(archives);
     unused.removeIf(archive -> archive.equals(last()) || !archive.hasValues());
-    return new Contents(count(false, unused), count(true, unused), unused);
+    long held =
+        count(Part.HELD, line -> true, unused)
+            + count(Part.HISTORY, line -> line.is(GivenVersion.Kind.HELD), unused);
+    return new Contents(
+        count(Part.PRESENT, line -> true, unused),
+        held,
+        count(Part.HISTORY, line -> line.is(GivenVersion.Kind.VERSION), unused),
+        unused);
   }
 
   private static void requireOrder(Archive earlier, Archive later) throws CommandFailure {
@@ -104,7 +110,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
       return;
     }
     Predicate<String> isLeftOut = isWanted.and(last.scope().negate());
-    try (KeyList.Reader list = earlier.list(false)) {
+    try (KeyList.Reader list = earlier.list(Part.PRESENT)) {
       for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
         if (isLeftOut.test(line.get().key().text())) {
           throw new CommandFailure(
@@ -128,22 +134,22 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   }
 
   /** A backup made with {@code --since} has only some of its values. */
-  private long count(boolean areHeld, Set<Archive> unused) throws IOException {
+  private long count(Part part, Predicate<Line> which, Set<Archive> unused) throws IOException {
     AtomicLong all = new AtomicLong();
     AtomicLong missing = new AtomicLong();
     visit(
-        areHeld,
+        part,
         (line, source) -> {
-          all.incrementAndGet();
+          all.addAndGet(which.test(line) ? 1 : 0);
           source.ifPresent(values -> unused.remove(values.archive()));
-          missing.addAndGet(line.isSaved() && source.isEmpty() ? 1 : 0);
+          missing.addAndGet(which.test(line) && line.hasValue() && source.isEmpty() ? 1 : 0);
           return true;
         });
     if (missing.get() > 0) {
       throw new CommandFailure(
           ("%s needs earlier backups for %,d of its %,d %s. Nothing was restored. Name them"
                   + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
-              .formatted(last(), missing.get(), all.get(), areHeld ? "held values" : "keys"));
+              .formatted(last(), missing.get(), all.get(), part.plural()));
     }
     return all.get();
   }

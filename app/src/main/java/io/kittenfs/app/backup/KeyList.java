@@ -131,6 +131,19 @@ final class KeyList implements Closeable {
       return next.filter(line -> line.key().equals(key)).isPresent() ? read() : Optional.empty();
     }
 
+    /** The same in a list of histories. Returns whether it has this value. */
+    boolean has(Line wanted) throws IOException {
+      while (isBefore(wanted.key())
+          || next.filter(
+                  line -> line.key().equals(wanted.key()) && line.id().compareTo(wanted.id()) > 0)
+              .isPresent()) {
+        next = parse();
+      }
+      return next.filter(
+              line -> line.key().equals(wanted.key()) && line.etag().equals(wanted.etag()))
+          .isPresent();
+    }
+
     @Override
     public void close() throws IOException {
       lines.close();

@@ -3,8 +3,12 @@ package io.kittenfs.app.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Strings;
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.VersionId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -19,7 +23,21 @@ import java.util.Optional;
 record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
   /** A line as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Json(String key, String etag, Instant modifiedAt, Instant expiresAt, Json later) {}
+  record Json(
+      String key, String etag, Instant modifiedAt, Instant expiresAt, Place version, Json later) {}
+
+  /** A {@link GivenVersion} as it is stored. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Place(String id, GivenVersion.Kind kind, boolean nullVersion, Instant endedAt) {
+    static Place of(GivenVersion given) {
+      return new Place(given.id().text(), given.kind(), given.isNull(), given.ended().orElse(null));
+    }
+
+    GivenVersion given() {
+      return new GivenVersion(
+          VersionId.of(Strings.nullToEmpty(id)), kind, nullVersion, Optional.ofNullable(endedAt));
+    }
+  }
 
   Line(Key key, String etag, GivenTimes times) {
     this(key, etag, times, Optional.empty());
@@ -35,6 +53,60 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
         Key.of(held.key()),
         held.digest() + " " + held.modifiedAt(),
         new GivenTimes(Optional.of(held.modifiedAt()), Optional.ofNullable(held.expiresAt())));
+  }
+
+  /** That of a present value. */
+  static Line of(ListingEntry listed) {
+    RemoteKeys.Entry entry = RemoteKeys.entry(listed);
+    return new Line(Key.of(entry.key()), entry.etag(), entry.times())
+        .asNewest(Optional.ofNullable(listed.version()), listed.nullVersion() != null);
+  }
+
+  /** This line with the id that its value has in a bucket with versions. */
+  Line asNewest(Optional<String> id, boolean isNull) {
+    return id.map(
+            text ->
+                new GivenVersion(
+                    VersionId.of(text), GivenVersion.Kind.VERSION, isNull, Optional.empty()))
+        .map(place -> new Line(key, etag, times.with(place)))
+        .orElse(this);
+  }
+
+  /** That of a former value. Its id and its content stand for its version. */
+  static Line of(VersionEntry former) {
+    Optional<ListingEntry> value = Optional.ofNullable(former.value());
+    GivenVersion.Kind kind =
+        switch (former.kind()) {
+          case MARKER -> GivenVersion.Kind.MARKER;
+          case UNDO -> GivenVersion.Kind.HELD;
+          default -> GivenVersion.Kind.VERSION;
+        };
+    return new Line(
+        Key.of(former.key()),
+        former.version() + " " + value.map(ListingEntry::digest).orElse(""),
+        new GivenTimes(
+            value.map(ListingEntry::modifiedAt),
+            value.filter(any -> kind == GivenVersion.Kind.HELD).map(ListingEntry::expiresAt),
+            Optional.of(
+                new GivenVersion(
+                    VersionId.of(former.version()),
+                    kind,
+                    former.nullVersion(),
+                    Optional.ofNullable(former.endedAt())))));
+  }
+
+  /** The id of its version; empty text without one. */
+  String id() {
+    return times.version().map(place -> place.id().text()).orElse("");
+  }
+
+  boolean is(GivenVersion.Kind kind) {
+    return times.version().filter(place -> place.kind() == kind).isPresent();
+  }
+
+  /** Whether some run must have its value. */
+  boolean hasValue() {
+    return isSaved() && !is(GivenVersion.Kind.MARKER);
   }
 
   boolean isSaved() {
@@ -53,7 +125,12 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
 
   private Json json(Json later) {
     return new Json(
-        key.text(), etag, times.modified().orElse(null), times.expires().orElse(null), later);
+        key.text(),
+        etag,
+        times.modified().orElse(null),
+        times.expires().orElse(null),
+        times.version().map(Place::of).orElse(null),
+        later);
   }
 
   static Line of(Json json) {
@@ -62,7 +139,9 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
             Key.of(Strings.nullToEmpty(json.key())),
             Strings.nullToEmpty(json.etag()),
             new GivenTimes(
-                Optional.ofNullable(json.modifiedAt()), Optional.ofNullable(json.expiresAt())));
+                Optional.ofNullable(json.modifiedAt()),
+                Optional.ofNullable(json.expiresAt()),
+                Optional.ofNullable(json.version()).map(Place::given)));
     return json.later() == null ? line : of(json.later()).replacing(Optional.of(line));
   }
 }

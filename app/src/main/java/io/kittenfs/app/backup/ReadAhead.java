@@ -2,6 +2,7 @@ package io.kittenfs.app.backup;
 
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.files.IoAction;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,14 +56,14 @@ final class ReadAhead implements Closeable {
     }
   }
 
-  /** Adds a step for a key whose value had this size. */
-  void add(String key, long size, Step step) throws IOException {
+  /** Adds a step for a value that had this size. */
+  void add(Call get, long size, Step step) throws IOException {
     if (size > SMALL_BYTES) {
       finish();
-      step.run(() -> keys.send("GET", key));
+      step.run(() -> keys.send(get));
       return;
     }
-    CompletableFuture<Value> value = CompletableFuture.supplyAsync(() -> open(key), threads);
+    CompletableFuture<Value> value = CompletableFuture.supplyAsync(() -> open(get), threads);
     add(new Waiting(() -> step.run(() -> await(value)), value));
   }
 
@@ -73,9 +74,9 @@ final class ReadAhead implements Closeable {
     }
   }
 
-  private Value open(String key) {
+  private Value open(Call get) {
     try {
-      return keys.send("GET", key);
+      return keys.send(get);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -10,12 +10,14 @@ import io.kittenfs.app.client.ExcludePattern;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.wire.SavedSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -132,7 +134,7 @@ public final class Restore extends ClientCommand {
     String saved = backup.manifest().orElse(Manifest.DAMAGED).folder();
     String outer = saved.startsWith(folder) ? saved : folder;
     Optional<String> missed = Optional.empty();
-    try (KeyList.Reader list = backup.list(false)) {
+    try (KeyList.Reader list = backup.list(Part.PRESENT)) {
       for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
         String key = line.get().key().text();
         if (!key.startsWith(folder)) {
@@ -154,7 +156,7 @@ public final class Restore extends ClientCommand {
   private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {
     Chain.Contents contents = chain.requireWhole();
     if (only != null) {
-      if (contents.keys() + contents.held() == 0) {
+      if (contents.keys() + contents.held() + contents.versions() == 0) {
         throw new CommandFailure(
             chain.last() + " has nothing under kv:" + printable(key(only)) + ".",
             CommandFailure.NOT_FOUND);
@@ -179,10 +181,10 @@ public final class Restore extends ClientCommand {
   /** Also reads values that a later backup replaces, since an earlier one can be restored alone. */
   private void check(Chain chain, Chain.Contents contents, FailureLog failures) throws IOException {
     for (Archive archive : chain.archives()) {
-      for (boolean areHeld : List.of(false, true)) {
+      for (Part part : Part.values()) {
         new Chain(List.of(archive), chain.isWanted())
             .visit(
-                areHeld,
+                part,
                 (line, source) -> {
                   try {
                     if (source.isPresent()) {
@@ -191,7 +193,7 @@ public final class Restore extends ClientCommand {
                       throw RestoreRun.unsaved();
                     }
                   } catch (CommandFailure e) {
-                    failures.add(archive + ": " + RestoreRun.name(line, areHeld), e);
+                    failures.add(archive + ": " + RestoreRun.name(line, part), e);
                   }
                   return true;
                 });
@@ -201,7 +203,8 @@ public final class Restore extends ClientCommand {
         .printf(
             "%,d keys checked%s%s%n",
             contents.keys(),
-            unlessZero(contents.held(), "held values"),
+            unlessZero(contents.held(), "held values")
+                + unlessZero(contents.versions(), "old versions"),
             unlessZero(failures.count(), "failed"));
   }
 
@@ -227,10 +230,11 @@ public final class Restore extends ClientCommand {
         new RestoreTarget(keys, this::requireConsent, context().clock(), isOnlyMissing, isDryRun);
     RestoreRun run = new RestoreRun(chain, failures);
     // First, because only a key that does not exist takes a held value.
-    Multiset<Outcome> held = run.forEach(true, target::hold);
+    Multiset<Outcome> held = run.forEach(Part.HELD, any -> true, target::hold);
     Multiset<Outcome> present =
         run.forEach(
-            false,
+            Part.PRESENT,
+            any -> true,
             value -> {
               Outcome outcome = target.store(value);
               if (isDryRun && outcome == Outcome.RESTORED) {
@@ -238,6 +242,17 @@ public final class Restore extends ClientCommand {
               }
               return outcome;
             });
+    held.addAll(
+        run.forEach(Part.HISTORY, line -> line.is(GivenVersion.Kind.HELD), target::addFormer));
+    // The newest entry of each key first: an older one would get a marker of its own above it.
+    Predicate<Line> isNewest =
+        line -> line.times().version().flatMap(GivenVersion::ended).isEmpty();
+    Predicate<Line> isMarker = line -> line.is(GivenVersion.Kind.MARKER);
+    Multiset<Outcome> markers =
+        run.forEach(Part.HISTORY, isMarker.and(isNewest), target::addFormer);
+    markers.addAll(run.forEach(Part.HISTORY, isMarker.and(isNewest.negate()), target::addFormer));
+    Multiset<Outcome> versions =
+        run.forEach(Part.HISTORY, line -> line.is(GivenVersion.Kind.VERSION), target::addFormer);
     messages()
         .printf(
             "%,d keys %s%s%s%s%s%s%n",
@@ -246,8 +261,19 @@ public final class Restore extends ClientCommand {
             unlessZero(present.count(Outcome.THERE), "were there"),
             unlessZero(present.count(Outcome.EXPIRED), "have expired"),
             unlessZero(failures.count(), "failed"),
-            unlessZero(held.count(Outcome.RESTORED), "held values"),
+            unlessZero(held.count(Outcome.RESTORED), "held values")
+                + unlessZero(versions.count(Outcome.RESTORED), "old versions"),
             run.isStopped() ? "; any others were not tried" : "");
+    int leftOut = versions.count(Outcome.LEFT_OUT) + markers.count(Outcome.LEFT_OUT);
+    if (leftOut > 0) {
+      omissions.add(
+          "%,d old versions and deletions (they need the admin right, a bucket with --versions, and keys that have no older value)"
+              .formatted(leftOut));
+    }
+    if (target.hasLostIds()) {
+      omissions.add(
+          "the ids of present versions (they need the admin right, and a bucket with --versions)");
+    }
     if (held.contains(Outcome.LEFT_OUT)) {
       omissions.add(
           "%,d held values (they need the admin right, undo, and keys that are not in use)"

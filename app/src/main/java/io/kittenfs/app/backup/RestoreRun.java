@@ -6,10 +6,12 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.backup.RestoreTarget.Outcome;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.model.GivenVersion;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 
 /** Reads the values of backups, and stores several at a time. Used by one thread. */
 final class RestoreRun {
@@ -31,8 +33,12 @@ final class RestoreRun {
     this.failures = failures;
   }
 
-  static String name(Line line, boolean isHeld) {
-    return (isHeld ? "The held value of kv:" : "kv:") + line.key().text();
+  static String name(Line line, Part part) {
+    boolean isHeld = part == Part.HELD || line.is(GivenVersion.Kind.HELD);
+    return (isHeld
+            ? "The held value of kv:"
+            : part == Part.HISTORY ? "Version " + line.id() + " of kv:" : "kv:")
+        + line.key().text();
   }
 
   static CommandFailure unsaved() {
@@ -44,28 +50,34 @@ final class RestoreRun {
     return isStopped;
   }
 
-  /** Applies a step to all present values, or to all held ones. */
-  Multiset<Outcome> forEach(boolean areHeld, Step step) throws IOException {
+  /** Applies a step to some values of a part. */
+  Multiset<Outcome> forEach(Part part, Predicate<Line> which, Step step) throws IOException {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
     ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
     Semaphore room = new Semaphore(2 * PARALLELISM);
     try {
       chain.visit(
-          areHeld,
+          part,
           (line, source) -> {
+            if (!which.test(line)) {
+              return !isStopped;
+            }
             try {
-              SavedValue value = source.orElseThrow(RestoreRun::unsaved).read(line);
+              SavedValue value =
+                  line.is(GivenVersion.Kind.MARKER)
+                      ? SavedValue.marker(line)
+                      : source.orElseThrow(RestoreRun::unsaved).read(line);
               room.acquireUninterruptibly();
               threads.execute(
                   () -> {
                     try {
-                      store(name(line, areHeld), value, step, outcomes);
+                      store(name(line, part), value, step, outcomes);
                     } finally {
                       room.release();
                     }
                   });
             } catch (CommandFailure e) {
-              failures.add(name(line, areHeld), e);
+              failures.add(name(line, part), e);
             }
             return !isStopped;
           });

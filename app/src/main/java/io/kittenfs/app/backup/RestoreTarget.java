@@ -5,8 +5,12 @@ import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.FolderUndo;
+import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
@@ -25,7 +29,7 @@ final class RestoreTarget {
     RESTORED,
     THERE,
     EXPIRED,
-    /** A held value that the cluster cannot take. */
+    /** A former value that the cluster cannot take. */
     LEFT_OUT
   }
 
@@ -41,6 +45,8 @@ final class RestoreTarget {
   private final InstantSource clock;
   private final boolean isOnlyMissing;
   private final boolean isDryRun;
+
+  private volatile boolean hasLostIds;
 
   /** Empty until a node has told. */
   private Optional<Boolean> isUndoOff = Optional.empty();
@@ -66,7 +72,13 @@ final class RestoreTarget {
    * Stores a value, unless the key has it already: storing it again would push out the value that
    * is kept for undo.
    */
-  Outcome store(SavedValue value) throws IOException {
+  Outcome store(SavedValue saved) throws IOException {
+    Optional<Outcome> withId =
+        saved.times().version().isPresent() && !isDryRun ? storeWithId(saved) : Optional.empty();
+    if (withId.isPresent()) {
+      return withId.get();
+    }
+    SavedValue value = saved.withoutId();
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Outcome asNew = put(value, "/kv", Map.of("If-None-Match", "*"));
       if (asNew != Outcome.THERE || isOnlyMissing) {
@@ -78,6 +90,72 @@ final class RestoreTarget {
       }
     }
     throw new CommandFailure("others keep changing it");
+  }
+
+  /** Empty unless the key was missing, and has this version as its value now. */
+  private Optional<Outcome> storeWithId(SavedValue value) throws IOException {
+    Outcome outcome = addVersion(value);
+    if (outcome == Outcome.LEFT_OUT) {
+      hasLostIds = true;
+    } else if (outcome == Outcome.EXPIRED) {
+      Outcome unused = addVersion(value.asExpired());
+      return Optional.of(outcome);
+    }
+    // The cluster may have a later deletion.
+    return outcome == Outcome.RESTORED && keys.exists(value.key())
+        ? Optional.of(outcome)
+        : Optional.empty();
+  }
+
+  /** Whether a present value became a new version, because the cluster does not take its id. */
+  boolean hasLostIds() {
+    return hasLostIds;
+  }
+
+  /** Adds a former value to the history of its key. No present value changes. */
+  Outcome addFormer(SavedValue value) throws IOException {
+    GivenVersion place = value.times().version().orElseThrow();
+    if (place.kind() == GivenVersion.Kind.HELD && isUndoOff()) {
+      return Outcome.LEFT_OUT;
+    }
+    if (place.kind() != GivenVersion.Kind.MARKER && has(value.key(), place.id())) {
+      return Outcome.THERE;
+    }
+    Outcome outcome = isDryRun ? Outcome.RESTORED : addVersion(value);
+    return outcome == Outcome.THERE ? Outcome.LEFT_OUT : outcome;
+  }
+
+  private boolean has(String key, VersionId id) throws IOException {
+    try {
+      keys.send(Call.ofVersion("HEAD", key, id.text())).close();
+      return true;
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys() || !Settings.isNotOffered(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** THERE if the key has a value that is in the way. */
+  private Outcome addVersion(SavedValue value) throws IOException {
+    boolean isPresent =
+        value
+            .times()
+            .version()
+            .filter(place -> place.kind() == GivenVersion.Kind.VERSION && place.ended().isEmpty())
+            .isPresent();
+    try {
+      return put(value, KvProtocol.VERSIONS, isPresent ? Map.of("If-None-Match", "*") : Map.of());
+    } catch (CommandFailure e) {
+      if (!e.concernsAllKeys()
+          && (Settings.isNotOffered(e)
+              || e.is(ErrorCode.CONFLICT)
+              || (isPresent && e.is(ErrorCode.INVALID_REQUEST)))) {
+        return Outcome.LEFT_OUT;
+      }
+      throw e;
+    }
   }
 
   /** Empty if the key has changed meanwhile. */
@@ -93,10 +171,7 @@ final class RestoreTarget {
         throw new CommandFailure("a proxy has removed its ETag. Set KITTEN_URL to a node.");
       }
       condition = Map.of("If-Match", present.etag());
-      loss =
-          isSame
-              ? lossByRepair(value.key())
-              : loss(value.key(), present.header("Repr-Digest").orElse(null));
+      loss = isSame ? lossByRepair(value.key()) : loss(present);
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.NOT_FOUND)) {
         return Optional.empty();
@@ -137,14 +212,10 @@ final class RestoreTarget {
   }
 
   /** Why undo could not bring back the present value of a key after it was replaced. */
-  private Optional<String> loss(String key, String digest) throws IOException {
-    if (isUndoOff()) {
-      return Optional.of("the cluster keeps nothing for undo");
-    }
-    return versions
-        .keptFor(key)
-        .filter(former -> FolderUndo.mayBeHeld(former) && !SavedValue.isDigestOf(digest, former))
-        .map(former -> "undo holds an earlier value, and would not keep the present one");
+  private Optional<String> loss(Value present) throws IOException {
+    return present.header(KvProtocol.VERSION_ID).isEmpty() && isUndoOff()
+        ? Optional.of("the cluster keeps nothing for undo")
+        : Optional.empty();
   }
 
   private synchronized boolean isUndoOff() throws IOException {

@@ -13,6 +13,7 @@ import io.kittenfs.client.Body;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Metadata;
 import java.io.Closeable;
 import java.io.IOException;
@@ -67,6 +68,30 @@ record SavedValue(
     return value;
   }
 
+  /** A delete marker, which only the list has. */
+  static SavedValue marker(Line line) {
+    return new SavedValue(
+        line.key().text(), Map.of(), line.times(), Body.of(new byte[0]), Optional.empty());
+  }
+
+  /** The same as a new version. */
+  SavedValue withoutId() {
+    return new SavedValue(
+        key, fields, new GivenTimes(times.modified(), times.expires()), body, spool);
+  }
+
+  /** The same as an old version that ended when it expired. */
+  SavedValue asExpired() {
+    GivenVersion was = times.version().orElseThrow();
+    GivenVersion old = new GivenVersion(was.id(), was.kind(), was.isNull(), times.expires());
+    return new SavedValue(
+        key,
+        fields,
+        new GivenTimes(times.modified(), Optional.empty(), Optional.of(old)),
+        body,
+        spool);
+  }
+
   /** Fails as {@link #read} does, but keeps nothing. */
   static void check(TarArchiveEntry entry, InputStream content) throws IOException {
     HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
@@ -85,7 +110,7 @@ record SavedValue(
   }
 
   /** Compares {@code Repr-Digest} with the digest in a list. */
-  static boolean isDigestOf(String field, ListingEntry listed) {
+  private static boolean isDigestOf(String field, ListingEntry listed) {
     HashCode sha256 = HashCode.fromString(listed.digest().replaceFirst("^sha-256:", ""));
     return Metadata.reprDigestOf(sha256).equals(field);
   }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The commands for buckets. */
 @Command(
     name = "bucket",
-    description = "Creates, lists and deletes buckets, and sets their quotas.",
+    description = "Creates, lists and deletes buckets, and sets their quotas and versions.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class BucketCommands {
@@ -67,6 +67,7 @@ public final class BucketCommands {
       })
   private static final class Create extends ForOne {
     @Mixin private QuotaFlags quota;
+    @Mixin private VersionFlags versions;
 
     Create(CommandContext context) {
       super(context);
@@ -74,7 +75,7 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      keys.ask(quota.addedTo(Call.of("POST", path())));
+      keys.ask(versions.addedTo(quota.addedTo(Call.of("POST", path()))));
       messages().println("Created the bucket " + name() + ".");
       return ExitCode.OK;
     }
@@ -129,9 +130,10 @@ public final class BucketCommands {
 
   @Command(
       name = "set",
-      description = "Changes the quota of a bucket. A lower one deletes nothing.")
+      description = "Changes the quota or the versions of a bucket. A lower quota deletes nothing.")
   private static final class Change extends ForOne {
     @Mixin private QuotaFlags quota;
+    @Mixin private VersionFlags versions;
 
     Change(CommandContext context) {
       super(context);
@@ -139,10 +141,15 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      if (quota.isEmpty()) {
-        throw wrong("Give --quota, --quota-objects or both.");
+      if (quota.isEmpty() && versions.isEmpty()) {
+        throw wrong("Give --quota, --quota-objects, --versions or --keep-versions.");
       }
-      keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));
+      if (!quota.isEmpty()) {
+        keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));
+      }
+      if (!versions.isEmpty()) {
+        keys.ask(versions.addedTo(Call.of("PUT", path() + "/versions")));
+      }
       return ExitCode.OK;
     }
   }

@@ -7,6 +7,7 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Usage;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.BucketInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,18 @@ final class BucketText {
     lines.put("objects", usage.map(it -> number(it.objects())).orElse(COUNTING));
     lines.put("size", usage.map(BucketText::size).orElse(COUNTING));
     lines.put("quota", quota(bucket));
+    if (settings.versioning() != Versioning.OFF) {
+      lines.put(
+          "versions",
+          settings.versioning().wireName()
+              + usage
+                  .map(
+                      it ->
+                          ", "
+                              + number(it.versions())
+                              + " of the objects are old versions or deletions")
+                  .orElse(""));
+    }
     settings.open().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
     settings.open().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
     settings.expiries().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
@@ -67,6 +80,9 @@ final class BucketText {
             : "")
         + (usage.heldBytes() > 0
             ? ", with " + Status.size(usage.heldBytes()) + " of held values"
+            : "")
+        + (usage.versionBytes() > 0
+            ? ", with " + Status.size(usage.versionBytes()) + " of old versions"
             : "");
   }
 
@@ -104,10 +120,16 @@ final class BucketText {
                 actions.add(what + " after " + days + (days == 1 ? " day" : " days"));
               }
             });
+    if (rule.expiredMarkers()) {
+      actions.add("delete markers without a version");
+    }
     return "in kv:"
         + rule.prefix()
         + ", delete "
         + String.join(", ", actions)
+        + (rule.newerVersions() > 0
+            ? ", but keep the newest " + rule.newerVersions() + " old versions"
+            : "")
         + (rule.enabled() ? "" : " (disabled)");
   }
 

@@ -1,9 +1,11 @@
 package io.kittenfs.app.client;
 
 import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints values. */
@@ -12,15 +14,26 @@ public final class Cat extends ClientCommand {
   @Parameters(arity = "1..*", paramLabel = "kv:KEY", description = "Such as kv:notes.txt.")
   private List<String> places;
 
+  @Option(
+      names = "--version-id",
+      paramLabel = "ID",
+      description = "Print this version of one key; ls --versions shows the ids.")
+  private String version;
+
   public Cat(CommandContext context) {
     super(context);
   }
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
+    if (version != null && places.size() > 1) {
+      throw wrong("--version-id is for one key.");
+    }
     FailureLog failures = new FailureLog(messages());
     for (String key : places.stream().map(this::keyOrFolder).toList()) {
-      try (Value value = keys.send("GET", key)) {
+      try (Value value =
+          keys.send(
+              version == null ? Call.ofKey("GET", key) : Call.ofVersion("GET", key, version))) {
         RemoteKeys.copy(value, new StandardOutput());
       } catch (CommandFailure e) {
         failures.add("kv:" + key, e);

@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.api.ListingEntry;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.KvProtocol;
@@ -14,9 +15,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,29 +58,49 @@ final class KeyChanges {
     this.keys = keys;
   }
 
-  void delete(String key, boolean forever) throws IOException {
+  /**
+   * Deletes a key.
+   *
+   * @param since with forever: values from before this stay
+   */
+  void delete(String key, boolean forever, Optional<Instant> since) throws IOException {
+    Map<String, Object> line = new HashMap<>(Map.of("delete", key));
     Call call = Call.ofKey("DELETE", key);
     if (forever) {
-      add(
-          key,
-          Map.of("delete", key, KvProtocol.FOREVER, true),
-          call.with(KvProtocol.FOREVER, true));
-    } else {
-      add(key, Map.of("delete", key), call);
+      line.put(KvProtocol.FOREVER, true);
+      since.ifPresent(time -> line.put("since", time.toString()));
+      call =
+          call.with(KvProtocol.FOREVER, true)
+              .withAll(since.map(time -> Map.of("since", time.toString())).orElse(Map.of()));
     }
+    add(key, line, call);
+  }
+
+  /** Deletes a key, unless it has changed since it was listed. */
+  void delete(ListingEntry listed) throws IOException {
+    add(
+        listed.key(),
+        Map.of("delete", listed.key(), "if_match", listed.etag()),
+        Call.ofKey("DELETE", listed.key()).withHeaders(Map.of("If-Match", listed.etag())));
   }
 
   /**
    * Brings back a value, unless its key has changed since it was listed.
    *
    * @param etag of the present value; empty if there is none
+   * @param version empty for the newest former value
    */
-  void undo(String key, Optional<String> etag) throws IOException {
+  void undo(String key, Optional<String> etag, Optional<String> version) throws IOException {
+    Map<String, String> which = version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of());
+    Map<String, String> line = new HashMap<>(which);
+    line.putAll(
+        Map.of("undo", key, etag.isPresent() ? "if_match" : "if_none_match", etag.orElse("*")));
     add(
         key,
-        Map.of("undo", key, etag.isPresent() ? "if_match" : "if_none_match", etag.orElse("*")),
+        line,
         Call.of("POST", "/kv:undo")
             .with("key", key)
+            .withAll(which)
             .withHeaders(
                 Map.of(etag.isPresent() ? "If-Match" : "If-None-Match", etag.orElse("*"))));
   }

@@ -1,14 +1,20 @@
 package io.kittenfs.app.client;
 
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.api.internal.VersionPage;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The present values of keys, and those that undo keeps. Each list is in the order of its keys. */
+/** The present values of keys, and their histories. Each list is in the order of its keys. */
 public record KeyVersions(RemoteKeys keys) {
+  static final String LOST = "its value of that time is no longer kept";
   private static final String DELETED = "deleted";
 
   /** A question about keys, which must be asked in ascending order. */
@@ -31,9 +37,139 @@ public record KeyVersions(RemoteKeys keys) {
     return visitor -> keys.list(prefix, Map.of(DELETED, "all"), visitor);
   }
 
-  /** The kept values that no later one displaces. */
+  /** The one held value of each key, as a cluster of an earlier release lists it. */
   public Sequence<ListingEntry> held(String prefix) {
     return kept(prefix).filter(KeyVersions::isHeld);
+  }
+
+  /**
+   * The pages of a list of histories.
+   *
+   * @param parameters further query parameters
+   */
+  Sequence<VersionPage> pages(String prefix, Map<String, String> parameters) {
+    Call first =
+        Call.of("GET", KvProtocol.VERSIONS)
+            .with("prefix", prefix)
+            .with("limit", RemoteKeys.PAGE)
+            .withAll(parameters);
+    return pages(first);
+  }
+
+  private Sequence<VersionPage> pages(Call first) {
+    return visitor -> {
+      Optional<Map<String, String>> place = Optional.of(Map.of());
+      while (place.isPresent()) {
+        VersionPage page = keys.read(first.withAll(place.get()), VersionPage.class);
+        visitor.visit(page);
+        place = page.following();
+      }
+    };
+  }
+
+  /** The entries of such a list. */
+  public Sequence<VersionEntry> history(String prefix, Map<String, String> parameters) {
+    return entries(pages(prefix, parameters));
+  }
+
+  /** Those of one key. */
+  public Sequence<VersionEntry> historyOf(String key) {
+    return entries(
+        pages(Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE)));
+  }
+
+  private static Sequence<VersionEntry> entries(Sequence<VersionPage> pages) {
+    return visitor ->
+        pages.forEach(
+            page -> {
+              for (VersionEntry entry : page.versions()) {
+                visitor.visit(entry);
+              }
+            });
+  }
+
+  /** Whether the cluster lists histories, as it does once all its nodes run this release. */
+  public boolean hasHistories(String prefix) throws IOException {
+    try {
+      keys.read(
+          Call.of("GET", KvProtocol.VERSIONS)
+              .with("prefix", prefix)
+              .with("former", true)
+              .with("limit", 1),
+          VersionPage.class);
+      return true;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.CONFLICT)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /** Whether any key with a prefix has a value or a history. */
+  boolean hasAny(String prefix) throws IOException {
+    return !keys.read(
+            Call.of("GET", KvProtocol.VERSIONS).with("prefix", prefix).with("limit", 1),
+            VersionPage.class)
+        .versions()
+        .isEmpty();
+  }
+
+  /** Finds the values that keys had at a time, and reports those that are no longer kept. */
+  public RemoteKeys.Walker at(Instant time, FailureLog failures) {
+    Map<String, String> then = Map.of("at", time.toString());
+    return (key, reader) -> {
+      Sequence.Visitor<VersionEntry> visitor =
+          entry -> {
+            if (entry.value() == null) {
+              failures.add("kv:" + entry.key(), LOST);
+            } else {
+              reader.read(RemoteKeys.entry(entry.value(), entry.version()));
+            }
+          };
+      if (!key.equals(RemoteKeys.folder(key))) {
+        Optional<VersionEntry> itself = first(key, then);
+        if (itself.isPresent()) {
+          visitor.visit(itself.get());
+        }
+      }
+      history(RemoteKeys.folder(key), then).forEach(visitor);
+    };
+  }
+
+  /**
+   * The id of the value that a key had at a time. Fails if it had none, or that is no longer kept.
+   */
+  public String idAt(String key, Instant time) throws IOException {
+    VersionEntry then =
+        first(key, Map.of("at", time.toString()))
+            .orElseThrow(
+                () ->
+                    new CommandFailure(
+                        "This key had no value at that time.", CommandFailure.NOT_FOUND));
+    if (then.value() == null) {
+      throw new CommandFailure("kv:" + ClientCommand.printable(key) + ": " + LOST);
+    }
+    return then.version();
+  }
+
+  /** The first entry of one key in a list. A token may be for the folder of that name alone. */
+  Optional<VersionEntry> first(String key, Map<String, String> parameters) throws IOException {
+    try {
+      Call call =
+          Call.of("GET", KvProtocol.VERSIONS)
+              .with("prefix", key)
+              .with("limit", 1)
+              .withAll(parameters);
+      return keys.read(call, VersionPage.class).versions().stream()
+          .filter(entry -> entry.key().equals(key))
+          .findAny();
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.FORBIDDEN)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   static boolean isHeld(ListingEntry kept) {
@@ -45,26 +181,19 @@ public record KeyVersions(RemoteKeys keys) {
     return new KeyLookup(keys, prefix, Map.of());
   }
 
-  /** Finds some of the kept values. */
-  KeyLookup lookUpKept(String prefix) {
-    return new KeyLookup(keys, prefix, Map.of(DELETED, "all"));
-  }
-
   /**
    * Whether a key has a value that undo would not keep; in doubt, whether it has any. A token that
    * may not list finds none.
    */
   public Question isUnprotected(String prefix) throws IOException {
     KeyLookup present = lookUpPresent(prefix);
-    if (isUndoOff().orElse(true)) {
-      return key -> present.findIfAllowed(key).isPresent();
-    }
-    KeyLookup kept = lookUpKept(prefix);
-    return key -> {
-      Optional<ListingEntry> held = kept.findIfAllowed(key).filter(KeyVersions::isHeld);
-      return held.isPresent()
-          && present.find(key).filter(it -> !it.digest().equals(held.get().digest())).isPresent();
-    };
+    return isUndoOff().orElse(true)
+        ? key ->
+            present
+                .findIfAllowed(key)
+                .filter(value -> value.version() == null || value.nullVersion() != null)
+                .isPresent()
+        : key -> false;
   }
 
   /** The value that undo would bring back for one key. */

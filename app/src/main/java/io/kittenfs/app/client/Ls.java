@@ -1,6 +1,7 @@
 package io.kittenfs.app.client;
 
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.wire.WireJson;
@@ -8,8 +9,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -42,6 +45,20 @@ public final class Ls extends ClientCommand {
           "List the deleted keys that undo can bring back; with -l, when they were deleted.")
   private boolean isOfDeleted;
 
+  @Option(
+      names = "--versions",
+      description =
+          "List the history of each key, the newest first: old versions, deletions, and what undo keeps. An admin also sees the tokens.")
+  private boolean isOfVersions;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Since.Converter.class,
+      description =
+          "List the keys as they were at this time, such as 2026-03-01T12:00:00Z, or 2d ago.")
+  private Since at;
+
   @Option(names = "--json", description = "Print a line of JSON for each key or folder.")
   private boolean isJson;
 
@@ -61,6 +78,16 @@ public final class Ls extends ClientCommand {
       parameters.put("deleted", "true");
     }
     String wanted = prefix(place);
+    if (Stream.of(isOfDeleted, isOfVersions, at != null).filter(given -> given).count() > 1) {
+      throw wrong("Give only one of --deleted, --versions and --at.");
+    }
+    if (isOfVersions || at != null) {
+      Optional.ofNullable(at)
+          .ifPresent(time -> parameters.put("at", time.time(context().clock()).toString()));
+      FailureLog failures = new FailureLog(messages());
+      listHistory(new KeyVersions(keys), wanted, parameters, failures);
+      return failures.exitCode();
+    }
     Optional<String> after = Optional.empty();
     do {
       KeyPage page = keys.page(wanted, after, parameters);
@@ -79,6 +106,59 @@ public final class Ls extends ClientCommand {
       after = Optional.ofNullable(page.next());
     } while (after.isPresent());
     return ExitCode.OK;
+  }
+
+  private void listHistory(
+      KeyVersions versions, String wanted, Map<String, String> parameters, FailureLog failures)
+      throws IOException {
+    versions
+        .pages(wanted, parameters)
+        .forEach(
+            page -> {
+              if (page.versions().isEmpty()
+                  && page.prefixes().equals(List.of(wanted + "/"))
+                  && !wanted.endsWith("/")) {
+                listHistory(versions, wanted + "/", parameters, failures);
+                return;
+              }
+              page.prefixes().forEach(this::printFolder);
+              page.versions().forEach(entry -> printVersion(entry, failures));
+            });
+  }
+
+  private void printVersion(VersionEntry entry, FailureLog failures) {
+    if (entry.kind() == VersionEntry.Kind.LOST) {
+      failures.add("kv:" + entry.key(), KeyVersions.LOST);
+    } else if (isJson) {
+      out().println(WireJson.text(entry));
+    } else if (at != null) {
+      printKey(entry.value());
+    } else {
+      out()
+          .printf(
+              "%15s  %s  %s  %-7s  %s%s%n",
+              entry.value() == null ? "" : sizes.of(entry.value().size()),
+              seconds(entry.storedAt()),
+              entry.version(),
+              state(entry),
+              printable(entry.key()),
+              tokens(entry));
+    }
+  }
+
+  private static String state(VersionEntry entry) {
+    return switch (entry.kind()) {
+      case MARKER -> "deleted";
+      case UNDO -> entry.held() ? "held" : "kept";
+      default -> entry.latest() ? "present" : "old";
+    };
+  }
+
+  private static String tokens(VersionEntry entry) {
+    // The entry above a version names the token that ended it.
+    boolean showsEnd = entry.endedBy() != null && entry.kind() == VersionEntry.Kind.UNDO;
+    return (entry.storedBy() == null ? "" : "  by " + entry.storedBy())
+        + (showsEnd ? "  deleted or replaced by " + entry.endedBy() : "");
   }
 
   /** Whether a folder without its slash is all that was found. */

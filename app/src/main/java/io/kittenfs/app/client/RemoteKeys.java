@@ -18,6 +18,7 @@ import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,19 +83,37 @@ public final class RemoteKeys {
    * A key in a list, with the properties of its value.
    *
    * @param digest SHA-256 of the value as hex digits
+   * @param version its id, if the value may not be the present one; otherwise null
    */
-  public record Entry(String key, long size, String etag, String digest, GivenTimes times) {
+  public record Entry(
+      String key, long size, String etag, String digest, GivenTimes times, String version) {
+    /** A request for its value. */
+    public Call call(String method) {
+      return version == null ? Call.ofKey(method, key) : Call.ofVersion(method, key, version);
+    }
 
     /** This entry for a {@link SortedSpool}. */
     public Spooled spooled() {
       return new Spooled(
-          key, size, etag, digest, times.modified().orElse(null), times.expires().orElse(null));
+          key,
+          size,
+          etag,
+          digest,
+          times.modified().orElse(null),
+          times.expires().orElse(null),
+          version);
     }
   }
 
   /** An {@link Entry} as JSON, in which a missing time is null. */
   public record Spooled(
-      String key, long size, String etag, String digest, Instant modifiedAt, Instant expiresAt) {
+      String key,
+      long size,
+      String etag,
+      String digest,
+      Instant modifiedAt,
+      Instant expiresAt,
+      String version) {
 
     public Entry entry() {
       return new Entry(
@@ -102,13 +121,19 @@ public final class RemoteKeys {
           size,
           etag,
           digest,
-          new GivenTimes(Optional.ofNullable(modifiedAt), Optional.ofNullable(expiresAt)));
+          new GivenTimes(Optional.ofNullable(modifiedAt), Optional.ofNullable(expiresAt)),
+          version);
     }
   }
 
   /** Receives the keys of a list one by one. */
   public interface Reader {
     void read(Entry entry) throws IOException;
+  }
+
+  /** Finds values as {@link #walk} does. */
+  public interface Walker {
+    void walk(String key, Reader reader) throws IOException;
   }
 
   /** The URL of a percent-encoded path on the node that answered last. */
@@ -151,8 +176,8 @@ public final class RemoteKeys {
   }
 
   /** As {@link #list}, also keys beside a damaged record. Of these only the name is known. */
-  public void salvage(String prefix, Reader reader) throws IOException {
-    list(prefix, Map.of("salvage", "true"), listed -> reader.read(entry(listed)));
+  public void salvage(String prefix, Sequence.Visitor<ListingEntry> reader) throws IOException {
+    list(prefix, Map.of("salvage", "true"), reader);
   }
 
   void list(
@@ -189,7 +214,7 @@ public final class RemoteKeys {
 
   /** The same at any route. */
   public void put(Call head, Body body, GivenTimes times) throws IOException {
-    checked(() -> node.put(head.withAll(parameters(times)), body, Void.class));
+    checked(() -> node.put(head.withAll(times.parameters()), body, Void.class));
   }
 
   /**
@@ -206,7 +231,11 @@ public final class RemoteKeys {
                     PercentEncoding.encode(source.key()),
                     "Kitten-Copy-If-Match",
                     source.etag()))
-            .withAll(parameters(times))
+            .withHeaders(
+                source.version() == null
+                    ? Map.of()
+                    : Map.of("Kitten-Copy-Version", source.version()))
+            .withAll(times.parameters())
             .waiting(MAX_COPYING);
     checked(() -> node.changeOnce(copy, Void.class));
   }
@@ -228,23 +257,18 @@ public final class RemoteKeys {
     throw new CommandFailure(node.url("/") + " ignores If-Match. Check KITTEN_URL.");
   }
 
-  /** The parameters of a PUT that set these times. */
-  private static Map<String, String> parameters(GivenTimes times) {
-    Map<String, String> parameters = new HashMap<>();
-    times.modified().ifPresent(time -> parameters.put("modified_at", time.toString()));
-    times.expires().ifPresent(time -> parameters.put("expires_at", time.toString()));
-    return parameters;
-  }
-
   /** Deletes a key if it still has this version. */
   public void delete(Entry version) throws IOException {
     send(Call.ofKey("DELETE", version.key()).withHeaders(Map.of("If-Match", version.etag())))
         .close();
   }
 
-  /** Exchanges the value of a key for the one that is kept. */
-  void undo(String key) throws IOException {
-    send(Call.of("POST", "/kv:undo").with("key", key)).close();
+  /** Brings back the version with an id, or else the newest former value. */
+  void undo(String key, Optional<String> version) throws IOException {
+    send(Call.of("POST", "/kv:undo")
+            .with("key", key)
+            .withAll(version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of())))
+        .close();
   }
 
   /** Lists a key and all keys below it, but not those whose names only begin like it. */
@@ -309,13 +333,19 @@ public final class RemoteKeys {
 
   /** An entry of a list, or of the feed. What a damaged record lacks is empty text. */
   public static Entry entry(ListingEntry listed) {
+    return entry(listed, null);
+  }
+
+  /** The same for the version with an id. */
+  static Entry entry(ListingEntry listed, String version) {
     return new Entry(
         listed.key(),
         listed.size(),
         Strings.nullToEmpty(listed.etag()),
         Strings.nullToEmpty(listed.digest()).replaceFirst("^sha-256:", ""),
         new GivenTimes(
-            Optional.ofNullable(listed.modifiedAt()), Optional.ofNullable(listed.expiresAt())));
+            Optional.ofNullable(listed.modifiedAt()), Optional.ofNullable(listed.expiresAt())),
+        version);
   }
 
   /** Sends a request about one key. The caller closes the answer. */

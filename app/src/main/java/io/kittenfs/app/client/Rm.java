@@ -1,6 +1,7 @@
 package io.kittenfs.app.client;
 
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.FolderTotals;
@@ -12,10 +13,10 @@ import java.nio.file.LinkOption;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -50,7 +51,9 @@ public final class Rm extends ClientCommand {
       description = "Also delete all keys below a name that does not end in a slash.")
   private boolean isRecursive;
 
-  @Option(names = "--forever", description = "Keep nothing for undo, and remove what is kept.")
+  @Option(
+      names = "--forever",
+      description = "Keep nothing for undo, and remove what is kept, old versions too.")
   private boolean isForever;
 
   @Option(
@@ -196,87 +199,79 @@ public final class Rm extends ClientCommand {
     if (found.keys() == 0) {
       return false;
     }
-    confirm(keys, folder, found.keys(), found.bytes(), found.notKept());
+    confirm(keys, folder, found.keys(), found.bytes());
     return keys.changeMany(call).deleted() > 0 || !isOnlyHeld;
   }
 
-  /** A key to delete, and whether that is for good. */
-  private record Deletion(String key, boolean forever) {}
+  /** A value that goes with its key. A delete marker has no bytes. */
+  private record Deletion(String key, long size, Instant modified) {
+    static Deletion of(ListingEntry value) {
+      return new Deletion(value.key(), value.size(), value.modifiedAt());
+    }
+
+    static Deletion of(VersionEntry entry) {
+      return entry.value() == null
+          ? new Deletion(entry.key(), 0, entry.storedAt())
+          : of(entry.value());
+    }
+  }
 
   private boolean byName(RemoteKeys keys, String folder) throws IOException {
-    if (selection.isDryRun()) {
-      LongAdder found = new LongAdder();
-      selected(keys, folder)
-          .forEach(
-              value -> {
-                found.increment();
-                Selection.would(this, "delete", "kv:" + value.key());
-              });
-      return found.sum() > 0;
-    }
+    Optional<Instant> start = Optional.ofNullable(since).map(it -> it.time(context().clock()));
     // Only the keys that the user has confirmed are deleted.
     try (SortedSpool<Deletion> plan =
         new SortedSpool<>(Deletion.class, Comparator.comparing(Deletion::key, KeyLookup.ORDER))) {
-      FolderTotals found = plan(keys, folder, plan);
-      if (found.keys() == 0) {
-        return false;
+      LongAdder count = new LongAdder();
+      LongAdder bytes = new LongAdder();
+      AtomicReference<String> last = new AtomicReference<>();
+      candidates(new KeyVersions(keys), folder)
+          .filter(
+              value ->
+                  start.filter(value.modified()::isBefore).isEmpty()
+                      && !selection.excludes(value.key(), folder))
+          .forEach(
+              value -> {
+                bytes.add(value.size());
+                if (!value.key().equals(last.getAndSet(value.key()))) {
+                  count.increment();
+                  plan.add(value);
+                }
+              });
+      if (selection.isDryRun()) {
+        plan.forEach(value -> Selection.would(this, "delete", "kv:" + value.key()));
+      } else if (count.sum() > 0) {
+        confirm(keys, folder, count.sum(), bytes.sum());
+        KeyChanges changes = new KeyChanges(keys);
+        plan.forEach(value -> changes.delete(value.key(), isForever, start));
+        changes.finish();
       }
-      confirm(keys, folder, found.keys(), found.bytes(), found.notKept());
-      KeyChanges changes = new KeyChanges(keys);
-      plan.forEach(deletion -> changes.delete(deletion.key(), deletion.forever()));
-      changes.finish();
-      return true;
+      return count.sum() > 0;
     }
   }
 
-  private FolderTotals plan(RemoteKeys keys, String folder, SortedSpool<Deletion> plan)
-      throws IOException {
-    KeyLookup kept = new KeyVersions(keys).lookUpKept(folder);
-    Predicate<ListingEntry> isOld = isOld();
-    LongSummaryStatistics sizes = new LongSummaryStatistics();
-    LongAdder notKept = new LongAdder();
-    selected(keys, folder)
-        .forEach(
-            value -> {
-              Optional<ListingEntry> held =
-                  (value.deletedAt() == null ? kept.find(value.key()) : Optional.of(value))
-                      .filter(KeyVersions::isHeld);
-              sizes.accept(value.size());
-              notKept.add(held.isPresent() ? 1 : 0);
-              // A held value from before that time stays.
-              plan.add(new Deletion(value.key(), isForever && held.filter(isOld).isEmpty()));
-            });
-    return new FolderTotals(sizes.getCount(), sizes.getSum(), notKept.sum(), 0, null, null);
-  }
-
-  /** The present values in order, and then the former ones. */
-  private Sequence<ListingEntry> selected(RemoteKeys keys, String folder) {
-    KeyVersions versions = new KeyVersions(keys);
-    Sequence<ListingEntry> all =
-        visitor -> {
-          (isOnlyHeld ? versions.held(folder) : versions.present(folder)).forEach(visitor);
-          if (isForever && !isOnlyHeld) {
-            versions.deleted(folder).forEach(visitor);
-          }
-        };
-    return all.filter(isOld().or(value -> selection.excludes(value.key(), folder)).negate());
-  }
-
-  /** Whether a value is from before {@code --since}. */
-  private Predicate<ListingEntry> isOld() {
-    Optional<Instant> start = Optional.ofNullable(since).map(it -> it.time(context().clock()));
-    return value -> start.filter(value.modifiedAt()::isBefore).isPresent();
-  }
-
-  /** Tells what undo cannot bring back, and asks. */
-  private void confirm(RemoteKeys keys, String folder, long count, long bytes, long notKept)
-      throws IOException {
-    if (notKept > 0 && !isForever) {
-      messages()
-          .printf(
-              "%,d of the keys hold an earlier value, so undo cannot bring back their present one.%n",
-              notKept);
+  /** Those of one key follow each other. */
+  private Sequence<Deletion> candidates(KeyVersions versions, String folder) throws IOException {
+    if (!isForever && !isOnlyHeld) {
+      return versions.present(folder).map(Deletion::of);
     }
+    if (versions.hasHistories(folder)) {
+      return versions
+          .history(folder, Map.of())
+          .filter(entry -> !isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
+          .map(Deletion::of);
+    }
+    return visitor -> {
+      (isOnlyHeld ? versions.held(folder) : versions.present(folder))
+          .map(Deletion::of)
+          .forEach(visitor);
+      if (!isOnlyHeld) {
+        versions.deleted(folder).map(Deletion::of).forEach(visitor);
+      }
+    };
+  }
+
+  /** Asks, and says if undo cannot bring the keys back. */
+  private void confirm(RemoteKeys keys, String folder, long count, long bytes) throws IOException {
     if (isSure || isForced) {
       return;
     }

@@ -1,6 +1,7 @@
 package io.kittenfs.app.client;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -16,6 +17,15 @@ public interface Sequence<T> {
 
   /** Passes on all elements in order. */
   void forEach(Visitor<? super T> visitor) throws IOException;
+
+  /** One element, or none. */
+  static <T> Sequence<T> of(Optional<T> element) {
+    return visitor -> {
+      if (element.isPresent()) {
+        visitor.visit(element.get());
+      }
+    };
+  }
 
   /** The elements that meet a condition. */
   default Sequence<T> filter(Predicate<T> condition) {

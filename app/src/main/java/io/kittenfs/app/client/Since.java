@@ -9,12 +9,12 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * The value of {@code --since}: a time span before now, or a timestamp.
+ * The value of {@code --since} or {@code --at}: a time span before now, or a timestamp.
  *
  * @param text as nodes take it, which count a span by their own clock
  */
-record Since(String text) {
-  Instant time(InstantSource clock) {
+public record Since(String text) {
+  public Instant time(InstantSource clock) {
     return time(clock.instant()).orElseThrow();
   }
 
@@ -27,7 +27,7 @@ record Since(String text) {
   }
 
   /** Refuses what is neither. */
-  static final class Converter implements ITypeConverter<Since> {
+  public static final class Converter implements ITypeConverter<Since> {
     @Override
     public Since convert(String text) {
       Since since = new Since(text);

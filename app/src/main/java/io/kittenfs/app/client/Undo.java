@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -40,14 +41,34 @@ public final class Undo extends ClientCommand {
               + " --since, only values from before that time.")
   private boolean withReplaced;
 
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Since.Converter.class,
+      description =
+          "Put a key or all of a folder back to how it was at this time, such as 2026-03-01T12:00:00Z, or 2d ago. Keys that did not exist then are deleted.")
+  private Since at;
+
+  @Option(
+      names = "--version-id",
+      paramLabel = "ID",
+      description = "Bring back this version of a key; ls --versions shows the ids.")
+  private String version;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "With --at: do not ask if the cluster keeps nothing for undo.")
+  private boolean isSure;
+
   @Mixin private Selection selection;
 
   /**
    * What became of the keys of a folder.
    *
+   * @param lost the keys that stay, because their value from before that time is no longer kept
    * @param notOlder the keys that stay, because their kept value is not the older one
    */
-  private record Totals(long restored, long notOlder) {}
+  private record Totals(long restored, long notOlder, long lost) {}
 
   public Undo(CommandContext context) {
     super(context);
@@ -57,6 +78,18 @@ public final class Undo extends ClientCommand {
   protected int run(RemoteKeys keys) throws IOException {
     String key = keyOrFolder(place);
     new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + key));
+    if (Stream.of(at != null, version != null, since != null || withReplaced)
+            .filter(given -> given)
+            .count()
+        > 1) {
+      throw wrong("Give only one of --at, --version-id, and --since or --replaced.");
+    }
+    if (version != null && key.endsWith("/")) {
+      throw wrong("--version-id is for one key. For a folder, use --at.");
+    }
+    if (at != null) {
+      return new UndoToTime(this, keys, selection, at).run(key, isSure);
+    }
     if (key.endsWith("/")) {
       restoreFolder(keys, key);
     } else if (since != null) {
@@ -69,16 +102,16 @@ public final class Undo extends ClientCommand {
 
   private void restoreKey(RemoteKeys keys, String key) throws IOException {
     if (selection.isDryRun()) {
-      if (new KeyVersions(keys).keptFor(key).isEmpty()) {
+      if (!isKept(new KeyVersions(keys), key)) {
         throw new CommandFailure("No value is kept for kv:" + key + ".", CommandFailure.NOT_FOUND);
       }
       Selection.would(this, "restore", "kv:" + key);
       return;
     }
     try {
-      keys.undo(key);
+      keys.undo(key, Optional.ofNullable(version));
     } catch (CommandFailure e) {
-      if (e.exitCode() != CommandFailure.UNKNOWN) {
+      if (e.exitCode() != CommandFailure.UNKNOWN || version != null) {
         throw e;
       }
       throw new CommandFailure(
@@ -87,6 +120,18 @@ public final class Undo extends ClientCommand {
               + key,
           CommandFailure.UNKNOWN);
     }
+  }
+
+  private boolean isKept(KeyVersions versions, String key) throws IOException {
+    if (version == null) {
+      return versions.keptFor(key).isPresent();
+    }
+    LongAdder found = new LongAdder();
+    versions
+        .historyOf(key)
+        .filter(entry -> entry.version().equals(version) && entry.value() != null)
+        .forEach(entry -> found.increment());
+    return found.sum() > 0;
   }
 
   private void restoreFolder(RemoteKeys keys, String folder) throws IOException {
@@ -101,6 +146,12 @@ public final class Undo extends ClientCommand {
               "Left as they are: %,d whose kept value is newer than the present one, as after an"
                   + " earlier undo. kittenfs undo kv:KEY exchanges the two.%n",
               totals.notOlder());
+    }
+    if (totals.lost() > 0) {
+      messages()
+          .printf(
+              "Left as they are: %,d whose value from before that time is no longer kept.%n",
+              totals.lost());
     }
     if (totals.restored() == 0) {
       throw new CommandFailure(
@@ -122,7 +173,7 @@ public final class Undo extends ClientCommand {
       call = call.with("replaced", "true");
     }
     FolderTotals totals = keys.changeMany(call);
-    return new Totals(totals.restored(), totals.notOlder());
+    return new Totals(totals.restored(), totals.notOlder(), totals.lost());
   }
 
   private Totals byName(RemoteKeys keys, String folder) throws IOException {
@@ -130,6 +181,11 @@ public final class Undo extends ClientCommand {
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
     KeyVersions versions = new KeyVersions(keys);
+    if (withReplaced && undo.since().isPresent() && versions.hasHistories(folder)) {
+      Since justBefore = new Since(undo.since().get().minusMillis(1).toString());
+      FolderTotals totals = new UndoToTime(this, keys, selection, justBefore).byName(folder, false);
+      return new Totals(totals.restored(), 0, totals.lost());
+    }
     KeyLookup present = versions.lookUpPresent(folder);
     KeyChanges changes = new KeyChanges(keys);
     LongAdder previewed = new LongAdder();
@@ -146,9 +202,9 @@ public final class Undo extends ClientCommand {
                 Selection.would(this, "restore", "kv:" + value.key());
                 previewed.increment();
               } else {
-                changes.undo(value.key(), now.map(ListingEntry::etag));
+                changes.undo(value.key(), now.map(ListingEntry::etag), Optional.empty());
               }
             });
-    return new Totals(previewed.sum() + changes.finish(), notOlder.sum());
+    return new Totals(previewed.sum() + changes.finish(), notOlder.sum(), 0);
   }
 }

@@ -3,11 +3,14 @@ package io.kittenfs.app.cp;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
 import io.kittenfs.app.client.Sequence;
+import io.kittenfs.app.client.Since;
 import io.kittenfs.app.client.StandardOutput;
+import io.kittenfs.client.internal.Call;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +48,14 @@ public final class Cp extends ClientCommand {
       description = "Has no effect: folders are always copied.")
   private boolean unusedRecursive;
 
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Since.Converter.class,
+      description =
+          "Copy the keys as they were at this time, such as 2026-03-01T12:00:00Z, or 2d ago.")
+  private Since at;
+
   @Mixin private CopyFlags flags;
 
   public Cp(CommandContext context) {
@@ -64,8 +75,13 @@ public final class Cp extends ClientCommand {
             isRemote(to) || to.equals(StandardOutput.NAME)
                 ? sources
                 : Stream.concat(sources.stream(), Stream.of(to)).toList());
+    if (at != null && !sources.stream().allMatch(ClientCommand::isRemote)) {
+      throw wrong("--at is for copies from the cluster.");
+    }
     if (places.stream().allMatch(ClientCommand::isRemote)) {
-      return new RemoteCopies(this, keys, flags, false).run(places);
+      FailureLog failures = new FailureLog(messages());
+      return new RemoteCopies(this, keys, flags, false)
+          .run(places, walker(keys, failures), failures);
     }
     if (sources.stream().anyMatch(from -> isRemote(from) == isRemote(to))) {
       throw wrong(
@@ -95,22 +111,36 @@ public final class Cp extends ClientCommand {
     return upload(keys, sources.stream().map(this::localPath).toList(), target);
   }
 
+  private RemoteKeys.Walker walker(RemoteKeys keys, FailureLog failures) {
+    return at == null ? keys::walk : new KeyVersions(keys).at(at.time(context().clock()), failures);
+  }
+
+  /** The request for the one value that is printed. */
+  private Call printed(RemoteKeys keys, String method, String source) throws IOException {
+    return at == null
+        ? Call.ofKey(method, source)
+        : Call.ofVersion(
+            method, source, new KeyVersions(keys).idAt(source, at.time(context().clock())));
+  }
+
   private int download(RemoteKeys keys, String from, String to) throws IOException {
     boolean isPrinted = to.equals(StandardOutput.NAME);
     String source = key(from).isEmpty() && !isPrinted ? "" : keyOrFolder(from);
     Selection selection = flags.selection();
     if (isPrinted) {
       if (selection.isDryRun()) {
-        keys.send("HEAD", source).close();
+        keys.send(printed(keys, "HEAD", source)).close();
         Selection.would(this, "copy", from);
       } else {
-        Download.write(keys, source, new StandardOutput());
+        Download.write(keys, printed(keys, "GET", source), new StandardOutput());
       }
       return ExitCode.OK;
     }
     FailureLog failures = new FailureLog(messages());
     try (DownloadPlan plan = new DownloadPlan(keys, failures, source, localPath(to))) {
-      return transfer(plan.downloads(to, key -> selection.excludes(key, source)), failures);
+      return transfer(
+          plan.downloads(walker(keys, failures), to, key -> selection.excludes(key, source)),
+          failures);
     }
   }
 

@@ -6,6 +6,7 @@ import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.NodeDirectories;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -43,8 +44,8 @@ public record Download(
   }
 
   /** Writes a value, and compares its digest at the end. */
-  public static void write(RemoteKeys keys, String key, OutputStream out) throws IOException {
-    try (Value answer = keys.send("GET", key)) {
+  public static void write(RemoteKeys keys, Call get, OutputStream out) throws IOException {
+    try (Value answer = keys.send(get)) {
       RemoteKeys.copy(answer, out);
     }
   }
@@ -78,7 +79,7 @@ public record Download(
     if (isFolder(entry)) {
       createFolder(file);
     } else {
-      TargetFile.write(file, out -> write(keys, entry.key(), out));
+      TargetFile.write(file, out -> write(keys, entry.call("GET"), out));
     }
     return true;
   }

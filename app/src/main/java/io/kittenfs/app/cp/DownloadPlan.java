@@ -62,8 +62,9 @@ final class DownloadPlan implements Closeable {
    * @param to the target as the user wrote it, because a final slash means a folder
    * @param isExcluded takes a key
    */
-  Sequence<Download> downloads(String to, Predicate<String> isExcluded) throws IOException {
-    keys.walk(
+  Sequence<Download> downloads(RemoteKeys.Walker values, String to, Predicate<String> isExcluded)
+      throws IOException {
+    values.walk(
         source,
         entry -> {
           isFile = listed++ == 0 && entry.key().equals(source) && !Download.isFolder(entry);

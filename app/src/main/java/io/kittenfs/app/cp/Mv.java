@@ -2,6 +2,7 @@ package io.kittenfs.app.cp;
 
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
@@ -39,6 +40,7 @@ public final class Mv extends ClientCommand {
     }
     new PatternCheck(this, keys, flags.selection())
         .requireBelow(places.subList(0, places.size() - 1));
-    return new RemoteCopies(this, keys, flags, true).run(places);
+    return new RemoteCopies(this, keys, flags, true)
+        .run(places, keys::walk, new FailureLog(messages()));
   }
 }

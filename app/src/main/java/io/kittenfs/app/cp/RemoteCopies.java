@@ -27,7 +27,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
   private static final Duration RULE_MINIMUM = Duration.ofDays(1);
 
   /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
-  int run(List<String> places) throws IOException {
+  int run(List<String> places, RemoteKeys.Walker values, FailureLog failures) throws IOException {
     List<String> sources =
         places.subList(0, places.size() - 1).stream().map(command::keyOrFolder).toList();
     TargetKeys target = TargetKeys.of(command, keys, Iterables.getLast(places), flags.isSure());
@@ -38,10 +38,9 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
       throw command.wrong(
           "kv: is the top of the cluster; is a variable empty? If you mean it, add --yes.");
     }
-    FailureLog failures = new FailureLog(command.messages());
     try (SortedSpool<Planned> plan =
         new SortedSpool<>(Planned.class, Comparator.comparing(Planned::target, KeyLookup.ORDER))) {
-      Set<String> folders = plan(sources, target, plan, failures);
+      Set<String> folders = plan(values, sources, target, plan, failures);
       Sequence<RemoteCopy> copies =
           plan.map(it -> new RemoteCopy(keys, it.source().entry(), it.target(), isMove));
       requireDistinct(copies);
@@ -68,12 +67,16 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
 
   /** Fills the plan, and returns the sources that are folders. */
   private Set<String> plan(
-      List<String> sources, TargetKeys target, SortedSpool<Planned> plan, FailureLog failures)
+      RemoteKeys.Walker values,
+      List<String> sources,
+      TargetKeys target,
+      SortedSpool<Planned> plan,
+      FailureLog failures)
       throws IOException {
     Set<String> folders = new HashSet<>();
     for (String from : sources) {
       LongAdder found = new LongAdder();
-      keys.walk(
+      values.walk(
           from,
           entry -> {
             found.increment();

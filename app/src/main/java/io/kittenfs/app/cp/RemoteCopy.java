@@ -109,7 +109,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
             .digest()
             .equals(Metadata.reprDigestOf(HashCode.fromString(source.digest())))
         && present.get().expires().equals(expires.map(RemoteCopy::inSeconds))
-        && present.get().fields().equals(fields(source.key()))
+        && present.get().fields().equals(fieldsOfSource())
         && (!isMove || isListed());
   }
 
@@ -121,8 +121,8 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
         .isPresent();
   }
 
-  private Map<String, String> fields(String key) throws IOException {
-    try (Value head = keys.send("HEAD", key)) {
+  private Map<String, String> fieldsOfSource() throws IOException {
+    try (Value head = keys.send(source.call("HEAD"))) {
       return StoredFields.of(head);
     }
   }

@@ -164,7 +164,7 @@ final class FolderTarget implements MirrorTarget {
     // Always a new file: the old one may also be in a snapshot of hard links.
     boolean replaces = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
     try (PartFile part = new PartFile(file.getParent(), replaces)) {
-      Download.write(source.keys(), entry.key(), part.out());
+      Download.write(source.keys(), entry.call("GET"), part.out());
       Files.setLastModifiedTime(part.path(), modified);
       if (replaces) {
         boolean unused = TargetFile.tryToCopyAccess(file, part.path());

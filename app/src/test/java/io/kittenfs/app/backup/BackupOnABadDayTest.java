@@ -116,7 +116,7 @@ class BackupOnABadDayTest {
       add(tar, value, inner);
       add(
           tar,
-          new TarArchiveEntry(Archive.LIST),
+          new TarArchiveEntry(Part.PRESENT.list()),
           WireJson.write(new Line(Key.of(key), "1", GivenTimes.NONE).json()));
     }
 

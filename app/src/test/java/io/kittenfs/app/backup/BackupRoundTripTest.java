@@ -55,7 +55,7 @@ class BackupRoundTripTest {
                     "\\",
                     "%",
                     "+",
-                    Archive.LIST,
+                    Part.PRESENT.list(),
                     choices.text(1, 40))));
   }
 

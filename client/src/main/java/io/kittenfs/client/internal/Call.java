@@ -34,6 +34,13 @@ public record Call(
     return of(method, "/kv").with("key", key);
   }
 
+  /** The same about one version of a key. */
+  public static Call ofVersion(String method, String key, String version) {
+    return of(method, "/kv:versions")
+        .withAll(ofKey(method, key).parameters)
+        .with("version", version);
+  }
+
   /** This request with a parameter. */
   public Call with(String name, Object value) {
     return withAll(Map.of(name, value.toString()));

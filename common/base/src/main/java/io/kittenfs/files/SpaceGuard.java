@@ -48,6 +48,11 @@ public final class SpaceGuard {
       return false;
     }
 
+    /** Whether it may have old versions, which do not give way either. */
+    default boolean hasVersions() {
+      return false;
+    }
+
     /** Whether kept values or files are about to be removed; hastens that. */
     boolean isRemoving();
 
@@ -144,6 +149,9 @@ public final class SpaceGuard {
           "Delete something, "
               + (reserves.stream().anyMatch(Reserve::holdsValues)
                   ? "remove what safe_write has deleted with kittenfs rm --held kv:FOLDER/, "
+                  : "")
+              + (reserves.stream().anyMatch(Reserve::hasVersions)
+                  ? "in a bucket with versions with kittenfs rm --forever, "
                   : "")
               + "add disk space, or lower --min-free");
     }

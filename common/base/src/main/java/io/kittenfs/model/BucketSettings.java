@@ -3,6 +3,7 @@ package io.kittenfs.model;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,13 @@ public record BucketSettings(
     List<PrefixRules.Expiry> expiries,
     Quota quota,
     List<CorsRule> cors,
-    Map<String, String> tags) {
+    Map<String, String> tags,
+    Versioning versioning) {
   /** Those of a new bucket. */
-  public static final BucketSettings NONE = new BucketSettings(null, null, null, null, null);
+  public static final BucketSettings NONE = new BucketSettings(null, null, null, null, null, null);
 
   private static final int DEFAULT_UPLOAD_DAYS = 7;
+  private static final String VERSIONS_RULE = "kittenfs-keep-versions";
 
   /** Copies the collections. */
   public BucketSettings {
@@ -35,6 +38,7 @@ public record BucketSettings(
     quota = Objects.requireNonNullElse(quota, Quota.NONE);
     cors = cors == null ? List.of() : List.copyOf(cors);
     tags = tags == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(tags));
+    versioning = Objects.requireNonNullElse(versioning, Versioning.OFF);
   }
 
   /** Has only what is set. */
@@ -44,7 +48,8 @@ public record BucketSettings(
       List<PrefixRules.Expiry> lifecycleRules,
       Quota quota,
       List<CorsRule> cors,
-      Map<String, String> tags) {}
+      Map<String, String> tags,
+      Versioning versioning) {}
 
   @JsonValue
   Json json() {
@@ -53,13 +58,19 @@ public record BucketSettings(
         expiries,
         quota.equals(Quota.NONE) ? null : quota,
         cors,
-        tags);
+        tags,
+        versioning == Versioning.OFF ? null : versioning);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static BucketSettings of(Json json) {
     return new BucketSettings(
-        json.publicFolders(), json.lifecycleRules(), json.quota(), json.cors(), json.tags());
+        json.publicFolders(),
+        json.lifecycleRules(),
+        json.quota(),
+        json.cors(),
+        json.tags(),
+        json.versioning());
   }
 
   /**
@@ -67,7 +78,7 @@ public record BucketSettings(
    */
   public int uploadDays() {
     return expiries.stream()
-        .filter(rule -> rule.enabled() && rule.prefix().indexOf('/') == rule.prefix().length() - 1)
+        .filter(rule -> rule.enabled() && rule.coversBucket())
         .mapToInt(PrefixRules.Expiry::abortUploadsAfterDays)
         .filter(days -> days > 0)
         .min()
@@ -81,16 +92,36 @@ public record BucketSettings(
 
   /** These with other public folders and lifecycle rules. */
   public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
-    return new BucketSettings(folders, rules, quota, cors, tags);
+    return new BucketSettings(folders, rules, quota, cors, tags, versioning);
   }
 
   /** These with another quota. */
   public BucketSettings with(Quota other) {
-    return new BucketSettings(open, expiries, other, cors, tags);
+    return new BucketSettings(open, expiries, other, cors, tags, versioning);
   }
 
   /** These with other rules for CORS and other tags. */
   public BucketSettings with(List<CorsRule> rules, Map<String, String> others) {
-    return new BucketSettings(open, expiries, quota, rules, others);
+    return new BucketSettings(open, expiries, quota, rules, others, versioning);
+  }
+
+  /** These with another state of versioning. */
+  public BucketSettings with(Versioning other) {
+    return new BucketSettings(open, expiries, quota, cors, tags, other);
+  }
+
+  /**
+   * These with the lifecycle rule of {@code kittenfs bucket set --keep-versions}.
+   *
+   * @param days 0 for no such rule
+   */
+  BucketSettings keepingVersions(String bucket, int days) {
+    List<PrefixRules.Expiry> rules = new ArrayList<>(expiries);
+    rules.removeIf(rule -> VERSIONS_RULE.equals(rule.id()));
+    if (days > 0) {
+      rules.add(
+          new PrefixRules.Expiry(VERSIONS_RULE, bucket + "/", 0, true, true, days, 0, 0, true));
+    }
+    return with(open, rules);
   }
 }

@@ -1,17 +1,40 @@
 package io.kittenfs.model;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The times that a client gives a value, as when it restores a backup. Immutable.
  *
  * @param modified empty for the time of the write
  * @param expires empty to leave that to the time to live
+ * @param version empty for a new one
  */
-public record GivenTimes(Optional<Instant> modified, Optional<Instant> expires) {
+public record GivenTimes(
+    Optional<Instant> modified, Optional<Instant> expires, Optional<GivenVersion> version) {
   /** Those of an ordinary write. */
   public static final GivenTimes NONE = new GivenTimes(Optional.empty(), Optional.empty());
+
+  /** Those of a new version. */
+  public GivenTimes(Optional<Instant> modified, Optional<Instant> expires) {
+    this(modified, expires, Optional.empty());
+  }
+
+  /** These times for a value with this place in its history. */
+  public GivenTimes with(GivenVersion place) {
+    return new GivenTimes(modified, expires, Optional.of(place));
+  }
+
+  /** The parameters of a PUT that give all this. */
+  public Map<String, String> parameters() {
+    Map<String, String> parameters =
+        new TreeMap<>(version.map(GivenVersion::parameters).orElse(Map.of()));
+    modified.ifPresent(time -> parameters.put("modified_at", time.toString()));
+    expires.ifPresent(time -> parameters.put("expires_at", time.toString()));
+    return parameters;
+  }
 
   /** These times for a value that is modified at the time of the write. */
   public GivenTimes withoutModified() {
@@ -20,6 +43,6 @@ public record GivenTimes(Optional<Instant> modified, Optional<Instant> expires) 
 
   /** Whether no time is given. */
   public boolean isEmpty() {
-    return modified.isEmpty() && expires.isEmpty();
+    return modified.isEmpty() && expires.isEmpty() && version.isEmpty();
   }
 }

@@ -4,6 +4,7 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -62,6 +63,14 @@ public final class KeyHash {
   public int slot(int slots) {
     int firstBits = (Byte.toUnsignedInt(bytes[0]) << 8) | Byte.toUnsignedInt(bytes[1]);
     return (firstBits * slots) >>> 16;
+  }
+
+  /**
+   * The address of an entry in the history of this key: this hash with the inverted id as its last
+   * eight bytes. So the entries of a key lie together in its slot, the newest first.
+   */
+  public KeyHash withId(long id) {
+    return new KeyHash(ByteBuffer.wrap(bytes.clone()).putLong(BYTES - Long.BYTES, ~id).array());
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.kittenfs.model;
 
+import com.google.common.math.LongMath;
+import com.google.common.primitives.Bytes;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -11,8 +14,9 @@ import java.util.Optional;
  * @param kind of the values that are listed
  * @param salvage whether keys beside a damaged record are listed by name alone; otherwise the list
  *     fails
+ * @param before only entries of a history with a lower {@link Metadata#id}
  */
-public record ListScope(String prefix, String delimiter, Kind kind, boolean salvage) {
+public record ListScope(String prefix, String delimiter, Kind kind, boolean salvage, long before) {
   /** Which value of a key is listed. */
   public enum Kind {
     /** The present one. */
@@ -22,7 +26,46 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     /** The one that is kept for undo, also if it was replaced. */
     KEPT,
     /** The description of an unfinished upload, under its {@link UploadName}. */
-    UPLOADS
+    UPLOADS,
+    /** The versions that S3 knows: the present one, old ones, and delete markers. */
+    VERSIONS,
+    /** Those, and the values that are kept or held for undo. */
+    HISTORY,
+    /** The same, but only for keys that have more than a present value. */
+    FORMER,
+    /** The one that it had just {@link ListScope#before} an id. */
+    AT
+  }
+
+  /** One of all entries. */
+  public ListScope(String prefix, String delimiter, Kind kind, boolean salvage) {
+    this(prefix, delimiter, kind, salvage, Long.MAX_VALUE);
+  }
+
+  /** Whether it lists each key as a {@code VersionsOfKey}. */
+  public boolean isOfHistory() {
+    return kind.compareTo(Kind.VERSIONS) >= 0;
+  }
+
+  /** Whether it lists only the key that equals its prefix. */
+  public boolean isOfOneKey() {
+    return kind != Kind.AT && before < Long.MAX_VALUE;
+  }
+
+  /** The same keys, with other values. */
+  public ListScope as(Kind other) {
+    return new ListScope(prefix, delimiter, other, salvage);
+  }
+
+  /** The same keys, as they were at a time. */
+  public ListScope at(Instant time) {
+    long end = LongMath.saturatedMultiply(time.toEpochMilli() + 1, Metadata.PER_MILLI);
+    return new ListScope(prefix, delimiter, Kind.AT, false, end);
+  }
+
+  /** The entries of one key below an id. */
+  public ListScope below(Key key, long id) {
+    return new ListScope(key.text(), "", kind, false, Math.min(id, Long.MAX_VALUE - 1));
   }
 
   /** Whether it lists values that are kept for undo. */
@@ -58,6 +101,16 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
   /** The key whose value is listed under a name. */
   public Key storedAs(Key listed) {
     return kind == Kind.UPLOADS ? UploadName.parse(listed).description() : listed;
+  }
+
+  /**
+   * The bytes at which a list goes on after a key, or after all keys with its common beginning.
+   * UTF-8 never contains the byte 0xff.
+   */
+  public byte[] behind(Key listed) {
+    return beginning(listed)
+        .map(beginning -> Bytes.concat(beginning.utf8(), new byte[] {(byte) 0xff}))
+        .orElseGet(() -> Bytes.concat(listed.utf8(), new byte[1]));
   }
 
   /** The beginning that stands for a key in the list; empty when it is listed by itself. */

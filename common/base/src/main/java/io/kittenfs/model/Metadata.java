@@ -25,7 +25,8 @@ public record Metadata(
     RepresentationFields fields,
     long size,
     HashCode digest,
-    Optional<Instant> expires) {
+    Optional<Instant> expires,
+    Origin origin) {
   /**
    * The number of versions for each millisecond, so that about a million writes per millisecond
    * stay in order.
@@ -34,24 +35,74 @@ public record Metadata(
 
   private static final String DIGEST_PREFIX = "sha-256=:";
 
+  /** That of a value without an {@link Origin}. */
+  public Metadata(
+      Key key,
+      long version,
+      Instant created,
+      Instant modified,
+      RepresentationFields fields,
+      long size,
+      HashCode digest,
+      Optional<Instant> expires) {
+    this(key, version, created, modified, fields, size, digest, expires, Origin.NONE);
+  }
+
+  /** The same with another origin. */
+  public Metadata withOrigin(Origin other) {
+    return new Metadata(key, version, created, modified, fields, size, digest, expires, other);
+  }
+
+  /** Orders the history of its key: the version at which this became the present value. */
+  public long id() {
+    return origin.born() == 0 ? version : origin.born();
+  }
+
+  /** Whether it is a version with an id of its own, unlike the version {@code null}. */
+  public boolean hasId() {
+    return origin.is(Origin.Trait.HAS_ID);
+  }
+
+  /** Whether it is no value, but a delete marker. */
+  public boolean isMarker() {
+    return origin.is(Origin.Trait.MARKER);
+  }
+
+  /** What S3 calls this version. */
+  public VersionId versionId() {
+    return hasId() ? new VersionId(id()) : VersionId.NULL;
+  }
+
+  /** Empty for a value that is the version {@code null}, as all are without versioning. */
+  public Optional<VersionTag> versionTag() {
+    return hasId() || isMarker()
+        ? Optional.of(new VersionTag(versionId(), isMarker()))
+        : Optional.empty();
+  }
+
+  /** The time in a version, or in an {@link #id}. */
+  public static Instant timeOf(long version) {
+    return Instant.ofEpochMilli(version / PER_MILLI);
+  }
+
   /** The same with another version. */
   public Metadata withVersion(long other) {
-    return new Metadata(key, other, created, modified, fields, size, digest, expires);
+    return new Metadata(key, other, created, modified, fields, size, digest, expires, origin);
   }
 
   /** The same under another name. */
   public Metadata withKey(Key other) {
-    return new Metadata(other, version, created, modified, fields, size, digest, expires);
+    return new Metadata(other, version, created, modified, fields, size, digest, expires, origin);
   }
 
   /** The same with another expiry time; empty for never. */
   public Metadata withExpiry(Optional<Instant> other) {
-    return new Metadata(key, version, created, modified, fields, size, digest, other);
+    return new Metadata(key, version, created, modified, fields, size, digest, other, origin);
   }
 
   /** The same with other fields. */
   public Metadata withFields(RepresentationFields other) {
-    return new Metadata(key, version, created, modified, other, size, digest, expires);
+    return new Metadata(key, version, created, modified, other, size, digest, expires, origin);
   }
 
   /** The type of the value. */
@@ -83,7 +134,7 @@ public record Metadata(
    * replaced.
    */
   public Instant written() {
-    return Instant.ofEpochMilli(version / PER_MILLI);
+    return timeOf(version);
   }
 
   /** The entity tag (RFC 9110, section 8.8.3) of this value, quotes included. */

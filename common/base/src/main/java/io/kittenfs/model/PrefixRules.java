@@ -119,8 +119,10 @@ public record PrefixRules(
    *
    * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it
    *     again
-   * @param noncurrentDays the same for old versions, of which there are none
+   * @param noncurrentDays the same for old versions, from when they were deleted or replaced
    * @param abortUploadsAfterDays see {@link BucketSettings#uploadDays}
+   * @param newerVersions so many old versions of a key stay all the same, the newest ones
+   * @param expiredMarkers whether it removes a delete marker that is the only version of its key
    */
   public record Expiry(
       String id,
@@ -131,15 +133,24 @@ public record PrefixRules(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
           int noncurrentDays,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          int abortUploadsAfterDays) {
+          int abortUploadsAfterDays,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          int newerVersions,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          boolean expiredMarkers) {
     /** One that only deletes keys. */
     public Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
-      this(id, prefix, days, enabled, inFilter, 0, 0);
+      this(id, prefix, days, enabled, inFilter, 0, 0, 0, false);
+    }
+
+    /** Whether it is for all keys of its bucket. */
+    public boolean coversBucket() {
+      return prefix.indexOf('/') == prefix.length() - 1;
     }
 
     /** Whether earlier releases know all that it says. */
     boolean onlyDeletes() {
-      return noncurrentDays == 0 && abortUploadsAfterDays == 0;
+      return noncurrentDays == 0 && abortUploadsAfterDays == 0 && !expiredMarkers;
     }
 
     /**
@@ -147,7 +158,16 @@ public record PrefixRules(
      * days.
      */
     public Instant dueFor(Instant modified) {
-      return modified.plus(Duration.ofDays(days + 1L)).truncatedTo(ChronoUnit.DAYS);
+      return midnightAfter(modified, days);
+    }
+
+    /** The same for an old version that was deleted or replaced at this time. */
+    public Instant dueForOld(Instant ended) {
+      return midnightAfter(ended, noncurrentDays);
+    }
+
+    private static Instant midnightAfter(Instant start, int count) {
+      return start.plus(Duration.ofDays(count + 1L)).truncatedTo(ChronoUnit.DAYS);
     }
   }
 
@@ -158,6 +178,7 @@ public record PrefixRules(
    *     is the name of a bucket and a slash
    * @param quotaBytes may be {@link Quota#UNLIMITED}
    * @param quotaObjects likewise
+   * @param versionDays for how long old versions stay; 0 for ever
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Change(
@@ -167,7 +188,9 @@ public record PrefixRules(
       Long quotaBytes,
       Long quotaObjects,
       List<CorsRule> cors,
-      Map<String, String> tags) {
+      Map<String, String> tags,
+      Versioning versioning,
+      Integer versionDays) {
     /** Checks what arrives from other nodes. */
     public Change {
       Objects.requireNonNull(scope, "scope");
@@ -175,22 +198,32 @@ public record PrefixRules(
 
     /** A change of public folders, lifecycle rules, or both. */
     public Change(String scope, PublicPrefixes open, List<Expiry> expiries) {
-      this(scope, open, expiries, null, null, null, null);
+      this(scope, open, expiries, null, null, null, null, null, null);
     }
 
     /** A change of one limit of a bucket, or both. */
     public static Change ofQuota(String bucket, Long bytes, Long objects) {
-      return new Change(bucket + "/", null, null, bytes, objects, null, null);
+      return new Change(bucket + "/", null, null, bytes, objects, null, null, null, null);
+    }
+
+    /** A change of the versioning of a bucket. */
+    public static Change ofVersioning(String bucket, Versioning state) {
+      return ofQuota(bucket, null, null).with(state, null);
+    }
+
+    /** This change, and one of the versions of its bucket. */
+    public Change with(Versioning state, Integer days) {
+      return new Change(scope, open, expiries, quotaBytes, quotaObjects, cors, tags, state, days);
     }
 
     /** Replaces the rules for CORS of a bucket. */
     public static Change ofCors(String bucket, List<CorsRule> cors) {
-      return new Change(bucket + "/", null, null, null, null, cors, null);
+      return new Change(bucket + "/", null, null, null, null, cors, null, null, null);
     }
 
     /** Replaces the tags of a bucket. */
     public static Change ofTags(String bucket, Map<String, String> tags) {
-      return new Change(bucket + "/", null, null, null, null, null, tags);
+      return new Change(bucket + "/", null, null, null, null, null, tags, null, null);
     }
 
     /**
@@ -206,11 +239,18 @@ public record PrefixRules(
           unlimited,
           unlimited,
           now.cors().isEmpty() ? null : List.of(),
-          now.tags().isEmpty() ? null : Map.of());
+          now.tags().isEmpty() ? null : Map.of(),
+          now.versioning() == Versioning.OFF ? null : Versioning.OFF,
+          null);
     }
 
     /** Whether it is about the {@link WriteRules}. */
     public boolean concernsWrites() {
+      return concernsQuota() || versioning != null;
+    }
+
+    /** Whether it is about a quota. */
+    public boolean concernsQuota() {
       return quotaBytes != null || quotaObjects != null;
     }
 
@@ -219,6 +259,7 @@ public record PrefixRules(
       return concernsWrites()
           || cors != null
           || tags != null
+          || versionDays != null
           || (expiries != null && !expiries.stream().allMatch(Expiry::onlyDeletes));
     }
 
@@ -229,7 +270,8 @@ public record PrefixRules(
                   Objects.requireNonNullElse(quotaObjects, now.quota().maxObjects())))
           .with(
               Objects.requireNonNullElse(cors, now.cors()),
-              Objects.requireNonNullElse(tags, now.tags()));
+              Objects.requireNonNullElse(tags, now.tags()))
+          .with(Objects.requireNonNullElse(versioning, now.versioning()));
     }
   }
 
@@ -279,7 +321,9 @@ public record PrefixRules(
     return new WriteRules(
         writeVersion,
         Maps.filterValues(
-            Maps.transformValues(buckets, BucketSettings::quota), it -> !it.equals(Quota.NONE)));
+            Maps.transformValues(buckets, BucketSettings::quota), it -> !it.equals(Quota.NONE)),
+        Maps.filterValues(
+            Maps.transformValues(buckets, BucketSettings::versioning), it -> it != Versioning.OFF));
   }
 
   /** The rules after a change; these if it changes nothing. */
@@ -298,7 +342,13 @@ public record PrefixRules(
       String bucket = BucketName.require(top(change.scope()));
       others.put(bucket, change.appliedTo(ofBucket(bucket)));
     }
-    return with(byBucket(nextOpen, nextExpiries, others), now);
+    NavigableMap<String, BucketSettings> next = byBucket(nextOpen, nextExpiries, others);
+    if (change.versionDays() != null) {
+      next.compute(
+          top(change.scope()),
+          (bucket, settings) -> settings.keepingVersions(bucket, change.versionDays()));
+    }
+    return with(next, now);
   }
 
   /** The next version with these settings; this one if they are the same. */

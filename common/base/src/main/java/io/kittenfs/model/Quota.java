@@ -64,7 +64,11 @@ public record Quota(Long bytes, Long objects) {
   public void require(String bucket, Usage used, Usage growth) {
     if (!fits(used.objects(), growth.objects(), maxObjects())) {
       throw exceeded(
-          bucket, objectsText(used) + ", so it takes no further one.", "--quota-objects");
+          bucket,
+          objectsText(used)
+              + ", so it takes no further one."
+              + (used.versions() > 0 ? " Old versions count, too." : ""),
+          "--quota-objects");
     }
     if (!fits(used.bytes(), growth.bytes(), maxBytes())) {
       throw exceeded(
@@ -86,7 +90,12 @@ public record Quota(Long bytes, Long objects) {
     return (used.uploadBytes() > 0
             ? " Unfinished uploads take " + number(used.uploadBytes()) + "."
             : "")
-        + (used.heldBytes() > 0 ? " Held values take " + number(used.heldBytes()) + "." : "");
+        + (used.heldBytes() > 0 ? " Held values take " + number(used.heldBytes()) + "." : "")
+        + (used.versionBytes() > 0
+            ? " Old versions take "
+                + number(used.versionBytes())
+                + "; kittenfs rm --forever and bucket set --keep-versions remove them."
+            : "");
   }
 
   /** The use in words, such as "9 of the 10 objects of its quota", if it is nine tenths or more. */

@@ -95,5 +95,32 @@ public final class KvProtocol {
   /** In the answer to that: how many bytes were left out. Earlier releases send the bytes. */
   public static final String OMITTED = "Kitten-Omitted";
 
+  /** The path of the histories of keys. */
+  public static final String VERSIONS = "/kv:versions";
+
+  /** The route of an owner for one version. Earlier releases do not have it. */
+  public static final String LOCAL_VERSIONS = "/local/versions";
+
+  /** The route of an owner for a list of histories. Earlier releases do not have it. */
+  public static final String HISTORIES = "/local/histories";
+
+  /** Parameter with the id of a version. */
+  public static final String VERSION = "version";
+
+  /** Header field of a response with the id of the version that was read, stored or removed. */
+  public static final String VERSION_ID = "Kitten-Version";
+
+  /** Header field between nodes: that version is a delete marker. */
+  public static final String MARKER = "Kitten-Delete-Marker";
+
+  /** Header field between nodes: names the token that a write comes from. */
+  public static final String AUTHOR = "Kitten-Author";
+
+  /**
+   * Header field between nodes with a {@link io.kittenfs.model.Removal}, if earlier releases may
+   * ignore it. They refuse the parameter of the same name, which has any other.
+   */
+  public static final String REMOVAL = "Kitten-Removal";
+
   private KvProtocol() {}
 }

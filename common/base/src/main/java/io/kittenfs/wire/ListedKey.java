@@ -7,6 +7,7 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -40,29 +41,44 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
 
   /** A key with its present value. */
   public static ListedKey of(Metadata metadata) {
-    return of(metadata, false, false);
+    return of(metadata, false);
+  }
+
+  /** The same, with the id of the version null if its bucket has versions. */
+  public static ListedKey of(Metadata metadata, boolean hasVersions) {
+    return new ListedKey(
+        metadata.key(), WireJson.text(entryOf(metadata, null, hasVersions || metadata.hasId())));
   }
 
   /** A key with the value that undo would bring back. */
   public static ListedKey ofFormer(Metadata metadata, boolean isHeld) {
-    return of(metadata, true, isHeld);
+    return new ListedKey(metadata.key(), WireJson.text(entryOf(metadata, isHeld, false)));
   }
 
-  private static ListedKey of(Metadata metadata, boolean isDeleted, boolean isHeld) {
-    ListingEntry entry =
-        new ListingEntry(
-            metadata.key().text(),
-            metadata.size(),
-            isDeleted ? null : metadata.etag(),
-            metadata.contentType(),
-            "sha-256:" + metadata.digest(),
-            metadata.md5().orElse(null),
-            metadata.fields().values().get(RepresentationFields.PARTS_MD5),
-            metadata.modified(),
-            metadata.expires().orElse(null),
-            isDeleted ? metadata.written() : null,
-            isDeleted ? isHeld : null);
-    return new ListedKey(metadata.key(), new String(WireJson.write(entry), StandardCharsets.UTF_8));
+  /** Describes a value, without its place in the history. */
+  public static ListingEntry entryOf(Metadata metadata) {
+    return entryOf(metadata, null, false);
+  }
+
+  /**
+   * @param isHeld null for a present value
+   */
+  private static ListingEntry entryOf(Metadata metadata, Boolean isHeld, boolean withVersion) {
+    boolean isFormer = isHeld != null;
+    return new ListingEntry(
+        metadata.key().text(),
+        metadata.size(),
+        isFormer ? null : metadata.etag(),
+        metadata.contentType(),
+        "sha-256:" + metadata.digest(),
+        metadata.md5().orElse(null),
+        metadata.fields().values().get(RepresentationFields.PARTS_MD5),
+        metadata.modified(),
+        metadata.expires().orElse(null),
+        isFormer ? metadata.written() : null,
+        isHeld,
+        withVersion ? new VersionId(metadata.id()).text() : null,
+        (withVersion && !metadata.hasId()) ? true : null);
   }
 
   /** A prefix that stands for all keys that begin with it. */

@@ -8,6 +8,7 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Versioning;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,12 @@ public record SavedSettings(
             throw KittenException.invalid("A lifecycle rule of a bucket needs a folder in it.");
           }
         });
+  }
+
+  /** Whether any bucket has a setting that each write must obey. */
+  public boolean hasWriteRules() {
+    return hasQuotas()
+        || buckets.values().stream().anyMatch(it -> it.versioning() != Versioning.OFF);
   }
 
   /** Whether any bucket has a quota. */

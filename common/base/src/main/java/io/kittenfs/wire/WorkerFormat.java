@@ -26,6 +26,9 @@ public final class WorkerFormat {
   /** The counters of buckets, and their quotas, rules for CORS and tags. */
   public static final int BUCKETS = 5;
 
+  /** Versions, the origins of values, and several held values of a key. */
+  public static final int HISTORY = 5;
+
   private WorkerFormat() {}
 
   /** The refusal of something that needs a later format. */

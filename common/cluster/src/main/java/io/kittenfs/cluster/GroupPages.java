@@ -100,7 +100,7 @@ final class GroupPages implements PageSource {
   }
 
   private Throwable explained(Throwable failure) {
-    return scope.kind() == ListScope.Kind.UPLOADS
+    return (scope.kind() == ListScope.Kind.UPLOADS || scope.isOfHistory())
             && failure instanceof KittenException refusal
             && (refusal.code() == ErrorCode.CONFLICT || refusal.code() == ErrorCode.NOT_FOUND)
         ? new NoIndexException(refusal)

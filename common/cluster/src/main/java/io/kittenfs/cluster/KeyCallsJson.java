@@ -2,6 +2,7 @@ package io.kittenfs.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Preconditions;
+import com.google.common.base.Strings;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -12,7 +13,9 @@ import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -41,7 +44,10 @@ public final class KeyCallsJson {
     DELETE,
     DELETE_FOREVER,
     UNDO,
-    FORGET_HELD
+    FORGET_HELD,
+    /** Earlier releases refuse this and the next one. */
+    REMOVE,
+    RESTORE
   }
 
   enum Condition {
@@ -51,9 +57,14 @@ public final class KeyCallsJson {
     MATCHES
   }
 
-  /** A call. What its kind does not have is null. */
+  /**
+   * A call. What its kind does not have is null.
+   *
+   * @param what the text of a {@link Removal}, or of the id that is restored
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Call(Kind kind, String key, Integer maxBytes, Change change, Content content) {}
+  record Call(
+      Kind kind, String key, Integer maxBytes, Change change, Content content, String what) {}
 
   /** {@link ChangeOptions}. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -62,7 +73,8 @@ public final class KeyCallsJson {
       List<String> etags,
       String idempotencyKey,
       String fingerprint,
-      boolean holds) {}
+      boolean holds,
+      String author) {}
 
   /** What a put stores. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -72,7 +84,7 @@ public final class KeyCallsJson {
    * An outcome, with the status that the same call has by itself.
    *
    * @param etag of the value that was written, or that a condition has met
-   * @param fields the header fields of a value that was read
+   * @param fields the header fields of a value that was read, or of a version that was removed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Outcome(
@@ -102,20 +114,37 @@ public final class KeyCallsJson {
   private static Call json(KeyCall call) {
     String key = call.key().text();
     if (call instanceof KeyCall.Read read) {
-      return new Call(Kind.READ, key, read.maxBytes(), null, null);
+      return new Call(Kind.READ, key, read.maxBytes(), null, null, null);
     }
     if (call instanceof KeyCall.Put put) {
       Long ttlMs = put.ttl().map(Duration::toMillis).orElse(null);
       Content content = new Content(put.fields().values(), ttlMs, put.value());
-      return new Call(Kind.PUT, key, null, json(put.change()), content);
+      return new Call(Kind.PUT, key, null, json(put.change()), content, null);
     }
     if (call instanceof KeyCall.Delete delete) {
-      Kind kind = delete.forever() ? Kind.DELETE_FOREVER : Kind.DELETE;
-      return new Call(kind, key, null, json(delete.change()), null);
+      return new Call(
+          kindOf(delete.removal()),
+          key,
+          null,
+          json(delete.change()),
+          null,
+          delete.removal().text());
     }
-    return call instanceof KeyCall.Undo undo
-        ? new Call(Kind.UNDO, key, null, json(undo.change()), null)
-        : new Call(Kind.FORGET_HELD, key, null, null, null);
+    KeyCall.Undo undo = (KeyCall.Undo) call;
+    return new Call(
+        undo.id().isPresent() ? Kind.RESTORE : Kind.UNDO,
+        key,
+        null,
+        json(undo.change()),
+        null,
+        undo.id().map(VersionId::text).orElse(null));
+  }
+
+  private static Kind kindOf(Removal removal) {
+    if (removal.equals(Removal.FOREVER) || removal.equals(Removal.HELD)) {
+      return removal.equals(Removal.HELD) ? Kind.FORGET_HELD : Kind.DELETE_FOREVER;
+    }
+    return removal.isOrdinaryWithoutVersions() ? Kind.DELETE : Kind.REMOVE;
   }
 
   private static Change json(ChangeOptions options) {
@@ -134,7 +163,8 @@ public final class KeyCallsJson {
         etags,
         options.idempotencyKey().map(IdempotencyKey::text).orElse(null),
         options.idempotencyKey().flatMap(IdempotencyKey::fingerprint).orElse(null),
-        options.holds());
+        options.holds(),
+        Strings.emptyToNull(options.author()));
   }
 
   /**
@@ -162,10 +192,16 @@ public final class KeyCallsJson {
               new RepresentationFields(json.content().fields()),
               Optional.ofNullable(json.content().ttlMs()).map(Duration::ofMillis),
               Objects.requireNonNull(json.content().value()));
-      case DELETE -> new KeyCall.Delete(key, options(json.change()), false);
+      case DELETE, REMOVE ->
+          new KeyCall.Delete(
+              key,
+              options(json.change()),
+              json.what() == null ? Removal.PRESENT : Removal.parse(json.what()));
       case DELETE_FOREVER -> new KeyCall.Delete(key, options(json.change()), true);
       case UNDO -> new KeyCall.Undo(key, options(json.change()));
-      case FORGET_HELD -> new KeyCall.ForgetHeld(key);
+      case RESTORE ->
+          new KeyCall.Undo(key, options(json.change()), Optional.of(VersionId.of(json.what())));
+      case FORGET_HELD -> new KeyCall.Delete(key, ChangeOptions.NONE, Removal.HELD);
     };
   }
 
@@ -179,7 +215,8 @@ public final class KeyCallsJson {
         },
         Optional.ofNullable(json.idempotencyKey())
             .map(text -> new IdempotencyKey(text, Optional.ofNullable(json.fingerprint()))),
-        json.holds());
+        json.holds(),
+        Strings.nullToEmpty(json.author()));
   }
 
   /** The body of the response. */
@@ -209,11 +246,13 @@ public final class KeyCallsJson {
       int status = written.isNew() ? HttpStatus.CREATED_201 : HttpStatus.OK_200;
       return new Outcome(status, null, null, written.etag(), null, null);
     }
-    int status =
-        outcome instanceof KeyOutcome.Removed
-            ? HttpStatus.NO_CONTENT_204
-            : HttpStatus.NOT_FOUND_404;
-    return new Outcome(status, null, null, null, null, null);
+    if (outcome instanceof KeyOutcome.Removed removed) {
+      Map<String, String> fields = new LinkedHashMap<>();
+      removed.version().ifPresent(version -> ValueHeaders.write(version, fields::put));
+      return new Outcome(
+          HttpStatus.NO_CONTENT_204, null, null, null, fields.isEmpty() ? null : fields, null);
+    }
+    return new Outcome(HttpStatus.NOT_FOUND_404, null, null, null, null, null);
   }
 
   /** Reads the outcomes of this many calls, and closes the response. */
@@ -244,15 +283,15 @@ public final class KeyCallsJson {
   }
 
   private static KeyOutcome outcome(Outcome json) {
-    if (json.fields() != null) {
-      HttpFields.Mutable fields = HttpFields.build();
-      json.fields().forEach(fields::put);
+    HttpFields.Mutable fields = HttpFields.build();
+    Optional.ofNullable(json.fields()).ifPresent(sent -> sent.forEach(fields::put));
+    if (json.fields() != null && json.status() == HttpStatus.OK_200) {
       return new KeyOutcome.Found(ValueHeaders.info(fields), Optional.ofNullable(json.value()));
     }
     return switch (json.status()) {
       case HttpStatus.OK_200 -> new KeyOutcome.Written(false, json.etag());
       case HttpStatus.CREATED_201 -> new KeyOutcome.Written(true, json.etag());
-      case HttpStatus.NO_CONTENT_204 -> new KeyOutcome.Removed();
+      case HttpStatus.NO_CONTENT_204 -> new KeyOutcome.Removed(ValueHeaders.version(fields));
       case HttpStatus.NOT_FOUND_404 -> new KeyOutcome.Missing();
       default ->
           new KeyOutcome.Failed(

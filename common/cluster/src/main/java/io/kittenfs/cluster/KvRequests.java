@@ -1,5 +1,6 @@
 package io.kittenfs.cluster;
 
+import com.google.common.collect.ImmutableMap;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
@@ -12,7 +13,9 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
@@ -43,6 +46,22 @@ final class KvRequests {
     if (options.source() == ReadSource.Current.UNLESS_LARGE) {
       headers.put(KvProtocol.OMIT_LARGE, "true");
     }
+    if (options.source() instanceof ReadSource.Version version) {
+      Map<String, String> parameters = new HashMap<>(parameters(version.id()));
+      parameters.put(KvProtocol.UNDO, Boolean.toString(version.withUndo()));
+      // Earlier releases ignore the parameters, and have only the version null.
+      String route =
+          version.id().filter(id -> !id.isNull()).isPresent()
+              ? KvProtocol.LOCAL_VERSIONS
+              : KvProtocol.VALUES;
+      return new KvRequest(
+          options.wantsContent() ? "GET" : "HEAD",
+          route,
+          key,
+          parameters,
+          List.copyOf(headers.entrySet()),
+          Optional.empty());
+    }
     return new KvRequest(
         options.wantsContent() ? "GET" : "HEAD",
         options.source() instanceof ReadSource.Held ? KvProtocol.HELD_VALUES : KvProtocol.VALUES,
@@ -69,12 +88,20 @@ final class KvRequests {
     return request("PUT", key, parameters, headers(options)).withBody(new PartList(parts, bytes));
   }
 
-  static KvRequest delete(Key key, ChangeOptions options, boolean forever) {
-    return request(
-        "DELETE",
-        key,
-        forever && !options.holds() ? Map.of(KvProtocol.FOREVER, "true") : parameters(options),
-        headers(options));
+  /**
+   * Earlier releases get each kind that they have in the form that they know, and refuse the
+   * others.
+   */
+  static KvRequest remove(Key key, ChangeOptions options, Removal removal) {
+    Map<String, String> parameters = new HashMap<>(parameters(options));
+    Map<String, String> headers = headers(options);
+    if (removal.equals(Removal.FOREVER) || removal.equals(Removal.HELD)) {
+      parameters.put(removal.equals(Removal.HELD) ? KvProtocol.HELD : KvProtocol.FOREVER, "true");
+    } else if (!removal.equals(Removal.PRESENT)) {
+      (removal.isOrdinaryWithoutVersions() ? headers : parameters)
+          .put(KvProtocol.REMOVAL, removal.text());
+    }
+    return request("DELETE", key, parameters, headers);
   }
 
   /** It goes to the owner of the first key. */
@@ -102,13 +129,9 @@ final class KvRequests {
         "POST", KvProtocol.MANY_VALUES, calls.get(0).key(), Map.of(), List.of(), Optional.of(body));
   }
 
-  static KvRequest forgetHeld(Key key) {
-    return request("DELETE", key, Map.of(KvProtocol.HELD, "true"), Map.of());
-  }
-
-  static KvRequest tag(Key key, String tags) {
+  static KvRequest tag(Key key, Optional<VersionId> id, String tags) {
     return request(
-        "PATCH", key, Map.of(KvProtocol.TAGS, "true"), Map.of(RepresentationFields.TAGS, tags));
+        "PATCH", key, flag(KvProtocol.TAGS, id), Map.of(RepresentationFields.TAGS, tags));
   }
 
   static KvRequest touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
@@ -116,8 +139,19 @@ final class KvRequests {
         "PATCH", key, Map.of(KvProtocol.TTL, text(ttl.orElse(Duration.ZERO))), headers(options));
   }
 
-  static KvRequest undo(Key key, ChangeOptions options) {
-    return request("PATCH", key, Map.of(KvProtocol.UNDO, "true"), headers(options));
+  static KvRequest restore(Key key, ChangeOptions options, Optional<VersionId> id) {
+    return request("PATCH", key, flag(KvProtocol.UNDO, id), headers(options));
+  }
+
+  private static Map<String, String> flag(String name, Optional<VersionId> id) {
+    return ImmutableMap.<String, String>builder()
+        .put(name, "true")
+        .putAll(parameters(id))
+        .buildOrThrow();
+  }
+
+  private static Map<String, String> parameters(Optional<VersionId> id) {
+    return id.map(it -> Map.of(KvProtocol.VERSION, it.text())).orElse(Map.of());
   }
 
   private static KvRequest request(
@@ -132,14 +166,7 @@ final class KvRequests {
   private static Map<String, String> parameters(PutOptions options) {
     Map<String, String> parameters = new HashMap<>(parameters(options.change()));
     options.ttl().ifPresent(ttl -> parameters.put(KvProtocol.TTL, text(ttl)));
-    options
-        .times()
-        .modified()
-        .ifPresent(time -> parameters.put(KvProtocol.MODIFIED_AT, time.toString()));
-    options
-        .times()
-        .expires()
-        .ifPresent(time -> parameters.put(KvProtocol.EXPIRES_AT, time.toString()));
+    parameters.putAll(options.times().parameters());
     return parameters;
   }
 
@@ -176,6 +203,9 @@ final class KvRequests {
         .idempotencyKey()
         .flatMap(IdempotencyKey::fingerprint)
         .ifPresent(text -> headers.put(KvProtocol.FINGERPRINT, text));
+    if (!options.author().isEmpty()) {
+      headers.put(KvProtocol.AUTHOR, options.author());
+    }
     return headers;
   }
 }

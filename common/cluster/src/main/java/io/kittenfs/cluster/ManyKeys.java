@@ -1,8 +1,6 @@
 package io.kittenfs.cluster;
 
 import com.google.common.base.Throwables;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ClusterKeys;
@@ -14,6 +12,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -61,6 +60,7 @@ final class ManyKeys {
 
     private final KeyCall call;
     private final int bytes;
+    private int wave;
     private KeyOutcome outcome;
 
     Task(KeyCall call) {
@@ -81,13 +81,22 @@ final class ManyKeys {
   List<KeyOutcome> run(List<? extends KeyCall> calls) {
     List<Task> tasks = calls.stream().map(Task::new).toList();
     // The first call of each key, then the second one of those that have two, and so on.
-    Multiset<Key> seen = HashMultiset.create();
+    Map<Key, Task> last = new HashMap<>();
     Map<Integer, List<Task>> waves = new TreeMap<>();
     for (Task task : tasks) {
-      waves.computeIfAbsent(seen.add(task.call.key(), 1), first -> new ArrayList<>()).add(task);
+      Task before = last.put(task.call.key(), task);
+      if (before != null) {
+        task.wave = before.wave + (removesById(before.call) && removesById(task.call) ? 0 : 1);
+      }
+      waves.computeIfAbsent(task.wave, first -> new ArrayList<>()).add(task);
     }
     waves.values().forEach(this::runWave);
     return tasks.stream().map(task -> task.outcome).toList();
+  }
+
+  /** Such calls of one key do not depend on each other. */
+  private static boolean removesById(KeyCall call) {
+    return call instanceof KeyCall.Delete delete && !delete.removal().version().isNull();
   }
 
   private void runWave(List<Task> wave) {

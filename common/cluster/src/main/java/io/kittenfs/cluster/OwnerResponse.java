@@ -5,6 +5,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.UnsatisfiableRangeException;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
@@ -13,6 +14,8 @@ import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
@@ -113,6 +116,20 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
     return hasChanged() ? Optional.of(written()) : Optional.empty();
   }
 
+  /** The result of a deletion. */
+  Optional<KeyOutcome.Removed> removed() {
+    return hasChanged()
+        ? Optional.of(new KeyOutcome.Removed(ValueHeaders.version(fields)))
+        : Optional.empty();
+  }
+
+  /** The result of a change of tags. */
+  Optional<VersionTag> tagged() {
+    return hasChanged()
+        ? ValueHeaders.version(fields).or(() -> Optional.of(new VersionTag(VersionId.NULL, false)))
+        : Optional.empty();
+  }
+
   /** Throws unless a put has succeeded. */
   WriteReceipt receipt() {
     if (!HttpStatus.isSuccess(status)) {
@@ -123,7 +140,8 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
 
   @Override
   public ValueTags tags() {
-    return new ValueTags(fields.get(HttpHeader.ETAG), ValueHeaders.md5(fields));
+    return new ValueTags(
+        fields.get(HttpHeader.ETAG), ValueHeaders.md5(fields), ValueHeaders.version(fields));
   }
 
   @Override
@@ -138,7 +156,8 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
           written.size(),
           written.createdAt(),
           written.modifiedAt(),
-          Optional.ofNullable(written.expiresAt()));
+          Optional.ofNullable(written.expiresAt()),
+          tags.version());
     } catch (IOException e) {
       throw brokenOff(e);
     }

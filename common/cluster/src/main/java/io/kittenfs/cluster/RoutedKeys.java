@@ -23,6 +23,9 @@ import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
@@ -115,11 +118,11 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
-  public boolean delete(Key key, ChangeOptions options, boolean forever) {
+  public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
     return write(
-        store -> store.delete(key, options, forever),
-        KvRequests.delete(key, options, forever),
-        OwnerResponse::hasChanged);
+        store -> store.remove(key, options, removal),
+        KvRequests.remove(key, options, removal),
+        OwnerResponse::removed);
   }
 
   @Override
@@ -131,21 +134,17 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
-  public Optional<WriteResult> undo(Key key, ChangeOptions options) {
+  public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
     return write(
-        store -> store.undo(key, options), KvRequests.undo(key, options), OwnerResponse::changed);
+        store -> store.restore(key, options, id),
+        KvRequests.restore(key, options, id),
+        OwnerResponse::changed);
   }
 
   @Override
-  public boolean forgetHeld(Key key) {
+  public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
     return write(
-        store -> store.forgetHeld(key), KvRequests.forgetHeld(key), OwnerResponse::hasChanged);
-  }
-
-  @Override
-  public boolean tag(Key key, String tags) {
-    return write(
-        store -> store.tag(key, tags), KvRequests.tag(key, tags), OwnerResponse::hasChanged);
+        store -> store.tag(key, id, tags), KvRequests.tag(key, id, tags), OwnerResponse::tagged);
   }
 
   @Override

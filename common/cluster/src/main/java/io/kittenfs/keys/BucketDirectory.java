@@ -11,6 +11,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Versioning;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
@@ -39,6 +40,8 @@ public record BucketDirectory(
   /** Why a bucket cannot be deleted. */
   public enum Obstacle {
     NOT_EMPTY("The bucket has objects. Delete them first."),
+    HAS_VERSIONS(
+        "The bucket has old versions or delete markers. kittenfs rm --forever removes them."),
     FLAGGED(
         "The bucket exists as long as --buckets, or an empty directory with --minio, names it.");
 
@@ -111,6 +114,17 @@ public record BucketDirectory(
   public Optional<Obstacle> delete(String name, Optional<AccessToken> token) {
     if (!isEmpty(name)) {
       return Optional.of(Obstacle.NOT_EMPTY);
+    }
+    if (settings(name).versioning() != Versioning.OFF
+        && new VersionListing(
+                keys,
+                ListScope.of(name + "/").as(ListScope.Kind.VERSIONS),
+                Optional.empty(),
+                Optional.empty(),
+                1)
+            .next()
+            .isPresent()) {
+      return Optional.of(Obstacle.HAS_VERSIONS);
     }
     if (flagged.contains(name)) {
       return Optional.of(Obstacle.FLAGGED);

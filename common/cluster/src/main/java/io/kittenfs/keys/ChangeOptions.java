@@ -1,5 +1,7 @@
 package io.kittenfs.keys;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import java.util.Optional;
@@ -10,10 +12,15 @@ import java.util.Optional;
  * @param condition must hold, or nothing changes
  * @param idempotencyKey by which a repeated write is recognised, and gets its first result again
  * @param holds whether a value that it deletes or replaces is held: kept so that nothing displaces
- *     it. The write fails with CONFLICT or DISK_FULL if that is impossible
+ *     it. The write fails if that is impossible
+ * @param author names the token that the write comes from, in at most {@link #MAX_AUTHOR_LENGTH}
+ *     characters of ASCII; empty if there is none
  */
 public record ChangeOptions(
-    Precondition condition, Optional<IdempotencyKey> idempotencyKey, boolean holds) {
+    Precondition condition, Optional<IdempotencyKey> idempotencyKey, boolean holds, String author) {
+  /** A name has up to 64 characters, and a root user may have a longer one. */
+  public static final int MAX_AUTHOR_LENGTH = 128;
+
   /** A write that always applies. */
   public static final ChangeOptions NONE =
       new ChangeOptions(new Precondition.None(), Optional.empty(), false);
@@ -21,8 +28,26 @@ public record ChangeOptions(
   /** A write that only creates a key. */
   public static final ChangeOptions IF_ABSENT = NONE.when(new Precondition.Absent());
 
+  /** Makes the author fit into a header and a record. */
+  public ChangeOptions {
+    author =
+        Ascii.truncate(
+            CharMatcher.inRange(' ', '~').negate().replaceFrom(author, '?'), MAX_AUTHOR_LENGTH, "");
+  }
+
+  /** Those of a write by no token. */
+  public ChangeOptions(
+      Precondition condition, Optional<IdempotencyKey> idempotencyKey, boolean holds) {
+    this(condition, idempotencyKey, holds, "");
+  }
+
+  /** These options with another author. */
+  public ChangeOptions by(String other) {
+    return new ChangeOptions(condition, idempotencyKey, holds, other);
+  }
+
   /** These options with another condition. */
   public ChangeOptions when(Precondition other) {
-    return new ChangeOptions(other, idempotencyKey, holds);
+    return new ChangeOptions(other, idempotencyKey, holds, author);
   }
 }

@@ -16,6 +16,7 @@ public final class CopiedValues extends ReplayableBody {
   private final KeyOperations keys;
   private final List<Source> sources = new ArrayList<>();
   private long length;
+  private ReadSource source = ReadSource.CURRENT;
 
   private record Source(Key key, ReadOptions options) {}
 
@@ -29,13 +30,20 @@ public final class CopiedValues extends ReplayableBody {
     return add(key, etag, ReadOptions.NONE, size);
   }
 
+  /** Says which version of its key each value is that is added from now on. */
+  public CopiedValues from(ReadSource which) {
+    source = which;
+    return this;
+  }
+
   /** Adds a part of a value. */
   public CopiedValues add(Key key, String etag, ByteRange.Part part) {
     return add(key, etag, ReadOptions.NONE.withRange(part), part.length());
   }
 
   private CopiedValues add(Key key, String etag, ReadOptions options, long bytes) {
-    sources.add(new Source(key, options.matching(new EntityTags(false, List.of(etag)))));
+    sources.add(
+        new Source(key, options.from(source).matching(new EntityTags(false, List.of(etag)))));
     length += bytes;
     return this;
   }
@@ -47,9 +55,9 @@ public final class CopiedValues extends ReplayableBody {
 
   @Override
   public void writeTo(OutputStream out) throws IOException {
-    for (Source source : sources) {
-      try (Value value = CopySteps.openSource(keys, source.key(), source.options())) {
-        value.writeTo(out, cause -> CopySteps.unreadable(source.key(), cause));
+    for (Source each : sources) {
+      try (Value value = CopySteps.openSource(keys, each.key(), each.options())) {
+        value.writeTo(out, cause -> CopySteps.unreadable(each.key(), cause));
       }
     }
   }

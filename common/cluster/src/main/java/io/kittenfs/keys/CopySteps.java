@@ -46,6 +46,11 @@ public final class CopySteps {
           ? unreadable(key, e)
           : e;
     }
+    if (found.filter(value -> value.info().isMarker()).isPresent()) {
+      found.get().close();
+      throw KittenException.invalid(
+          "This version of the key " + key + " is a delete marker. Nothing was stored.");
+    }
     return found.orElseThrow(
         () ->
             new KittenException(

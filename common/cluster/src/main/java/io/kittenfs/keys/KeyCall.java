@@ -1,7 +1,9 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -64,30 +66,29 @@ public sealed interface KeyCall {
     }
   }
 
-  /** As {@link KeyOperations#delete}. */
-  record Delete(Key key, ChangeOptions change, boolean forever) implements KeyCall {
+  /** As {@link KeyOperations#remove}. */
+  record Delete(Key key, ChangeOptions change, Removal removal) implements KeyCall {
+    /** As {@link KeyOperations#delete}. */
+    public Delete(Key key, ChangeOptions change, boolean forever) {
+      this(key, change, forever && !change.holds() ? Removal.FOREVER : Removal.PRESENT);
+    }
 
     @Override
     public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.ofRemoval(keys.delete(key, change, forever));
+      return KeyOutcome.ofRemoval(keys.remove(key, change, removal));
     }
   }
 
-  /** As {@link KeyOperations#undo}. */
-  record Undo(Key key, ChangeOptions change) implements KeyCall {
-
-    @Override
-    public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.of(keys.undo(key, change));
+  /** As {@link KeyOperations#restore}. */
+  record Undo(Key key, ChangeOptions change, Optional<VersionId> id) implements KeyCall {
+    /** As {@link KeyOperations#undo}. */
+    public Undo(Key key, ChangeOptions change) {
+      this(key, change, Optional.empty());
     }
-  }
-
-  /** As {@link KeyOperations#forgetHeld}. */
-  record ForgetHeld(Key key) implements KeyCall {
 
     @Override
     public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.ofRemoval(keys.forgetHeld(key));
+      return KeyOutcome.of(keys.restore(key, change, id));
     }
   }
 }

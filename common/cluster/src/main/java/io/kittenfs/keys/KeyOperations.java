@@ -5,6 +5,9 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.wire.ValuePart;
 import java.time.Duration;
 import java.util.List;
@@ -63,12 +66,18 @@ public interface KeyOperations {
    */
   WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes);
 
+  /** Deletes a key, or removes entries of its history. Empty if there was nothing to remove. */
+  Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal);
+
   /**
    * Deletes a key, and returns whether there was one.
    *
-   * @param forever whether no value of it is kept for {@link #undo}
+   * @param forever whether its history goes, too
    */
-  boolean delete(Key key, ChangeOptions options, boolean forever);
+  default boolean delete(Key key, ChangeOptions options, boolean forever) {
+    return remove(key, options, forever && !options.holds() ? Removal.FOREVER : Removal.PRESENT)
+        .isPresent();
+  }
 
   /**
    * Sets the time to live of a key, if there is one.
@@ -77,18 +86,25 @@ public interface KeyOperations {
    */
   Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl);
 
-  /** Brings back the value that a key had before it was last deleted or replaced, if it is kept. */
-  Optional<WriteResult> undo(Key key, ChangeOptions options);
+  /**
+   * Brings back a former value of a key, if it is kept.
+   *
+   * @param id empty for the value before the key was last deleted or replaced
+   */
+  Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id);
 
-  /** Removes the held value of a key, and returns whether there was one. */
-  boolean forgetHeld(Key key);
+  /** The same for the newest former value. */
+  default Optional<WriteResult> undo(Key key, ChangeOptions options) {
+    return restore(key, options, Optional.empty());
+  }
 
   /**
-   * Replaces the tags of a value, whose ETag stays. Returns whether there is a value.
+   * Replaces the tags of a value, whose ETag stays. Returns its version; empty if there is none.
    *
+   * @param id empty for the present value. A delete marker is returned, and gets no tags
    * @param tags as {@link io.kittenfs.model.RepresentationFields#TAGS}; empty for none
    */
-  boolean tag(Key key, String tags);
+  Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags);
 
   /**
    * Runs many calls, which share syncs and requests to other nodes. It is no transaction: each call

@@ -3,6 +3,8 @@ package io.kittenfs.keys;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.VersionTag;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -12,8 +14,17 @@ public sealed interface KeyOutcome {
   /** There was nothing to read, delete or bring back. */
   record Missing() implements KeyOutcome {}
 
-  /** A value was deleted. */
-  record Removed() implements KeyOutcome {}
+  /**
+   * A value was deleted.
+   *
+   * @param version the marker that was added, or else what was removed; empty for the version null
+   */
+  record Removed(Optional<VersionTag> version) implements KeyOutcome {
+    /** That of a store. */
+    public static Removed of(Metadata result) {
+      return new Removed(result.versionTag());
+    }
+  }
 
   /**
    * A value was stored, or brought back.
@@ -38,8 +49,8 @@ public sealed interface KeyOutcome {
   }
 
   /** That of a deletion. */
-  static KeyOutcome ofRemoval(boolean wasThere) {
-    return wasThere ? new Removed() : new Missing();
+  static KeyOutcome ofRemoval(Optional<Removed> result) {
+    return result.<KeyOutcome>map(it -> it).orElseGet(Missing::new);
   }
 
   /** Runs a call, and turns its failure into an outcome. */

@@ -135,6 +135,9 @@ public record ReadOptions(
    * The part of a value that is asked for; empty for all. Throws as {@link KeyOperations#get} does.
    */
   public Optional<ByteRange.Part> select(ValueInfo present) {
+    if (present.isMarker()) {
+      return Optional.empty();
+    }
     Verdict verdict = check(present);
     if (verdict == Verdict.NOT_MODIFIED) {
       throw new NotModifiedException(present.validators());

@@ -1,13 +1,15 @@
 package io.kittenfs.keys;
 
+import io.kittenfs.model.VersionId;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Which value of a key a read returns. */
 public sealed interface ReadSource {
   /** The current value, linearizable. */
   ReadSource CURRENT = Current.NEAREST;
 
-  /** The value that the key holds for undo. */
+  /** The newest value that the key holds for undo. */
   ReadSource HELD = new Held();
 
   /** The value that the owner of the key names. The constants say where its bytes come from. */
@@ -18,6 +20,20 @@ public sealed interface ReadSource {
     FROM_OWNER,
     /** Between nodes: from the owner if the value is small, and else not at all. */
     UNLESS_LARGE
+  }
+
+  /**
+   * An entry in the history of the key, linearizable. It may be a delete marker, which has no bytes
+   * and meets all conditions.
+   *
+   * @param id empty for the newest version
+   * @param withUndo whether it may also be a value that is kept or held
+   */
+  record Version(Optional<VersionId> id, boolean withUndo) implements ReadSource {
+    /** One of the versions that S3 knows. */
+    public static Version of(VersionId id) {
+      return new Version(Optional.of(id), false);
+    }
   }
 
   /** See {@link #HELD}. */

@@ -5,6 +5,8 @@ import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.wire.KvProtocol;
 import java.time.Instant;
 import java.util.HashMap;
@@ -86,6 +88,22 @@ public final class ValueHeaders {
         .values()
         .forEach((name, text) -> header.accept(name, NO_BYTE.replaceFrom(text, '?')));
     value.digest().ifPresent(digest -> header.accept(DIGEST, Metadata.reprDigestOf(digest)));
+    value.version().ifPresent(version -> write(version, header));
+  }
+
+  /** Writes the fields that name a version. */
+  public static void write(VersionTag version, BiConsumer<String, String> header) {
+    header.accept(KvProtocol.VERSION_ID, version.id().text());
+    if (version.isMarker()) {
+      header.accept(KvProtocol.MARKER, "true");
+    }
+  }
+
+  /** Reads those fields. */
+  public static Optional<VersionTag> version(HttpFields response) {
+    return optional(response, KvProtocol.VERSION_ID)
+        .flatMap(VersionId::parse)
+        .map(id -> new VersionTag(id, response.contains(KvProtocol.MARKER)));
   }
 
   /**
@@ -122,7 +140,8 @@ public final class ValueHeaders {
         contentRange(response)
             .map(range -> Long.parseLong(range.group(2)))
             .orElse(length(response)),
-        optional(response, DIGEST).map(Metadata::parseReprDigest));
+        optional(response, DIGEST).map(Metadata::parseReprDigest),
+        version(response));
   }
 
   /** As {@link RepresentationFields#anyMd5}. */

@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import com.google.common.hash.HashCode;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionTag;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param expires empty for never
  * @param fields as they were put; they include a type
  * @param digest its SHA-256; empty from workers of the oldest supported release
+ * @param version empty for the version null, as all values are without versioning
  */
 public record ValueInfo(
     String etag,
@@ -20,7 +22,8 @@ public record ValueInfo(
     Optional<Instant> expires,
     RepresentationFields fields,
     long size,
-    Optional<HashCode> digest) {
+    Optional<HashCode> digest,
+    Optional<VersionTag> version) {
   /** That of a stored value. */
   public static ValueInfo of(Metadata stored) {
     return new ValueInfo(
@@ -29,7 +32,13 @@ public record ValueInfo(
         stored.expires().map(ValueInfo::inSeconds),
         stored.fields(),
         stored.size(),
-        Optional.of(stored.digest()));
+        Optional.of(stored.digest()),
+        stored.versionTag());
+  }
+
+  /** Whether it is no value, but a delete marker. */
+  public boolean isMarker() {
+    return version.filter(VersionTag::isMarker).isPresent();
   }
 
   private static Instant inSeconds(Instant time) {

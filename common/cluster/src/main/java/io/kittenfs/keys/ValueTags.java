@@ -1,5 +1,6 @@
 package io.kittenfs.keys;
 
+import io.kittenfs.model.VersionTag;
 import java.util.Optional;
 
 /**
@@ -7,5 +8,6 @@ import java.util.Optional;
  *
  * @param etag with its quotes
  * @param md5 as {@link io.kittenfs.model.RepresentationFields#anyMd5}
+ * @param version empty unless its bucket keeps versions
  */
-public record ValueTags(String etag, Optional<String> md5) {}
+public record ValueTags(String etag, Optional<String> md5, Optional<VersionTag> version) {}

@@ -1,6 +1,7 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.VersionTag;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -16,7 +17,8 @@ public record WriteResult(
     long size,
     Instant created,
     Instant modified,
-    Optional<Instant> expires)
+    Optional<Instant> expires,
+    Optional<VersionTag> version)
     implements WriteReceipt {
   /** That of a stored value. */
   public static WriteResult of(Metadata stored, boolean isNew) {
@@ -27,12 +29,13 @@ public record WriteResult(
         stored.size(),
         stored.created(),
         stored.modified(),
-        stored.expires());
+        stored.expires(),
+        stored.versionTag());
   }
 
   @Override
   public ValueTags tags() {
-    return new ValueTags(etag, md5);
+    return new ValueTags(etag, md5, version);
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.wire.ValuePart;
@@ -132,7 +133,8 @@ public abstract class ClusterKeysContract {
                 bytes.length,
                 stored.created(),
                 modified,
-                expires));
+                expires,
+                Optional.empty()));
     assertThat(keys().head(key))
         .contains(
             new ValueInfo(
@@ -141,7 +143,8 @@ public abstract class ClusterKeysContract {
                 expires,
                 fields.withMd5(md5),
                 bytes.length,
-                Optional.of(Hashing.sha256().hashBytes(bytes))));
+                Optional.of(Hashing.sha256().hashBytes(bytes)),
+                Optional.empty()));
     assertThat(read()).contains(value);
     assertThat(put(key, TEXT, "other").isNew()).isFalse();
     assertThat(keys().head(key).orElseThrow().fields()).isEqualTo(TEXT.fields());
@@ -305,7 +308,7 @@ public abstract class ClusterKeysContract {
             key -> new KeyCall.Delete(key, change, false),
             key -> new KeyCall.Delete(key, ChangeOptions.NONE.when(condition), true),
             key -> new KeyCall.Undo(key, plain),
-            KeyCall.ForgetHeld::new);
+            each -> new KeyCall.Delete(each, ChangeOptions.NONE, Removal.HELD));
     assertThat(kinds.stream().map(kind -> kind.apply(Key.of(name)).getClass()).distinct())
         .hasSameSizeAs(KeyCall.class.getPermittedSubclasses());
     Function<Key, KeyCall> kind = kinds.get(choices.nextInt(kinds.size()));

@@ -13,11 +13,14 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.model.Usage;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.ValuePart;
@@ -44,7 +47,7 @@ import org.eclipse.jetty.io.Content;
 
 /**
  * The keys of a cluster in maps, for tests of protocols. It keeps {@link ClusterKeysContract}, but
- * guesses no types and holds no values.
+ * guesses no types, and has no histories, like a worker of an earlier release.
  */
 public final class InMemoryKeys implements ClusterKeys {
   private final InstantSource clock;
@@ -97,7 +100,10 @@ public final class InMemoryKeys implements ClusterKeys {
 
   @Override
   public Optional<Value> get(Key key, ReadOptions options) {
-    return find(key).map(entry -> open(entry, options));
+    boolean isOther =
+        options.source() instanceof ReadSource.Version which
+            && which.id().filter(id -> !id.isNull()).isPresent();
+    return find(key).filter(any -> !isOther).map(entry -> open(entry, options));
   }
 
   private static Value open(Entry entry, ReadOptions options) {
@@ -194,7 +200,11 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public boolean delete(Key key, ChangeOptions options, boolean forever) {
+  public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
+    boolean forever = removal.kind() == Removal.Kind.FOREVER;
+    if (!forever && !removal.isOrdinaryWithoutVersions()) {
+      return Optional.empty();
+    }
     return change(
             key,
             options,
@@ -209,7 +219,7 @@ public final class InMemoryKeys implements ClusterKeys {
               }
               return deleted.map(entry -> WriteResult.of(entry.metadata(), false));
             })
-        .isPresent();
+        .map(any -> new KeyOutcome.Removed(Optional.empty()));
   }
 
   @Override
@@ -229,13 +239,13 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public Optional<WriteResult> undo(Key key, ChangeOptions options) {
+  public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
     return change(
         key,
         options,
         List.of("undo", options),
         () ->
-            Optional.ofNullable(kept.remove(key))
+            Optional.ofNullable(id.isPresent() ? null : kept.remove(key))
                 .map(
                     entry -> {
                       keep(key);
@@ -245,20 +255,16 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public boolean forgetHeld(Key key) {
-    return false;
-  }
-
-  @Override
-  public synchronized boolean tag(Key key, String tags) {
+  public synchronized Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
     return find(key)
+        .filter(any -> id.isEmpty())
         .map(
             entry ->
                 store(
                     entry.metadata().withFields(entry.metadata().fields().withTags(tags)),
                     entry.bytes(),
                     false))
-        .isPresent();
+        .map(any -> new VersionTag(VersionId.NULL, false));
   }
 
   private synchronized Optional<WriteResult> change(
@@ -301,6 +307,10 @@ public final class InMemoryKeys implements ClusterKeys {
 
   @Override
   public synchronized KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
+    if (scope.isOfHistory()) {
+      throw new NoIndexException(
+          new KittenException(ErrorCode.NOT_FOUND, "There is no such list."));
+    }
     NavigableMap<Key, ListedKey> listed = new TreeMap<>();
     (scope.kind() == ListScope.Kind.UPLOADS ? uploads() : scope.deleted() ? kept : live)
         .forEach(

@@ -11,8 +11,10 @@ import java.util.function.IntConsumer;
  * knows. Safe for use by many threads.
  */
 public final class RequestNotes {
-  /** For a request that is not logged. It keeps nothing. */
-  public static final RequestNotes NONE = new RequestNotes();
+  /** For a read that is not logged. It keeps nothing. */
+  public static final RequestNotes NONE = new RequestNotes(false);
+
+  private final boolean isLogged;
 
   private volatile Sender sender;
   private volatile String operation;
@@ -27,6 +29,11 @@ public final class RequestNotes {
   public record Sender(String id, String name) {
     /** A sender of the cluster's secret. */
     public static final Sender SECRET = new Sender("secret", null);
+
+    /** What the history of a key calls it. */
+    public String author() {
+      return name == null ? id : name + " (" + id + ")";
+    }
   }
 
   /** One of the keys that the body of a request lists. */
@@ -54,13 +61,23 @@ public final class RequestNotes {
     }
   }
 
-  private boolean areKept() {
-    return this != NONE;
+  /** Those of a request that is logged. */
+  public RequestNotes() {
+    this(true);
+  }
+
+  private RequestNotes(boolean isLogged) {
+    this.isLogged = isLogged;
+  }
+
+  /** Those of any other request. They keep only its sender, whom the history of a key names. */
+  public static RequestNotes ofSender() {
+    return new RequestNotes(false);
   }
 
   /** Notes whose credentials the request has. */
   public void sentBy(Sender owner) {
-    if (areKept()) {
+    if (this != NONE) {
       sender = owner;
     }
   }
@@ -72,7 +89,7 @@ public final class RequestNotes {
    * @param fullKey with its bucket; empty for none
    */
   public void about(String name, String fullKey) {
-    if (areKept()) {
+    if (isLogged) {
       operation = name;
       key = fullKey;
     }
@@ -86,7 +103,7 @@ public final class RequestNotes {
    * @return takes the status of such a request
    */
   public IntConsumer list(String method, String fullKey) {
-    if (!areKept()) {
+    if (!isLogged) {
       return status -> {};
     }
     NamedKey one = new NamedKey(method, fullKey);

@@ -112,13 +112,19 @@ public final class NodeClient implements Closeable {
       int limit,
       long bytes,
       Duration deadline) {
-    String route = scope.kind() == ListScope.Kind.UPLOADS ? KvProtocol.UPLOADS : KvProtocol.VALUES;
+    String route =
+        scope.isOfHistory()
+            ? KvProtocol.HISTORIES
+            : scope.kind() == ListScope.Kind.UPLOADS ? KvProtocol.UPLOADS : KvProtocol.VALUES;
     RequestTarget url = RequestTarget.of(route).with("prefix", scope.prefix());
     if (!scope.delimiter().isEmpty()) {
       url.with("delimiter", scope.delimiter());
     }
     if (scope.deleted()) {
       url.with("deleted", scope.kind() == ListScope.Kind.KEPT ? "all" : "true");
+    }
+    if (scope.isOfHistory()) {
+      url.with("kind", scope.kind().name()).with("before", Long.toString(scope.before()));
     }
     if (scope.salvage()) {
       url.with("salvage", "true");

@@ -2,6 +2,8 @@
 
 interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string; held?: boolean }
 interface KeyPage { keys: Value[]; prefixes?: string[]; next: string | null }
+interface Version { key: string; version: string; kind: 'version' | 'marker' | 'undo'; latest: boolean; stored_at: string; stored_by?: string; value?: Value }
+interface VersionPage { versions: Version[]; next_version: string | null }
 interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; buckets: string[]; version: string }
 interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
@@ -14,10 +16,10 @@ interface Rebalance { state: string; slots_total: number; slots_done: number; by
 interface Step { time: string; reads: number; writes: number; failures: number; p50_ms: number; p99_ms: number }
 interface ClusterEvent { time: string; type: string; level: string; text: string }
 interface PublicFolders { read: string[]; list: string[]; patterns?: string[] }
-interface LifecycleRule { prefix: string; days: number; enabled: boolean; noncurrent_days?: number; abort_uploads_after_days?: number }
+interface LifecycleRule { prefix: string; days: number; enabled: boolean; noncurrent_days?: number; abort_uploads_after_days?: number; newer_versions?: number; expired_markers?: boolean }
 interface Quota { bytes?: number; objects?: number }
 interface CorsRule { origins: string[]; methods: string[]; headers?: string[]; exposed?: string[]; max_age_seconds?: number }
-interface BucketUsage { objects: number; bytes: number; held_bytes: number; upload_bytes: number }
-interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string> }
+interface BucketUsage { objects: number; bytes: number; held_bytes: number; upload_bytes: number; versions: number; version_bytes: number }
+interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string>; versioning?: 'enabled' | 'suspended' }
 interface Bucket { name: string; created_at?: string; usage?: BucketUsage; counting: boolean; settings?: BucketSettings }
 interface BucketPage { buckets: Bucket[]; next?: string | null }

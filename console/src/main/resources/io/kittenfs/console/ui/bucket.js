@@ -62,6 +62,8 @@ const nonZero = parts => parts.flatMap(([amount, write]) => (amount ? [write(amo
 const describeLifecycle = rule => `In ${rule.prefix}, delete ${nonZero([
   [rule.days, days => `files after ${counted(days, 'day')}`],
   [rule.noncurrent_days, days => `old versions after ${counted(days, 'day')}`],
+  [rule.newer_versions, count => `but not the newest ${number(count)}`],
+  [Number(rule.expired_markers), () => 'delete markers without a version'],
   [rule.abort_uploads_after_days, days => `unfinished uploads after ${counted(days, 'day')}`],
 ]).join(', ')}${rule.enabled ? '' : ' (turned off)'}`;
 
@@ -77,6 +79,7 @@ const describeCors = ({methods, origins, headers, exposed, max_age_seconds: age}
 const describeSize = usage => [size(usage.bytes), ...nonZero([
   [usage.upload_bytes, bytes => `${size(bytes)} of unfinished uploads`],
   [usage.held_bytes, bytes => `${size(bytes)} of held values`],
+  [usage.version_bytes, bytes => `${size(bytes)} of old versions`],
 ])].join(', with ');
 
 /** @param {string[]} [texts] */
@@ -89,7 +92,7 @@ export const showBucket = async (caller, name) => {
     notice(`The bucket ${name} no longer exists.`);
     return changed();
   }
-  const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}} = {}} = bucket;
+  const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}, versioning} = {}} = bucket;
   /** @type {(label: string, action: (bucket: Bucket) => void) => HTMLElement} */
   const next = (label, action) => button(label, () => {
     box.close();
@@ -101,6 +104,7 @@ export const showBucket = async (caller, name) => {
       Objects: usage ? number(usage.objects) : 'counting',
       Size: usage ? describeSize(usage) : 'counting',
       Quota: quotaOf(bucket),
+      ...(versioning && {Versions: versioning === 'enabled' ? 'Kept' : 'Suspended'}),
       Public: lines(open && [...[...open.read, ...open.patterns ?? []].map(prefix => `Read ${prefix}`), ...open.list.map(prefix => `List ${prefix}`)]),
       Lifecycle: lines(rules?.map(describeLifecycle)),
       CORS: lines(cors?.map(describeCors)),

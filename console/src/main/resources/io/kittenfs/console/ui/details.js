@@ -4,10 +4,11 @@ import {h, show} from './dom.js';
 import {button, confirm, dialog, field, notice} from './controls.js';
 import {counted, reason, size, time, visible} from './format.js';
 import {icon} from './icons.js';
-import {ask, send, url, valueOf} from './api.js';
+import {send, valueOf} from './api.js';
 import {address, enterFile, leaveFile} from './address.js';
 import {may} from './login.js';
 import {folderOf, lookUp, nameOf} from './folder.js';
+import {history} from './history.js';
 import {changed} from './live.js';
 import {download, share} from './links.js';
 import {noPreview, preview} from './preview.js';
@@ -25,15 +26,12 @@ function expire(value) {
   });
 }
 
-/** @type {(key: string, etag: string) => Promise<{etag: string}>} */
-const swapVersions = (key, etag) => ask('POST', url('/kv:undo', {key}), undefined, {headers: {'If-Match': etag}});
-
 /** @type {(value: Value, caller: Caller, isPublic: boolean, steps: import('./dom.js').Child) => HTMLDialogElement} */
 const details = (value, caller, isPublic, steps) => {
   const {key} = value;
   const name = visible(nameOf(key));
   const item = {key, value};
-  const [content, former] = [h('div'), h('div')];
+  const content = h('div');
   /** @type {(label: string, action: () => unknown) => HTMLElement | false} */
   const change = (label, action) => may(caller, 'write') && button(label, () => {
     box.close();
@@ -47,7 +45,7 @@ const details = (value, caller, isPublic, steps) => {
       Expires: time(value.expires_at) ?? 'Never',
       'SHA-256': h('code', {}, value.digest.replace('sha-256:', '')),
     }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
-    former,
+    history(value, caller, () => box.close()),
     h('div.row', {},
       button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), {className: 'primary'}),
       button('Share', () => share(caller, key, isPublic)),
@@ -58,13 +56,6 @@ const details = (value, caller, isPublic, steps) => {
       change('Delete', () => remove([item]))));
   box.classList.add('wide');
   preview(value, caller).then(shown => show(content, shown), failure => show(content, noPreview(reason(failure))));
-  lookUp(key, {deleted: 'all'}).then(kept => show(former, kept
-    && h('div.row.apart.well', {}, h('span', {}, `It replaced a version with ${size(kept.size)} from `, time(kept.modified_at), '.'),
-      change('Restore that version', async () => {
-        const {etag} = await swapVersions(key, value.etag);
-        notice(`Restored the former version of ${name}.`, () => swapVersions(key, etag).then(changed));
-        await changed();
-      }))), failure => show(former, h('small', {}, `Former versions are unknown: ${reason(failure)}`)));
   return box;
 };
 

@@ -114,6 +114,61 @@ class ClientsOfMinioIT {
   }
 
   @Test
+  void versionsWorkAsWithMinio() throws Exception {
+    String script =
+        MC
+            + """
+            export RCLONE_CONFIG=/dev/null RCLONE_CONFIG_K_TYPE=s3 RCLONE_CONFIG_K_PROVIDER=Minio RCLONE_RETRIES=1
+            export RCLONE_CONFIG_K_ENDPOINT=$URL RCLONE_CONFIG_K_ENV_AUTH=true
+            mc mb --with-versioning new/drafts
+            echo first | mc pipe new/drafts/plan
+            before=$(date -u +%FT%T.%NZ)
+            # rclone compares whole seconds.
+            until [ "$(date -u +%FT%T)" != "${before%.*}" ]; do mc ready new; done
+            echo second | mc pipe new/drafts/plan
+            echo new | mc pipe new/drafts/later
+            mc rm new/drafts/plan
+            test "$(rclone lsf --s3-version-at "$before" k:drafts)" = plan
+            test "$(rclone cat --s3-version-at "$before" k:drafts)" = first
+            test "$(s5cmd --endpoint-url $URL ls --all-versions 's3://drafts/*' | grep -c plan)" = 3
+            mc undo new/drafts/plan
+            test "$(mc cat new/drafts/plan)" = second
+            mc undo new/drafts/plan
+            test "$(mc cat new/drafts/plan)" = first
+            mc rb --force new/drafts
+            """;
+    server.run(directory, "mc rclone s5cmd", script);
+    try (ServerProcess minio = ServerProcess.minio(directory.resolve("minio"))) {
+      minio.run(directory, "mc rclone s5cmd", script);
+    }
+  }
+
+  @Test
+  void aResticRepositoryComesBackWithOneCommand() throws Exception {
+    server.run(
+        directory,
+        "restic mc",
+        MC
+            + """
+            export KITTEN_URL=$URL KITTEN_TOKEN=$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY
+            export RESTIC_REPOSITORY=s3:$URL/attacked RESTIC_PASSWORD=purr RESTIC_CACHE_DIR=$PWD/cache
+            kittenfs bucket create attacked --versions
+            mkdir files
+            head -c 20M /dev/urandom >files/large
+            restic init
+            restic backup files
+            before=$(date -u +%FT%T.%3NZ)
+            for object in $(mc find new/attacked) new/attacked/snapshots/ransom; do
+              head -c 100 /dev/urandom | mc pipe "$object"
+            done
+            mc rm --recursive --force new/attacked/data new/attacked/keys new/attacked/config
+            fails restic --no-cache snapshots
+            kittenfs undo --at "$before" kv:attacked/
+            restic --no-cache check --read-data
+            """);
+  }
+
+  @Test
   void rcloneComparesTheEtagOfParts() throws Exception {
     server.run(
         directory,

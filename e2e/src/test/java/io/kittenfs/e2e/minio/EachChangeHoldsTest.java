@@ -2,6 +2,8 @@ package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import java.nio.file.Path;
@@ -44,7 +46,9 @@ class EachChangeHoldsTest {
       for (String key : changed) {
         master.send("PUT", "/kv/" + key, "third");
         master.send("PUT", "/kv/" + key, "fourth");
-        master.send("POST", "/kv:undo/" + key);
+        JsonNode oldest =
+            Iterables.getLast(master.send("GET", "/kv:versions/" + key).json().path("versions"));
+        master.send("POST", "/kv:undo/" + key + "?version=" + oldest.path("version").asText());
         assertThat(master.send("GET", "/kv/" + key).text()).as(key).isEqualTo("first");
       }
     }

@@ -41,9 +41,10 @@ class GeneratedRequestsIT {
   /** By difference, the requests that have shown it. */
   private final SetMultimap<String, String> unexpected = LinkedHashMultimap.create();
 
-  /** One server in one case, with the id of its upload. */
+  /** One server in one case, with the ids of its upload and its versions. */
   private static final class Side {
     private final S3Sender sender;
+    private final VersionNames versions = new VersionNames();
     private String upload = "none";
 
     Side(ServerProcess server, String bucket) {
@@ -66,7 +67,7 @@ class GeneratedRequestsIT {
     private Map<String, String> ask(S3Request request) {
       Reply reply;
       try {
-        reply = sender.send(request, upload);
+        reply = sender.send(versions.withIds(request), upload);
       } catch (UncheckedIOException e) {
         return Map.of(AnswerFacts.OUTCOME, e.getMessage());
       }
@@ -74,6 +75,7 @@ class GeneratedRequestsIT {
         upload = SigningClient.uploadId(reply);
       }
       Map<String, String> facts = AnswerFacts.of(request, reply);
+      versions.name(facts);
       nextPage(request, reply)
           .map(this::ask)
           .ifPresent(
@@ -121,6 +123,7 @@ class GeneratedRequestsIT {
           .filter(operation -> operation.has("Bucket"))
           .forEach(operation -> cases.addAll(generator.casesOf(operation)));
       cases.addAll(new Policies(requests, generator).cases());
+      cases.addAll(new CasesOfVersions(requests, generator, supported).cases());
       cases.addAll(CasesBeyondTheModel.of(requests, generator));
     }
 

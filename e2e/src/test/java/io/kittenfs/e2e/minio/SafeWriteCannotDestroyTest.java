@@ -80,7 +80,7 @@ class SafeWriteCannotDestroyTest {
     }
 
     boolean isIn(JsonNode entry) {
-      return entry != null && of(entry).digest.equals(digest);
+      return entry != null && of(entry).key.equals(key) && of(entry).digest.equals(digest);
     }
   }
 
@@ -144,6 +144,16 @@ class SafeWriteCannotDestroyTest {
     return entries;
   }
 
+  /** The former values of all keys, each with the time at which it was deleted or replaced. */
+  private List<JsonNode> former() {
+    return admin
+        .send("GET", "/kv:versions?former&limit=1000")
+        .json()
+        .path("versions")
+        .valueStream()
+        .toList();
+  }
+
   private void change(String method, String target) {
     Reply reply = admin.send(method, target);
     assertThat(reply.status()).as(reply::text).isBetween(200, 204);
@@ -159,10 +169,7 @@ class SafeWriteCannotDestroyTest {
     change("DELETE", "/kv?prefix=cleanup/&held");
     await()
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () ->
-                list("deleted=all").values().stream()
-                    .allMatch(entry -> time(entry, "deleted_at").isAfter(cutoff)));
+        .until(() -> former().stream().allMatch(entry -> time(entry, "ended_at").isAfter(cutoff)));
   }
 
   /** One sequence of requests. */
@@ -188,9 +195,10 @@ class SafeWriteCannotDestroyTest {
         fill("vault/" + i);
       }
       list("").values().forEach(entry -> lastRead.put(Value.of(entry), clock.instant()));
-      list("deleted=all")
-          .values()
-          .forEach(entry -> lastRead.put(Value.of(entry), time(entry, "deleted_at")));
+      former()
+          .forEach(
+              entry ->
+                  lastRead.putIfAbsent(Value.of(entry.path("value")), time(entry, "ended_at")));
       String path = "/" + SafeWriteRequests.UPLOADED;
       String id = SigningClient.uploadId(owner.s3("POST", path + "?uploads", ""));
       Reply part = owner.s3("PUT", path + "?uploadId=" + id + "&partNumber=1", "a part");
@@ -244,7 +252,7 @@ class SafeWriteCannotDestroyTest {
 
     private void checkValues() {
       Map<String, JsonNode> present = list("");
-      Map<String, JsonNode> former = list("deleted=all");
+      List<JsonNode> former = former();
       Instant now = clock.instant();
       for (Value value : List.copyOf(lastRead.keySet())) {
         if (value.expires().isBefore(now)) {
@@ -257,9 +265,9 @@ class SafeWriteCannotDestroyTest {
         } else if (lastRead.get(value).plus(KEEP).isBefore(now)) {
           lastRead.remove(value);
         } else {
-          assertThat(value.isIn(former.get(value.key())))
+          assertThat(former)
               .as("undo has %s after %s", value, sent)
-              .isTrue();
+              .anyMatch(entry -> value.isIn(entry.path("value")));
         }
       }
     }

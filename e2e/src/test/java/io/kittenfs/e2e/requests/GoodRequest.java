@@ -34,6 +34,13 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       any POST /kv:undo/{key}
       any GET /kv:held/{key}
       any PUT /kv:held/{key} with hello
+      any GET /kv:versions?prefix={key}&delimiter=/&after={key}&limit={number}
+      any GET /kv:versions?prefix={key}&at={time}
+      any GET /kv:versions/{key}
+      any GET /kv:versions/{key}?version=0000018bcfe56800
+      any PUT /kv:versions/{key}?version=0000018bcfe56800&kind=held with hello
+      any POST /kv:undo/{key}?version=0000018bcfe56800
+      any POST /kv:undo?prefix={key}&exact=true&at={time}&dry_run=true unless unknown=1
       any POST /kv:undo?prefix={key}&exact=true&since={time}&dry_run=true unless unknown=1
       any GET /kv?prefix={key}&deleted=true
       any GET /kv?prefix={key}&delimiter=/&after={key}&limit={number}
@@ -72,6 +79,8 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker POST /heartbeat with {}
       worker GET /local/kv/{key}
       worker GET /local/held/{key}
+      worker GET /local/versions/{key}?undo=true&version=0000018bcfe56800
+      worker GET /local/histories?prefix={key}&kind=HISTORY&before={number}&limit={number}
       worker PUT /local/kv/{key}?ttl={time} with hello
       worker GET /local/kv?prefix={key}&after={key}&limit={number}&group={number}
       worker GET /local/explain/{key}?group={number}

@@ -173,6 +173,12 @@ public final class MemberDirectory {
     return Optional.of(commonFormat).filter(format -> format > 0);
   }
 
+  /** Whether any worker has reported its format to this master, and all that have read this one. */
+  public boolean allRead(int format) {
+    return members().mapToInt(MemberFacts::format).filter(reported -> reported > 0).min().orElse(0)
+        >= format;
+  }
+
   /** The workers that are down, by index, each with the time of its last heartbeat. */
   public Map<Integer, Instant> down() {
     Map<Integer, Instant> down = new HashMap<>();

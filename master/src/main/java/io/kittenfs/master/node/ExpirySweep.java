@@ -1,21 +1,16 @@
 package io.kittenfs.master.node;
 
-import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.LogText;
-import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
-import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.master.events.EventHistory;
-import io.kittenfs.model.ListScope;
-import io.kittenfs.model.Precondition;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
-import io.kittenfs.wire.ListedKey;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,15 +21,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the keys that rules of expiry cover, while this master acts. They can be brought back
- * like any other.
+ * Applies the lifecycle rules, while this master acts. The keys that it deletes can be brought back
+ * like any other; old versions go for good.
  */
 public final class ExpirySweep implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ExpirySweep.class);
@@ -47,6 +41,7 @@ public final class ExpirySweep implements Closeable {
   private final MasterNode node;
   private final ClusterKeys keys;
   private final EventHistory history;
+  private final Duration keepDeleted;
   private final Job job;
 
   /**
@@ -58,7 +53,13 @@ public final class ExpirySweep implements Closeable {
   /** How often in a row the clock could not be used. Only the job uses it. */
   private long waits;
 
-  public ExpirySweep(MasterNode node, ClusterKeys keys, EventHistory history, Scheduler scheduler) {
+  public ExpirySweep(
+      MasterNode node,
+      ClusterKeys keys,
+      EventHistory history,
+      Duration keepDeleted,
+      Scheduler scheduler) {
+    this.keepDeleted = keepDeleted;
     this.node = node;
     this.keys = keys;
     this.history = history;
@@ -72,7 +73,7 @@ public final class ExpirySweep implements Closeable {
   }
 
   private List<PrefixRules.Expiry> rules() {
-    return node.isActing() && !job.isClosed() ? node.view().prefixRules().expiries() : List.of();
+    return node.isActing() && !job.isClosed() ? node.view().prefixRules().allRules() : List.of();
   }
 
   private boolean isInForce(PrefixRules.Expiry rule) {
@@ -85,7 +86,7 @@ public final class ExpirySweep implements Closeable {
     List<PrefixRules.Expiry> rules = rules();
     sweptOn.keySet().retainAll(rules);
     for (PrefixRules.Expiry rule : rules) {
-      if (rule.enabled()) {
+      if (rule.enabled() && DueRemovals.hasAny(rule)) {
         try {
           OptionalLong now = node.use(MasterStore::time).forDeleting();
           if (now.isEmpty()) {
@@ -121,22 +122,20 @@ public final class ExpirySweep implements Closeable {
 
   /** Returns false if it stopped early, because the rule is gone or this master does not act. */
   private boolean sweep(PrefixRules.Expiry rule, Instant now) throws IOException {
-    KeyListing listing =
-        keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
+    DueRemovals due = new DueRemovals(keys, rule, now, keepDeleted);
+    boolean hasVersions =
+        node.view().prefixRules().of(rule.prefix()).versioning() != Versioning.OFF;
+    return (rule.days() == 0 || apply(rule, due.ofKeys(), "key"))
+        && (!hasVersions || apply(rule, due.ofVersions(), "old version"));
+  }
+
+  private boolean apply(PrefixRules.Expiry rule, DueRemovals.Steps steps, String what)
+      throws IOException {
     List<KeyCall> due = new ArrayList<>();
     LongAdder deleted = new LongAdder();
     try {
-      for (Optional<ListedKey> key = listing.next(); key.isPresent(); key = listing.next()) {
-        if (!isInForce(rule)) {
-          return false;
-        }
-        ListingEntry value = key.get().entry();
-        if (!now.isBefore(rule.dueFor(value.modifiedAt()))) {
-          // Unless it is stored again meanwhile.
-          ChangeOptions asListed = ChangeOptions.NONE.when(Precondition.matching(value.etag()));
-          due.add(new KeyCall.Delete(key.get().key(), asListed, false));
-        }
-        if (due.size() == ClusterKeys.KEYS_PER_STEP) {
+      while (steps.addNext(due) && isInForce(rule)) {
+        if (due.size() >= ClusterKeys.KEYS_PER_STEP) {
           delete(due, deleted);
         }
       }
@@ -147,7 +146,7 @@ public final class ExpirySweep implements Closeable {
       return true;
     } finally {
       if (deleted.sum() > 0) {
-        report(rule, deleted.sum());
+        report(rule, deleted.sum(), what);
       }
     }
   }
@@ -160,10 +159,10 @@ public final class ExpirySweep implements Closeable {
     outcomes.forEach(outcome -> outcome.ignoringUnmet().orThrow());
   }
 
-  private void report(PrefixRules.Expiry rule, long deleted) {
+  private void report(PrefixRules.Expiry rule, long deleted, String what) {
     String text =
         "The lifecycle rule for %s deleted %d %s"
-            .formatted(LogText.visible(rule.prefix()), deleted, deleted == 1 ? "key" : "keys");
+            .formatted(LogText.visible(rule.prefix()), deleted, deleted == 1 ? what : what + "s");
     LOGGER.info("{}", text);
     history.add("lifecycle-deleted", EventHistory.Level.INFO, text);
   }

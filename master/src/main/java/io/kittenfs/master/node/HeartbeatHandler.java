@@ -94,7 +94,7 @@ final class HeartbeatHandler {
       return withoutIndex(null, session);
     }
     requireCheckableStart(heartbeat);
-    requireQuotas(heartbeat);
+    requireFormat(heartbeat);
     RegistrySnapshot before = registry.snapshot();
     Heartbeat whole = whole(heartbeat).withGroups(before::isPresent);
     RegisterOutcome outcome = registrar.register(whole, probed);
@@ -107,13 +107,19 @@ final class HeartbeatHandler {
     return withoutIndex(registry.snapshot().view(), session);
   }
 
-  /** Such a worker would ignore the quotas in the slots that it gets. */
-  private void requireQuotas(Heartbeat heartbeat) {
-    if (Objects.requireNonNullElse(heartbeat.format(), 1) < WorkerFormat.BUCKETS
-        && registry.snapshot().view().prefixRules().writeVersion() > 0) {
+  /**
+   * Once all workers read format 5, the stores use it. An earlier release could not read the slots
+   * that it gets, and would ignore quotas and versions.
+   */
+  private void requireFormat(Heartbeat heartbeat) {
+    RegistrySnapshot now = registry.snapshot();
+    if (Objects.requireNonNullElse(heartbeat.format(), 1) < WorkerFormat.HISTORY
+        && (now.view().prefixRules().writeVersion() > 0
+            || (now.workers().stream().noneMatch(known -> known.uuid().equals(heartbeat.uuid()))
+                && directory.allRead(WorkerFormat.HISTORY)))) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "This cluster uses quotas, which this worker's release does not know. Upgrade the worker.");
+          "This cluster stores data in a format that this worker's release cannot read. Upgrade the worker.");
     }
   }
 

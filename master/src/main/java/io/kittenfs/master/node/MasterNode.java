@@ -136,13 +136,13 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * Refuses settings of buckets that some worker would drop or ignore. The first quota needs a
-   * report of each worker; from then on, the master accepts none of an earlier release.
+   * Refuses settings of buckets that some worker would drop or ignore. The first rule for writes
+   * needs a report of each worker; from then on, the master accepts none of an earlier release.
    */
-  public void requireBuckets(boolean isQuota) {
-    String what = "Buckets can have quotas, tags and rules for CORS";
+  public void requireBuckets(boolean concernsWrites) {
+    String what = "Buckets can have quotas, versions, tags and rules for CORS";
     requireFormat(WorkerFormat.BUCKETS, what);
-    if (isQuota
+    if (concernsWrites
         && view().prefixRules().writeVersion() == 0
         && use(MasterStore::facts).members().values().stream()
             .anyMatch(MemberFacts::hasNeverReported)) {

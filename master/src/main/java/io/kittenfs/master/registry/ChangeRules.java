@@ -15,8 +15,8 @@ public record ChangeRules(PrefixRules.Change change, Instant time)
   /** Limited because each request for a bucket is compared with its settings. */
   private static final int MAX_BYTES_OF_ONE = 64_000;
 
-  /** The quotas of so many fit into one entry of a log. */
-  private static final int MAX_WITH_QUOTA = 2_000;
+  /** The rules for writes of so many fit into one entry of a log. */
+  private static final int MAX_WITH_WRITE_RULES = 2_000;
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
@@ -32,8 +32,8 @@ public record ChangeRules(PrefixRules.Change change, Instant time)
     if (WireJson.write(rules).length > MAX_BYTES) {
       throw tooMany("The settings of all buckets take at most 1 MB together.");
     }
-    if (rules.writeRules().quotas().size() > MAX_WITH_QUOTA) {
-      throw tooMany("At most 2,000 buckets can have a quota.");
+    if (rules.writeRules().buckets().size() > MAX_WITH_WRITE_RULES) {
+      throw tooMany("At most 2,000 buckets can have a quota or versions.");
     }
     return rules;
   }

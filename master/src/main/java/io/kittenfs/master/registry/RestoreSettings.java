@@ -179,6 +179,7 @@ public record RestoreSettings(
       List<String> leftOut) {
     Merge merge = new Merge(bucket, own, saved, changed, leftOut);
     return own.with(merge.of("quota", BucketSettings::quota))
+        .with(merge.of("versioning", BucketSettings::versioning))
         .with(merge.of("CORS rules", BucketSettings::cors), merge.of("tags", BucketSettings::tags));
   }
 

@@ -23,7 +23,7 @@ public final class RuleRoutes implements RuleChanges {
   private final MasterNode node;
   private final MasterProxy proxy;
   private final ViewPropagation nodes;
-  private final QuotaConfirmation quotas;
+  private final RuleConfirmation confirmation;
   private final Runnable changed;
 
   /**
@@ -33,9 +33,9 @@ public final class RuleRoutes implements RuleChanges {
       MasterNode node,
       MasterProxy proxy,
       ViewPropagation nodes,
-      QuotaConfirmation quotas,
+      RuleConfirmation confirmation,
       Runnable changed) {
-    this.quotas = quotas;
+    this.confirmation = confirmation;
     this.node = node;
     this.proxy = proxy;
     this.nodes = nodes;
@@ -79,7 +79,7 @@ public final class RuleRoutes implements RuleChanges {
     nodes.change(node, new ChangeRules(change, node.now()));
     changed.run();
     if (change.concernsWrites()) {
-      quotas.await();
+      confirmation.await(change.concernsQuota());
     }
   }
 }

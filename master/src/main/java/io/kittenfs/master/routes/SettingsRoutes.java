@@ -42,7 +42,7 @@ public record SettingsRoutes(
     MasterSettings master,
     ClusterKeys keys,
     ViewPropagation nodes,
-    QuotaConfirmation quotas,
+    RuleConfirmation confirmation,
     Runnable rulesChanged,
     RandomGenerator random) {
   /** Enough for the most tokens and tombstones that a cluster can have. */
@@ -85,7 +85,7 @@ public record SettingsRoutes(
       node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
     }
     if (!saved.buckets().isEmpty()) {
-      node.requireBuckets(saved.hasQuotas());
+      node.requireBuckets(saved.hasWriteRules());
     }
     List<Failure> failures = new ArrayList<>();
     RestoreSettings command =
@@ -104,8 +104,8 @@ public record SettingsRoutes(
       report = nodes.change(node, command);
       rulesChanged.run();
     }
-    if (!isDryRun && saved.hasQuotas() && report.needsForce().isEmpty()) {
-      quotas.await();
+    if (!isDryRun && saved.hasWriteRules() && report.needsForce().isEmpty()) {
+      confirmation.await(saved.hasQuotas());
     }
     if (saved.sealedTokens() != null && master.http().secret().isEmpty()) {
       report = report.leavingOut("tokens (this cluster has no secret, and lets everybody in)");

@@ -9,6 +9,7 @@ import io.kittenfs.model.CorsRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class SettingsOfBucketsTest {
         name + "/",
         new PublicPrefixes(List.of(name + "/public/"), List.of()),
         List.of(
-            new PrefixRules.Expiry("uploads", name + "/", 0, true, true, 0, 3),
+            new PrefixRules.Expiry("uploads", name + "/", 0, true, true, 0, 3, 0, false),
             new PrefixRules.Expiry("tmp", name + "/tmp/", 30, true, true)),
         50_000_000_000L,
         1_000L,
@@ -46,7 +47,9 @@ class SettingsOfBucketsTest {
                 List.of("*"),
                 List.of("ETag"),
                 600)),
-        Map.of("team", name));
+        Map.of("team", name),
+        Versioning.ENABLED,
+        30);
   }
 
   private static RegistrySnapshot with(RegistrySnapshot now, PrefixRules.Change change) {

@@ -1,11 +1,16 @@
 package io.kittenfs.s3.operations;
 
+import com.google.common.collect.ImmutableBiMap;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
@@ -15,9 +20,13 @@ import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 
 /** Creates and deletes buckets. Safe for use by many threads. */
 public final class Buckets {
+  private static final ImmutableBiMap<Versioning, String> STATES =
+      ImmutableBiMap.of(Versioning.ENABLED, "Enabled", Versioning.SUSPENDED, "Suspended");
+
   private final BucketDirectory directory;
   private final S3Settings settings;
   private final HostNames names;
@@ -89,17 +98,47 @@ public final class Buckets {
     return token.has(Right.WRITE) && token.isFor(bucket.text());
   }
 
-  /** Says that a bucket has no versions, or accepts the setting that asks for that. */
-  public void versioning(Exchange exchange, Signer signer) throws IOException {
+  /** Whether the bucket of a target keeps versions, or has done so. */
+  public boolean hasVersions(Target target) {
+    return directory.settings(target.bucket()).versioning() != Versioning.OFF;
+  }
+
+  /** The version that an id stands for. Without versions, {@code null} is the object itself. */
+  Optional<VersionId> version(Target target, Optional<VersionId> id) {
+    return id.filter(named -> !named.isNull() || hasVersions(target));
+  }
+
+  /** Reads or sets the versioning of a bucket. Only an admin changes it. */
+  public void versioning(Exchange exchange, Signer signer, Target bucket, AccessControl control)
+      throws IOException {
     String root = "VersioningConfiguration";
+    Versioning now = directory.settings(bucket.bucket()).versioning();
     if (exchange.method().equals("GET")) {
-      Xml.of(root).write(exchange, 200);
+      Xml answer = Xml.of(root);
+      Optional.ofNullable(STATES.get(now)).ifPresent(status -> answer.add("Status", status));
+      answer.write(exchange, 200);
       return;
     }
-    XmlBody.Element wanted = XmlBody.tree(CheckedBody.document(exchange, signer), root);
-    if (!wanted.text("Status").orElse("").strip().equals("Suspended")
-        || wanted.text("MfaDelete").orElse("").contains("Enabled")) {
-      throw Unsupported.versions();
+    XmlBody.Element document = XmlBody.tree(CheckedBody.document(exchange, signer), root);
+    for (XmlBody.Element element : document.children()) {
+      if (!element.name().equals("Status")
+          && !Set.of("", "Disabled", "false")
+              .contains(element.text().strip() + (element.children().isEmpty() ? "" : "?"))) {
+        throw S3Error.notImplemented("versioning with " + element.name());
+      }
+    }
+    Versioning wanted = STATES.inverse().get(document.text("Status").orElse("").strip());
+    if (wanted == null) {
+      throw new S3Error(400, "MalformedXML", "The Status of versioning is Enabled or Suspended.");
+    }
+    // Programs ask for what they need at each start, also with a token that only writes.
+    Optional<AccessToken> lesser = signer.token().filter(token -> !token.has(Right.ADMIN));
+    if ((wanted == Versioning.ENABLED) != (now == Versioning.ENABLED)) {
+      lesser.ifPresent(token -> control.require(token, Right.ADMIN));
+    }
+    if (lesser.isEmpty() || wanted == Versioning.ENABLED) {
+      directory.changes().apply(PrefixRules.Change.ofVersioning(bucket.bucket(), wanted));
+      signer.token().ifPresent(token -> control.log(exchange, token, 200));
     }
     exchange.status(200);
   }
@@ -111,7 +150,7 @@ public final class Buckets {
     if (obstacle.isPresent()) {
       throw new S3Error(
           409,
-          obstacle.get() == BucketDirectory.Obstacle.NOT_EMPTY
+          obstacle.get() != BucketDirectory.Obstacle.FLAGGED
               ? "BucketNotEmpty"
               : "InvalidBucketState",
           obstacle.get().message());

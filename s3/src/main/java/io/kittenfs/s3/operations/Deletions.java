@@ -10,10 +10,16 @@ import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.S3Error;
@@ -50,7 +56,18 @@ public final class Deletions {
    * @param modified the Last-Modified that it must have
    */
   private record Wanted(
-      Key key, ChangeOptions change, Optional<String> size, Optional<String> modified) {
+      Key key,
+      Optional<VersionId> version,
+      ChangeOptions change,
+      Optional<String> size,
+      Optional<String> modified) {
+    KeyCall call(ChangeOptions options) {
+      return new KeyCall.Delete(key, options, version.map(Removal::ofVersion).orElse(Removal.MARK));
+    }
+
+    Optional<ValueInfo> read(KeyOperations keys) {
+      return keys.head(key, ReadOptions.NONE.from(Versions.source(version)));
+    }
 
     /** Whether it has conditions that the owner of the key cannot check. */
     boolean needsRead() {
@@ -69,20 +86,30 @@ public final class Deletions {
   /** DELETE. */
   public void delete(Exchange exchange, Signer signer, Target target) {
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    Optional<VersionId> version = Versions.named(exchange);
     Wanted wanted =
         new Wanted(
             target.key(),
-            change(exchange, signer, ObjectFields.conditions(exchange)),
+            version,
+            change(exchange, signer, version, ObjectFields.conditions(exchange)),
             exchange.header("x-amz-if-match-size"),
             exchange.header("x-amz-if-match-last-modified-time"));
-    Optional<KeyCall> call = call(wanted, () -> cluster.head(wanted.key()));
-    call.ifPresent(it -> requireGone(KeyOutcome.attempt(() -> it.runOn(cluster))));
+    Optional<KeyCall> call = call(wanted, () -> wanted.read(cluster));
+    Optional<VersionTag> removed =
+        call.flatMap(it -> requireGone(KeyOutcome.attempt(() -> it.runOn(cluster))));
+    Versions.announce(exchange, removed.or(() -> version.map(id -> new VersionTag(id, false))));
     exchange.status(204);
   }
 
-  private static ChangeOptions change(Exchange exchange, Signer signer, RequestHeaders conditions) {
+  /** A list may name several versions of one key. Removing one by its id can be repeated anyway. */
+  private static ChangeOptions change(
+      Exchange exchange, Signer signer, Optional<VersionId> version, RequestHeaders conditions) {
+    Optional<IdempotencyKey> once =
+        ObjectFields.idempotencyKey(exchange)
+            .filter(any -> version.map(VersionId::isNull).orElse(true))
+            .map(key -> version.isPresent() ? key.forLine(0) : key);
     return new ChangeOptions(
-        Conditions.ofChange(conditions), ObjectFields.idempotencyKey(exchange), signer.holds());
+        Conditions.ofChange(conditions), once, signer.holds(), signer.author());
   }
 
   /**
@@ -92,7 +119,7 @@ public final class Deletions {
    */
   private static Optional<KeyCall> call(Wanted wanted, Supplier<Optional<ValueInfo>> present) {
     if (!wanted.needsRead()) {
-      return Optional.of(new KeyCall.Delete(wanted.key(), wanted.change(), false));
+      return Optional.of(wanted.call(wanted.change()));
     }
     return present.get().map(value -> callFor(wanted, value));
   }
@@ -109,17 +136,24 @@ public final class Deletions {
     }
     ChangeOptions asRead =
         new ChangeOptions(
-            Precondition.matching(value.etag()), Optional.empty(), wanted.change().holds());
-    return new KeyCall.Delete(wanted.key(), asRead, false);
+            Precondition.matching(value.etag()),
+            Optional.empty(),
+            wanted.change().holds(),
+            wanted.change().author());
+    return wanted.call(asRead);
   }
 
-  private static void requireGone(KeyOutcome outcome) {
+  /** Returns the marker that was added, or the version that was removed. */
+  private static Optional<VersionTag> requireGone(KeyOutcome outcome) {
     try {
-      outcome.orThrow();
+      return outcome.orThrow() instanceof KeyOutcome.Removed removed
+          ? removed.version()
+          : Optional.empty();
     } catch (PreconditionFailedException e) {
       if (e.currentEtag().isPresent()) {
         throw e;
       }
+      return Optional.empty();
     }
   }
 
@@ -154,6 +188,7 @@ public final class Deletions {
     private Wanted wanted;
     private IntConsumer logged;
     private Optional<KeyCall> call = Optional.empty();
+    private Optional<VersionTag> removed = Optional.empty();
     private Optional<S3Error> refusal = Optional.empty();
 
     Listed(Target named, Map<String, String> elements) {
@@ -184,14 +219,23 @@ public final class Deletions {
     Map<Key, KeyOutcome> present =
         cluster.headAll(
             objects.stream()
-                .filter(object -> object.refusal.isEmpty() && object.wanted.needsRead())
+                .filter(
+                    object ->
+                        object.refusal.isEmpty()
+                            && object.wanted.needsRead()
+                            && object.wanted.version().isEmpty())
                 .map(object -> object.wanted.key())
                 .toList());
     for (Listed object : objects) {
       object.attempt(
           () ->
               object.call =
-                  call(object.wanted, () -> present.get(object.wanted.key()).foundInfo()));
+                  call(
+                      object.wanted,
+                      () ->
+                          object.wanted.version().isPresent()
+                              ? object.wanted.read(cluster)
+                              : present.get(object.wanted.key()).foundInfo()));
     }
     List<Listed> deleted = objects.stream().filter(object -> object.call.isPresent()).toList();
     List<KeyOutcome> outcomes =
@@ -199,22 +243,24 @@ public final class Deletions {
     Streams.forEachPair(
         deleted.stream(),
         outcomes.stream(),
-        (object, outcome) -> object.attempt(() -> requireGone(outcome)));
+        (object, outcome) -> object.attempt(() -> object.removed = requireGone(outcome)));
     objects.forEach(
         object -> object.logged.accept(object.refusal.map(S3Error::status).orElse(204)));
   }
 
   private Wanted admit(
       Exchange exchange, Signer signer, Listed object, Function<Target, Target> resolved) {
-    Unsupported.refuseVersion(object.elements.getOrDefault("VersionId", ""));
+    Optional<VersionId> version = Versions.parse(object.elements.getOrDefault("VersionId", ""));
     Target target = resolved.apply(object.named);
     signer.token().ifPresent(token -> control.require(token, "DELETE", target.text()));
     List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
     return new Wanted(
         target.key(),
+        version,
         change(
             exchange,
             signer,
+            version,
             ObjectFields.conditions(name -> name.equals("If-Match") ? etags : List.of())),
         Optional.ofNullable(object.elements.get("Size")),
         Optional.ofNullable(object.elements.get("LastModifiedTime")));
@@ -224,15 +270,25 @@ public final class Deletions {
     Xml answer = Xml.of("DeleteResult");
     for (Listed object : objects) {
       String key = object.elements.get("Key");
+      Optional<String> version =
+          Optional.ofNullable(object.elements.get("VersionId")).filter(id -> !id.isEmpty());
       if (object.refusal.isPresent()) {
+        answer.begin("Error").add("Key", key);
+        version.ifPresent(id -> answer.add("VersionId", id));
         answer
-            .begin("Error")
-            .add("Key", key)
             .add("Code", object.refusal.get().code())
             .add("Message", object.refusal.get().getMessage())
             .end("Error");
       } else if (!isQuiet) {
-        answer.begin("Deleted").add("Key", key).end("Deleted");
+        answer.begin("Deleted").add("Key", key);
+        version.ifPresent(id -> answer.add("VersionId", id));
+        object
+            .removed
+            .filter(VersionTag::isMarker)
+            .ifPresent(
+                marker ->
+                    answer.add("DeleteMarker", true).add("DeleteMarkerVersionId", marker.id()));
+        answer.end("Deleted");
       }
     }
     return answer;

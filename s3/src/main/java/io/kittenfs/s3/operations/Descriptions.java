@@ -5,7 +5,9 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
@@ -27,9 +29,11 @@ public final class Descriptions {
   private static final String ALL_RIGHTS = "FULL_CONTROL";
 
   private final ClusterKeys keys;
+  private final Buckets buckets;
   private final S3Settings settings;
 
-  public Descriptions(ClusterKeys keys, S3Settings settings) {
+  public Descriptions(ClusterKeys keys, Buckets buckets, S3Settings settings) {
+    this.buckets = buckets;
     this.settings = settings;
     this.keys = keys;
   }
@@ -116,6 +120,13 @@ public final class Descriptions {
   }
 
   private ValueInfo existing(Exchange exchange, Target target) {
-    return keys.forRequest(exchange.requestId()).head(target.key()).orElseThrow(S3Error::noSuchKey);
+    Optional<VersionId> id = Versions.named(exchange);
+    ValueInfo value =
+        Versions.require(
+            keys.forRequest(exchange.requestId())
+                .head(target.key(), ReadOptions.NONE.from(Versions.source(id))),
+            buckets.version(target, id));
+    Versions.announce(exchange, value, buckets.hasVersions(target));
+    return value;
   }
 }

@@ -9,11 +9,13 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
@@ -85,19 +87,19 @@ public final class Downloads {
     @Override
     public CompletableFuture<?> found(
         ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
-      describe(exchange, key, info, range);
+      describe(exchange, target, info, range);
       return exchange.send(content);
     }
 
     @Override
     public void foundOnDisk(Value value) throws IOException {
-      value.sendTo(exchange, () -> describe(exchange, key, value.info(), value.range()));
+      value.sendTo(exchange, () -> describe(exchange, target, value.info(), value.range()));
     }
 
     @Override
     public CompletableFuture<?> missing() {
-      // The bucket may be missing, too.
-      needsThread = buckets.mustExist(exchange);
+      // The bucket may be missing, too, or the key may have a delete marker.
+      needsThread = buckets.mustExist(exchange) || buckets.hasVersions(target);
       return needsThread
           ? NonBlockingRoute.NEEDS_THREAD
           : S3Error.noSuchKey().about(target).answerNow(exchange);
@@ -110,16 +112,25 @@ public final class Downloads {
       throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
     }
     try {
-      Optional<Value> value =
-          keys.forRequest(exchange.requestId()).get(target.key(), options(exchange));
+      Optional<VersionId> id = Versions.named(exchange);
+      Optional<Value> value = open(exchange, target, Versions.source(id));
+      if (value.isEmpty() && id.isEmpty() && buckets.hasVersions(target)) {
+        value = open(exchange, target, new ReadSource.Version(Optional.empty(), false));
+      }
       if (value.isEmpty()) {
         buckets.require(exchange, target);
       }
-      Value found = value.orElseThrow(S3Error::noSuchKey);
-      found.sendTo(exchange, () -> describe(exchange, target.key(), found.info(), found.range()));
+      value.filter(found -> found.info().isMarker()).ifPresent(Value::close);
+      ValueInfo info = Versions.require(value.map(Value::info), buckets.version(target, id));
+      Value found = value.orElseThrow();
+      found.sendTo(exchange, () -> describe(exchange, target, info, found.range()));
     } catch (NotModifiedException e) {
       ObjectFields.answerNotModified(exchange, e.validators(), settings);
     }
+  }
+
+  private Optional<Value> open(Exchange exchange, Target target, ReadSource source) {
+    return keys.forRequest(exchange.requestId()).get(target.key(), options(exchange).from(source));
   }
 
   private static boolean isHeadOfRange(Exchange exchange) {
@@ -128,12 +139,16 @@ public final class Downloads {
 
   /** Unlike {@code /kv}, S3 answers a HEAD with the range that a GET would get. */
   private void describe(
-      Exchange exchange, Key key, ValueInfo value, Optional<ByteRange.Part> range) {
+      Exchange exchange, Target target, ValueInfo value, Optional<ByteRange.Part> range) {
     ObjectFields.answer(
         exchange,
         value,
         isHeadOfRange(exchange) ? ObjectFields.ofRead(exchange).select(value) : range,
         settings);
-    expirations.announce(exchange, key, value.modified());
+    boolean hasVersions = buckets.hasVersions(target);
+    Versions.announce(exchange, value, hasVersions);
+    if (!hasVersions || Versions.named(exchange).isEmpty()) {
+      expirations.announce(exchange, target.key(), value.modified());
+    }
   }
 }

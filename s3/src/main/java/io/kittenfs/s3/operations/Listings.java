@@ -31,7 +31,7 @@ public final class Listings {
   /** The name of the owner, who is the same for everything. */
   public static final String OWNER = "kittenfs";
 
-  private static final int MAX_KEYS = 1_000;
+  static final int MAX_KEYS = 1_000;
   private static final String TOKEN = "continuation-token";
   private static final String START = "start-after";
 
@@ -47,13 +47,10 @@ public final class Listings {
     return answer.begin("Owner").add("ID", OWNER).add("DisplayName", OWNER).end("Owner");
   }
 
-  /** Lists the objects of a bucket, by either version of the request, or as their only versions. */
+  /** Lists the objects of a bucket, by either version of the request. */
   public void objects(Exchange exchange, Target bucket) throws IOException {
     Parameters parameters = Parameters.of(exchange);
-    boolean ofVersions = parameters.has("versions");
-    boolean isSecond = !ofVersions && parameters.text("list-type").equals("2");
-    String element = ofVersions ? "Version" : "Contents";
-    String marker = ofVersions ? "KeyMarker" : "Marker";
+    boolean isSecond = parameters.text("list-type").equals("2");
     int most = parameters.number("max-keys", MAX_KEYS, 0, Integer.MAX_VALUE);
     int limit = Math.min(most, MAX_KEYS);
     String prefix = parameters.text("prefix");
@@ -61,7 +58,7 @@ public final class Listings {
     Optional<String> after =
         isSecond
             ? parameters.get(TOKEN).map(Listings::decode).or(() -> parameters.get(START))
-            : parameters.get(ofVersions ? "key-marker" : "marker");
+            : parameters.get("marker");
     boolean hasOwner = !isSecond || parameters.text("fetch-owner").equals("true");
     boolean isEncoded = parameters.text("encoding-type").equals("url");
     UnaryOperator<String> encoding = isEncoded ? PercentEncoding::encodePath : text -> text;
@@ -72,7 +69,7 @@ public final class Listings {
             after.filter(it -> !it.isEmpty()).map(it -> Key.of(bucket.text() + it)),
             limit + 1);
     List<String> prefixes = new ArrayList<>();
-    Xml answer = Xml.of(ofVersions ? "ListVersionsResult" : "ListBucketResult");
+    Xml answer = Xml.of("ListBucketResult");
     List<ListedKey> page = new ArrayList<>();
     Optional<ListedKey> following = limit == 0 ? Optional.empty() : listing.next();
     for (; following.isPresent() && page.size() < limit; following = listing.next()) {
@@ -87,7 +84,7 @@ public final class Listings {
       } else {
         ListingEntry object = entry.entry();
         answer
-            .begin(element)
+            .begin("Contents")
             .add("Key", encoding.apply(last))
             .add("LastModified", object.modifiedAt())
             .add("ETag", ObjectFields.etag(object))
@@ -96,13 +93,10 @@ public final class Listings {
         if (hasOwner) {
           addOwner(answer);
         }
-        if (ofVersions) {
-          answer.add("VersionId", "null").add("IsLatest", true);
-        }
         if (headers.containsKey(entry.key())) {
           headers.get(entry.key()).foundInfo().ifPresent(value -> addMetadata(answer, value));
         }
-        answer.end(element);
+        answer.end("Contents");
       }
     }
     for (String beginning : prefixes) {
@@ -124,15 +118,12 @@ public final class Listings {
       parameters.get(TOKEN).ifPresent(it -> answer.add("ContinuationToken", it));
       parameters.get(START).ifPresent(it -> answer.add("StartAfter", encoding.apply(it)));
     } else {
-      answer.add(marker, encoding.apply(after.orElse("")));
+      answer.add("Marker", encoding.apply(after.orElse("")));
     }
     if (following.isPresent() && isSecond) {
       answer.add("NextContinuationToken", encode(last));
     } else if (following.isPresent()) {
-      answer.add("Next" + marker, encoding.apply(last));
-      if (ofVersions) {
-        answer.add("NextVersionIdMarker", "null");
-      }
+      answer.add("NextMarker", encoding.apply(last));
     }
     answer.write(exchange, 200);
   }
@@ -146,7 +137,7 @@ public final class Listings {
     return parameters.text("metadata").equals("true");
   }
 
-  private static void addMetadata(Xml answer, ValueInfo value) {
+  static void addMetadata(Xml answer, ValueInfo value) {
     answer.begin("UserMetadata");
     BiConsumer<String, String> add =
         (name, bytes) -> {

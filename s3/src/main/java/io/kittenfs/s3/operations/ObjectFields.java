@@ -28,7 +28,7 @@ import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Tags;
-import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.wire.KvProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -75,6 +75,7 @@ public final class ObjectFields {
           "ETag",
           ValueHeaders.DIGEST,
           ValueHeaders.STORED,
+          KvProtocol.VERSION_ID,
           RepresentationFields.CACHE_CONTROL,
           RepresentationFields.MD5,
           RepresentationFields.PARTS_MD5,
@@ -160,11 +161,14 @@ public final class ObjectFields {
   /** The condition and the idempotency key of a request that stores an object. */
   public static ChangeOptions ofPut(Exchange exchange, Signer signer) {
     return new ChangeOptions(
-        Conditions.ofPut(conditions(exchange)), idempotencyKey(exchange), signer.holds());
+        Conditions.ofPut(conditions(exchange)),
+        idempotencyKey(exchange),
+        signer.holds(),
+        signer.author());
   }
 
   /** The same for a copy. */
-  static ChangeOptions ofCopy(Exchange exchange, Signer signer, Target source) {
+  static ChangeOptions ofCopy(Exchange exchange, Signer signer, CopySource source) {
     Map<String, String> stored = storedFields(exchange);
     // These two are part of the fingerprint in all releases.
     stored.put(RepresentationFields.MD5, "wanted");
@@ -173,7 +177,8 @@ public final class ObjectFields {
     return new ChangeOptions(
         Conditions.ofPut(conditions(exchange)),
         idempotencyKey(exchange).map(key -> key.forCopy(List.of(source.text(), fields))),
-        signer.holds());
+        signer.holds(),
+        signer.author());
   }
 
   /** The fields of a request that are stored with the value. */

@@ -1,6 +1,8 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyOutcome;
@@ -32,16 +34,17 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
    * The same for the source of a copy. Any of its characters may be percent-encoded, also the slash
    * before the bucket. AWS reads a plus as a space, and MinIO as a plus.
    */
-  Target source(String field) {
-    String path = field.replaceFirst("^(/|%2[Ff])", "").replaceFirst("\\?versionId=(null)?$", "");
-    if (path.contains("?versionId=")) {
-      throw Unsupported.versions();
-    }
+  CopySource source(String field) {
+    List<String> parts =
+        Splitter.on("?" + Versions.PARAMETER + "=")
+            .limit(2)
+            .splitToList(field.replaceFirst("^(/|%2[Ff])", ""));
+    String path = parts.get(0);
     Target source = Target.ofPath(settings.likeMinio() ? path : path.replace("+", "%20"));
     if (!source.isObject()) {
       throw S3Error.invalid("The source of a copy has the form BUCKET/KEY.");
     }
-    return resolve(source);
+    return new CopySource(resolve(source), Versions.parse(Iterables.get(parts, 1, "")));
   }
 
   /** As {@link #resolve} for each of these, after asking the cluster once. */

@@ -10,12 +10,15 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
 import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.RequestFields;
@@ -28,6 +31,7 @@ import io.kittenfs.s3.rules.Expirations;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -87,6 +91,7 @@ public final class ObjectRoutes {
 
   public static void answerStored(Exchange exchange, ValueTags stored) {
     exchange.header("ETag", ObjectFields.etag(stored));
+    Versions.announce(exchange, stored.version());
     exchange.status(200);
   }
 
@@ -114,19 +119,21 @@ public final class ObjectRoutes {
    *
    * @throws KittenException FORBIDDEN when the signer may not read it
    */
-  public Target source(Exchange exchange, Signer signer) {
-    Target source = names.source(new RequestFields(exchange).text(SOURCE).orElseThrow());
-    signer.token().ifPresent(token -> control.require(token, "GET", source.text()));
+  public CopySource source(Exchange exchange, Signer signer) {
+    CopySource source = names.source(new RequestFields(exchange).text(SOURCE).orElseThrow());
+    signer.token().ifPresent(token -> control.require(token, "GET", source.object().text()));
     return source;
   }
 
   /** PUT with a source: the value does not pass the client. */
   public void copy(Exchange exchange, Signer signer, Target target) throws IOException {
-    Target source = source(exchange, signer);
+    CopySource source = source(exchange, signer);
     announceExpiry(exchange, target.key());
     KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
     try {
-      String etag = ObjectFields.etag(copyOnce(exchange, signer, source, target, answer));
+      WriteResult copy = copyOnce(exchange, signer, source, target, answer);
+      String etag = ObjectFields.etag(copy);
+      Versions.announce(exchange, copy.version());
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
       answer.refuse(refusalOfCopy(exchange, e, source).about(target));
@@ -134,14 +141,15 @@ public final class ObjectRoutes {
   }
 
   /** The refusal of a copy, which names its source if that is missing, or its bucket. */
-  public S3Error refusalOfCopy(Exchange exchange, RuntimeException failure, Target source) {
+  public S3Error refusalOfCopy(Exchange exchange, RuntimeException failure, CopySource from) {
+    Target source = from.object();
     S3Error refusal = S3Error.ofEither(failure);
     if (!refusal.code().equals("NoSuchKey")) {
       return refusal;
     }
     try {
       buckets.require(exchange, source);
-      return refusal.about(source);
+      return Versions.missing(buckets.version(source, from.version())).about(source);
     } catch (S3Error | KittenException e) {
       return S3Error.ofEither(e).about(source);
     }
@@ -149,20 +157,22 @@ public final class ObjectRoutes {
 
   /** Returns the copy, which an earlier attempt may have made. */
   private WriteResult copyOnce(
-      Exchange exchange, Signer signer, Target source, Target target, KeepAliveResponse answer)
+      Exchange exchange, Signer signer, CopySource source, Target target, KeepAliveResponse answer)
       throws IOException {
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     ChangeOptions change = ObjectFields.ofCopy(exchange, signer, source);
     try {
-      ValueInfo value =
-          CopySteps.source(cluster, source.key(), ObjectFields.conditionsOnSource(exchange));
+      ValueInfo value = source.describe(exchange, cluster);
       PutOptions fields = fieldsOfCopy(exchange, value.fields());
       // An upload that arrives during a copy onto itself stays.
       boolean needsGuard =
-          source.key().equals(target.key()) && change.condition() instanceof Precondition.None;
+          source.object().key().equals(target.key())
+              && (source.version().isEmpty() || !buckets.hasVersions(target))
+              && change.condition() instanceof Precondition.None;
       PutOptions options =
           fields.with(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
-      CopiedValues body = new CopiedValues(cluster).add(source.key(), value.etag(), value.size());
+      CopiedValues body =
+          source.body(cluster).add(source.object().key(), value.etag(), value.size());
       return answer.await(() -> cluster.put(target.key(), options, body));
     } catch (KittenException e) {
       return CopySteps.earlierResult(cluster, target.key(), change, e);
@@ -185,10 +195,16 @@ public final class ObjectRoutes {
   }
 
   /** Reads, replaces or removes the tags of an object. */
-  public void tags(Exchange exchange, Signer signer, Key key) throws IOException {
+  public void tags(Exchange exchange, Signer signer, Target target) throws IOException {
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    boolean hasVersions = buckets.hasVersions(target);
+    Optional<VersionId> id = buckets.version(target, Versions.named(exchange));
     if (exchange.method().equals("GET")) {
-      Tags.of(cluster.head(key).orElseThrow(S3Error::noSuchKey)).xml().write(exchange, 200);
+      ValueInfo value =
+          Versions.require(
+              cluster.head(target.key(), ReadOptions.NONE.from(Versions.source(id))), id);
+      Versions.announce(exchange, value, hasVersions);
+      Tags.of(value).xml().write(exchange, 200);
       return;
     }
     boolean isPut = exchange.method().equals("PUT");
@@ -197,9 +213,13 @@ public final class ObjectRoutes {
       throw Tags.tooLarge();
     }
     try {
-      if (!cluster.tag(key, tags)) {
-        throw S3Error.noSuchKey();
+      VersionTag tagged =
+          cluster.tag(target.key(), id, tags).orElseThrow(() -> Versions.missing(id));
+      if (tagged.isMarker()) {
+        throw Versions.ofMarker(tagged, id);
       }
+      Versions.announce(
+          exchange, Optional.of(tagged).filter(version -> hasVersions || !version.id().isNull()));
     } catch (KittenException e) {
       throw e.code() == ErrorCode.INVALID_REQUEST ? Tags.tooLarge() : e;
     }

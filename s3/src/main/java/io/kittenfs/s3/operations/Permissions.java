@@ -7,6 +7,8 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
@@ -29,6 +31,7 @@ public final class Permissions {
     String start = target.isObject() ? target.text() : target.text() + parameters.text("prefix");
     // Who may only list objects must not see their metadata.
     if (isPublic(operation, target, start)
+        && !mayBeOld(target, parameters)
         && (!Listings.wantsMetadata(parameters) || open(target).mayReadAll(start))) {
       CrossOrigin.share(exchange, control.rules().ofBucket(target.bucket()).cors());
       if (operation == Operation.GET_OBJECT && signer.equals(Signer.NOBODY)) {
@@ -44,6 +47,14 @@ public final class Permissions {
         requireSafe(signer.token().orElseThrow(), operation, parameters);
       }
     }
+  }
+
+  /** Old versions are never public: their owner has deleted or replaced them. */
+  private boolean mayBeOld(Target target, Parameters parameters) {
+    String id = parameters.text(Versions.PARAMETER);
+    return !id.isEmpty()
+        && (!id.equals(VersionId.NULL.text())
+            || control.rules().ofBucket(target.bucket()).versioning() != Versioning.OFF);
   }
 
   /** Otherwise anybody could present a public picture as a page or a program. MinIO allows it. */

@@ -75,6 +75,15 @@ public final class Unsupported {
   private static final Set<String> WRITE_PARAMETERS =
       Set.of("delete", "partNumber", "uploadId", "uploads", "versionId");
 
+  /** The operations on one version of an object. */
+  private static final Set<Operation> VERSIONED =
+      Set.of(
+          Operation.GET_OBJECT,
+          Operation.DELETE_OBJECT,
+          Operation.TAGS,
+          Operation.ACL,
+          Operation.GET_ATTRIBUTES);
+
   /** With this, MinIO deletes everything below a key. */
   private static final String FORCE = "x-minio-force-delete";
 
@@ -122,19 +131,12 @@ public final class Unsupported {
             : S3Error.notImplemented("?" + name);
       }
     }
-    refuseVersion(parameters.text("versionId"));
-  }
-
-  /** Refuses the id of any version but the only one. */
-  static void refuseVersion(String id) {
-    if (!id.isEmpty() && !id.equals("null")) {
-      throw versions();
+    if (!VERSIONED.contains(operation)
+        && Versions.parse(parameters.text(Versions.PARAMETER))
+            .filter(id -> !id.isNull())
+            .isPresent()) {
+      throw S3Error.invalid("This operation takes no " + Versions.PARAMETER + ".");
     }
-  }
-
-  static S3Error versions() {
-    return S3Error.notImplemented(
-        "versions. kittenfs undo brings back the last deleted or replaced value of a key");
   }
 
   /**

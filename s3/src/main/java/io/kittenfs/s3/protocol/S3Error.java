@@ -6,6 +6,8 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,8 @@ public final class S3Error extends RuntimeException {
   private String bucket = "";
 
   private String key = "";
+
+  private final transient Map<String, String> headers = new HashMap<>();
 
   public S3Error(int status, String code, String message) {
     super(message);
@@ -87,6 +91,12 @@ public final class S3Error extends RuntimeException {
     return this;
   }
 
+  /** Adds header fields to the answer. */
+  public S3Error with(Map<String, String> more) {
+    headers.putAll(more);
+    return this;
+  }
+
   /** For an object that does not exist. */
   public static S3Error noSuchKey() {
     return new S3Error(404, "NoSuchKey", "There is no value under this key.");
@@ -104,6 +114,7 @@ public final class S3Error extends RuntimeException {
       LOG.warn("Request {} failed", exchange.requestId(), this);
     }
     exchange.reset();
+    headers.forEach(exchange::header);
     exchange.header(REQUEST_ID, exchange.requestId());
     Xml.ofError(this, exchange.requestId())
         .addPrintable("Key", key)

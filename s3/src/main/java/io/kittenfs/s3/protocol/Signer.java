@@ -3,6 +3,7 @@ package io.kittenfs.s3.protocol;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.AccessToken;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -94,6 +95,11 @@ public record Signer(
 
   public boolean isKnown() {
     return token.isPresent();
+  }
+
+  /** What the history of a key calls it. */
+  public String author() {
+    return token.map(it -> new RequestNotes.Sender(it.id(), it.name()).author()).orElse("");
   }
 
   /** Whether the values that its writes delete or replace must be held. */

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  */
 record Lifecycle(List<Expiry> rules) {
   private static final String ROOT = "LifecycleConfiguration";
+  private static final String MARKERS = "ExpiredObjectDeleteMarker";
+  private static final String NEWER = "NewerNoncurrentVersions";
   private static final int MAX_ID_LENGTH = 255;
 
   /** Within the longest time to live. */
@@ -46,24 +48,43 @@ record Lifecycle(List<Expiry> rules) {
     }
 
     private int parse(Element action) {
-      if (action.text("ExpiredObjectDeleteMarker").filter("false"::equals).isPresent()) {
-        requireOnly(action, days, "ExpiredObjectDeleteMarker");
-      } else {
-        requireOnly(action, days);
+      requireOnly(
+          action, days, this == EXPIRE ? MARKERS : this == EXPIRE_NONCURRENT ? NEWER : days);
+      if (!removesMarkers(action)) {
+        return number(action, days);
       }
-      String text = action.text(days).orElse("").strip();
+      if (action.child(days).isPresent()) {
+        throw new S3Error(400, "MalformedXML", "An Expiration has either Days or " + MARKERS + ".");
+      }
+      return 0;
+    }
+
+    private int number(Element action, String name) {
+      String text = action.text(name).orElse("").strip();
       if (!text.matches("[1-9][0-9]{0,5}")) {
         throw S3Error.invalid(
-            "The " + days + " of " + element + " must be a number from 1 to 999999.");
+            "The " + name + " of " + element + " must be a number from 1 to 999999.");
       }
       return Integer.parseInt(text);
     }
 
-    void addTo(Xml rule, int count) {
-      if (count > 0) {
-        rule.begin(element).add(days, count).end(element);
+    /** Adds it with those of these elements that are set. */
+    void addTo(Xml rule, int count, String other, Optional<?> value) {
+      if (count > 0 || value.isPresent()) {
+        rule.begin(element);
+        Optional.of(count).filter(set -> set > 0).ifPresent(set -> rule.add(days, set));
+        value.ifPresent(set -> rule.add(other, set));
+        rule.end(element);
       }
     }
+  }
+
+  private static boolean removesMarkers(Element expiration) {
+    String text = expiration.text(MARKERS).orElse("false").strip();
+    if (!Set.of("true", "false").contains(text)) {
+      throw XmlBody.malformed();
+    }
+    return text.equals("true");
   }
 
   Lifecycle {
@@ -83,9 +104,14 @@ record Lifecycle(List<Expiry> rules) {
       } else {
         answer.add("Prefix", prefix);
       }
-      Action.EXPIRE.addTo(answer, rule.days());
-      Action.EXPIRE_NONCURRENT.addTo(answer, rule.noncurrentDays());
-      Action.ABORT.addTo(answer, rule.abortUploadsAfterDays());
+      Action.EXPIRE.addTo(
+          answer, rule.days(), MARKERS, Optional.of(true).filter(any -> rule.expiredMarkers()));
+      Action.EXPIRE_NONCURRENT.addTo(
+          answer,
+          rule.noncurrentDays(),
+          NEWER,
+          Optional.of(rule.newerVersions()).filter(count -> count > 0));
+      Action.ABORT.addTo(answer, rule.abortUploadsAfterDays(), "", Optional.empty());
       answer.end("Rule");
     }
     return answer;
@@ -130,7 +156,9 @@ record Lifecycle(List<Expiry> rules) {
       throw new S3Error(
           400, "MalformedXML", "A rule has one Prefix, and the Status Enabled or Disabled.");
     }
-    if (Stream.of(Action.values()).allMatch(action -> action.in(rule) == 0)) {
+    boolean removesMarkers =
+        rule.child(Action.EXPIRE.element).filter(Lifecycle::removesMarkers).isPresent();
+    if (Stream.of(Action.values()).allMatch(action -> action.in(rule) == 0) && !removesMarkers) {
       throw new S3Error(400, "MalformedXML", "A rule needs an action, such as an Expiration.");
     }
     return new Expiry(
@@ -140,7 +168,12 @@ record Lifecycle(List<Expiry> rules) {
         status.equals("Enabled"),
         filter.isPresent(),
         Action.EXPIRE_NONCURRENT.in(rule),
-        Action.ABORT.in(rule));
+        Action.ABORT.in(rule),
+        rule.child(Action.EXPIRE_NONCURRENT.element)
+            .filter(action -> action.child(NEWER).isPresent())
+            .map(action -> Action.EXPIRE_NONCURRENT.number(action, NEWER))
+            .orElse(0),
+        removesMarkers);
   }
 
   /** All uploads of a bucket end after the same time, and no rule may promise another. */
@@ -151,9 +184,7 @@ record Lifecycle(List<Expiry> rules) {
         rules.stream()
             .anyMatch(
                 rule ->
-                    rule.enabled()
-                        && rule.abortUploadsAfterDays() == ofAll
-                        && rule.prefix().indexOf('/') == rule.prefix().length() - 1);
+                    rule.enabled() && rule.abortUploadsAfterDays() == ofAll && rule.coversBucket());
     for (Expiry rule : rules) {
       int days = rule.enabled() ? rule.abortUploadsAfterDays() : 0;
       if (days > 0 && (days < ofAll || (days > ofAll && !isOverruled))) {

@@ -14,7 +14,6 @@ import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
-import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.KeyOutcome;
@@ -32,10 +31,12 @@ import io.kittenfs.model.PartKey;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.body.Checks;
+import io.kittenfs.s3.operations.CopySource;
 import io.kittenfs.s3.operations.ObjectFields;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.StoredChecksum;
 import io.kittenfs.s3.operations.UploadIds;
+import io.kittenfs.s3.operations.Versions;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.RequestFields;
@@ -186,17 +187,17 @@ public final class MultipartUploads {
       ObjectRoutes.answerStored(exchange, stored.tags());
       return;
     }
-    Target source = objects.source(exchange, signer);
+    CopySource source = objects.source(exchange, signer);
     KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
     try {
-      ValueInfo value =
-          CopySteps.source(keys, source.key(), ObjectFields.conditionsOnSource(exchange));
+      ValueInfo value = source.describe(exchange, keys);
       Optional<String> range = exchange.header("x-amz-copy-source-range");
       CopiedValues body =
           range.isPresent()
-              ? new CopiedValues(keys)
-                  .add(source.key(), value.etag(), range(range.get(), value.size()))
-              : new CopiedValues(keys).add(source.key(), value.etag(), value.size());
+              ? source
+                  .body(keys)
+                  .add(source.object().key(), value.etag(), range(range.get(), value.size()))
+              : source.body(keys).add(source.object().key(), value.etag(), value.size());
       String etag =
           ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
@@ -248,8 +249,11 @@ public final class MultipartUploads {
     Optional<String> done = etagOfComplete(id, target);
     if (done.isPresent()) {
       Xml result = completed(exchange, target, done.get());
-      keys.head(target.key())
-          .filter(value -> ObjectFields.etag(value.validators()).equals(done.get()))
+      Optional<ValueInfo> stored =
+          keys.head(target.key())
+              .filter(value -> ObjectFields.etag(value.validators()).equals(done.get()));
+      Versions.announce(exchange, stored.flatMap(ValueInfo::version));
+      stored
           .flatMap(value -> StoredChecksum.of(value.fields()))
           .ifPresent(sum -> sum.addTo(result));
       result.write(exchange, 200);
@@ -273,7 +277,7 @@ public final class MultipartUploads {
       String type = exchange.header("x-amz-checksum-type").orElse("");
       // The last one is stored and answered: that of the request, or else that of its list.
       List<StoredChecksum> sums = new ArrayList<>();
-      String etag =
+      WriteResult object =
           answer.await(
               () -> {
                 List<ListingEntry> entries = parts.stream().map(Part::entry).toList();
@@ -285,12 +289,12 @@ public final class MultipartUploads {
                 PutOptions options =
                     PutOptions.of(sums.isEmpty() ? all : Iterables.getLast(sums).addTo(all))
                         .with(change);
-                String stored =
-                    ObjectFields.etag(join(cluster, parts, bytes, target.key(), options));
-                finish(id, stored + target.text(), uploaded);
+                WriteResult stored = join(cluster, parts, bytes, target.key(), options);
+                finish(id, ObjectFields.etag(stored) + target.text(), uploaded);
                 return stored;
               });
-      Xml result = completed(exchange, target, etag);
+      Versions.announce(exchange, object.version());
+      Xml result = completed(exchange, target, ObjectFields.etag(object));
       Streams.findLast(sums.stream()).ifPresent(sum -> sum.addTo(result));
       answer.end(result);
     } catch (S3Error | KittenException e) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,6 +43,7 @@ final class PartChecksums {
       var unused =
           keys.tag(
               part,
+              Optional.empty(),
               checksums.entrySet().stream()
                   .map(sum -> tag(sum.getKey(), etag) + sum.getValue())
                   .collect(Collectors.joining("&")));

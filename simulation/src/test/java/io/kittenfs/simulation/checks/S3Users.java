@@ -54,9 +54,11 @@ public final class S3Users {
     putOld("box/old", 8);
   }
 
-  /** Whether a key is of their bucket, or of an upload. */
+  /** Whether a key is of their bucket, of that of {@link VersionUsers}, or of an upload. */
   public static boolean owns(String key) {
-    return key.startsWith("box/") || key.startsWith(".s3/");
+    return key.startsWith("box/")
+        || key.startsWith(VersionUsers.BUCKET + "/")
+        || key.startsWith(".s3/");
   }
 
   private Reply createToken(String rights) {

@@ -1,14 +1,19 @@
 package io.kittenfs.store.command;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Primitives;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StagedValue;
@@ -16,6 +21,7 @@ import io.kittenfs.store.record.StoredRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +42,21 @@ final class CommandParts {
 
   private static final byte REMOVAL = 0;
 
+  /** A kind is written as its index in its list, so add new ones at the end. */
+  private static final ImmutableList<Removal.Kind> REMOVALS =
+      ImmutableList.of(
+          Removal.Kind.PRESENT,
+          Removal.Kind.MARK,
+          Removal.Kind.FOREVER,
+          Removal.Kind.HELD,
+          Removal.Kind.VERSION,
+          Removal.Kind.OLD_VERSION);
+
+  private static final ImmutableList<GivenVersion.Kind> SAVED_VERSIONS =
+      ImmutableList.of(GivenVersion.Kind.VERSION, GivenVersion.Kind.MARKER, GivenVersion.Kind.HELD);
+
   private static final long FOREVER = 0;
+  private static final long NO_TIME = -1;
 
   /** The maximum number of UTF-8 bytes for each char of a string. */
   private static final int MAX_BYTES_PER_CHAR = 3;
@@ -58,6 +78,21 @@ final class CommandParts {
                   CommandParts::putBytes,
                   CommandParts::bytes,
                   all -> Integer.BYTES + all.length),
+              new Part<>(
+                  String.class,
+                  CommandParts::putText,
+                  CommandParts::text,
+                  text -> Integer.BYTES + MAX_BYTES_PER_CHAR * text.length()),
+              new Part<>(
+                  Removal.class,
+                  CommandParts::putRemoval,
+                  CommandParts::removal,
+                  any -> 1 + 2 * Long.BYTES),
+              new Part<>(
+                  GivenTimes.class,
+                  CommandParts::putSaved,
+                  CommandParts::saved,
+                  any -> 2 + 4 * Long.BYTES),
               new Part<>(
                   Key.class,
                   (out, key) -> putBytes(out, key.utf8()),
@@ -189,6 +224,40 @@ final class CommandParts {
                 .mapToInt(etag -> Integer.BYTES + MAX_BYTES_PER_CHAR * etag.length())
                 .sum()
         : 1;
+  }
+
+  private static void putRemoval(ByteBuffer out, Removal removal) {
+    out.put((byte) REMOVALS.indexOf(removal.kind()))
+        .putLong(removal.version().value())
+        .putLong(removal.since().toEpochMilli());
+  }
+
+  private static Removal removal(ByteBuffer in) {
+    return new Removal(
+        REMOVALS.get(in.get()), new VersionId(in.getLong()), Instant.ofEpochMilli(in.getLong()));
+  }
+
+  /** Only times with a version are a part. */
+  private static void putSaved(ByteBuffer out, GivenTimes times) {
+    GivenVersion place = times.version().orElseThrow();
+    for (Optional<Instant> time : List.of(times.modified(), times.expires(), place.ended())) {
+      out.putLong(time.map(Instant::toEpochMilli).orElse(NO_TIME));
+    }
+    out.putLong(place.id().value())
+        .put((byte) SAVED_VERSIONS.indexOf(place.kind()))
+        .put((byte) (place.isNull() ? 1 : 0));
+  }
+
+  private static GivenTimes saved(ByteBuffer in) {
+    GivenTimes times = new GivenTimes(time(in), time(in));
+    Optional<Instant> ended = time(in);
+    return times.with(
+        new GivenVersion(
+            new VersionId(in.getLong()), SAVED_VERSIONS.get(in.get()), flag(in), ended));
+  }
+
+  private static Optional<Instant> time(ByteBuffer in) {
+    return Optional.of(in.getLong()).filter(millis -> millis != NO_TIME).map(Instant::ofEpochMilli);
   }
 
   private static void putText(ByteBuffer out, String text) {

@@ -2,7 +2,6 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.store.record.ExpiryTime;
-import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
@@ -10,8 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes expired keys. Returns whether all of them are gone for every later read: this takes a
- * version, which keeps the time of this slot from going back.
+ * Deletes expired keys; in a bucket with versions, they stay as old ones. Returns whether all of
+ * them are gone for every later read: this takes a version, which keeps the time of this slot from
+ * going back.
  *
  * @param slot the slot of all these keys
  * @param hashes the hashes of the keys; keys that have not expired stay
@@ -36,9 +36,8 @@ public record ExpireCommand(int slot, List<KeyHash> hashes, long nowMillis)
         // The copy of a frozen slot at the destination is already complete. The record stays here,
         // and expires there as well.
         if (state.role() != SlotRole.FROZEN) {
-          transaction.remove(slot, state.generation(), hash, record.get());
-          transaction.changed(
-              slot, state, hash, record.get().metadata().key(), Mark.EXPIRED, time.millis());
+          new History(transaction, slot, record.get().metadata().key(), record, time)
+              .delete(transaction.view().lastVersion().version());
         }
       } else {
         gone &= record.isEmpty();

@@ -2,6 +2,7 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Optional;
  *
  * @param slot the slot of all these records
  * @param layer not {@link Layer#VALUES}
- * @param hashes the hashes of their keys
+ * @param hashes their addresses
  * @param upToMillis records that were written later stay; in milliseconds since 1970
  */
 public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long upToMillis)
@@ -20,6 +21,11 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
   @Override
   public Void apply(StoreTransaction transaction) {
     SlotState state = transaction.view().owned(slot);
+    // Then the digest of a move covers the history, so its destination must learn of each change.
+    boolean isExact = Layer.FORMER.contains(layer) && transaction.view().needsFormat5();
+    if (isExact && state.role() == SlotRole.FROZEN) {
+      return null;
+    }
     for (KeyHash hash : hashes) {
       Optional<StoredRecord> old =
           transaction
@@ -31,8 +37,7 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
         if (layer == Layer.MARKS && state.horizon() > 0) {
           state = state.withHorizon(Math.max(state.horizon(), old.get().metadata().version()));
           transaction.putSlot(slot, state);
-        } else if (layer == Layer.HELD) {
-          // Also removed on request, which the destination of a move would not do by itself.
+        } else if (isExact || layer == Layer.HELD) {
           transaction.logChange(slot, state, hash);
         }
       }

@@ -1,40 +1,84 @@
 package io.kittenfs.store.command;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Origin;
+import io.kittenfs.model.Origin.Trait;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Changes the value of one key within a command. Each value that it displaces goes to {@link
- * #retire}.
+ * Changes the history of one key within a command. Each value that a change displaces goes to
+ * {@link #retire}, which chooses its layer, and so for how long it stays.
+ *
+ * <p>The present value is the newest version. Without one, the newest version is a delete marker.
  */
 final class History {
   private final StoreTransaction transaction;
   private final StoreView view;
+  private final Retention retention;
   private final int slot;
+  private final SlotState state;
   private final int generation;
-  private final KeyHash hash;
+  private final Key key;
   private final ExpiryTime time;
 
-  /** The record of the key when the command began, even if it has expired. */
-  private final Optional<StoredRecord> row;
+  /** The record of the key among the values, even if it has expired. */
+  private Optional<StoredRecord> row;
 
-  History(StoreTransaction transaction, int slot, SlotState state, KeyHash hash, ExpiryTime time) {
+  private final Versioning versioning;
+
+  History(
+      StoreTransaction transaction,
+      int slot,
+      Key key,
+      Optional<StoredRecord> row,
+      ExpiryTime time) {
     this.transaction = transaction;
     this.view = transaction.view();
+    this.retention = transaction.retention();
     this.slot = slot;
+    this.state = view.slot(slot);
     this.generation = state.generation();
-    this.hash = hash;
+    this.key = key;
     this.time = time;
-    this.row = view.record(slot, generation, hash);
+    this.row = row;
+
+    // Versions may outlive the setting of their bucket, if that is deleted while they are written.
+    Versioning setting = view.versioning(key);
+    boolean hasVersions =
+        setting != Versioning.OFF
+            || row.filter(record -> record.metadata().hasId()).isPresent()
+            || has(Layer.VERSIONS);
+    this.versioning = hasVersions && setting == Versioning.OFF ? Versioning.SUSPENDED : setting;
   }
 
-  Optional<StoredRecord> row() {
-    return row;
+  /** That of a key in a slot that can be written. A version that has expired is deleted first. */
+  static History of(StoreTransaction transaction, int slot, Key key, long nowMillis) {
+    StoreView view = transaction.view();
+    ExpiryTime time = view.time(nowMillis);
+    Optional<StoredRecord> row = view.record(slot, view.writable(slot).generation(), key.hash());
+    History history = new History(transaction, slot, key, row, time);
+    if (row.isPresent() && history.present().isEmpty() && history.hasVersions()) {
+      new History(transaction.with(Retention.NONE), slot, key, row, time)
+          .delete(transaction.nextVersion(time.millis()));
+      history.row = Optional.empty();
+    }
+    return history;
+  }
+
+  ExpiryTime time() {
+    return time;
   }
 
   /** The value that readers find. */
@@ -42,45 +86,221 @@ final class History {
     return row.filter(record -> !time.isOver(record));
   }
 
-  /** Makes a record the present value. Its version is that of the change. */
-  void store(StoredRecord record) {
-    transaction.write(slot, generation, hash, row, record);
-    present().ifPresent(value -> retire(value, record.metadata().version()));
+  /** Whether there is such a value, or one that has expired. */
+  boolean hasRow() {
+    return row.isPresent();
   }
 
-  /** Removes the {@link #row}, which must exist. */
-  void delete(long version) {
-    transaction.remove(slot, generation, hash, row.orElseThrow());
-    present().ifPresent(value -> retire(value, version));
+  /** Whether a deletion leaves a marker. */
+  boolean hasVersions() {
+    return versioning != Versioning.OFF;
+  }
+
+  boolean has(Layer former) {
+    return view.has(former, slot, generation, key);
+  }
+
+  /** Its entries as they are now. */
+  KeyHistory entries() {
+    return KeyHistory.of(view, transaction::first, slot, generation, key);
+  }
+
+  /** Makes a value the present one, as a new version. Its version is that of the change. */
+  StoredRecord store(StoredRecord value, boolean isRestored) {
+    long version = value.metadata().version();
+    StoredRecord stored =
+        value.withOrigin(
+            newOrigin(version)
+                .with(Trait.RESTORED, isRestored && versioning == Versioning.ENABLED));
+    displaceNullVersion(version);
+    show(stored);
+    if (isRestored) {
+      stored.blob().ifPresent(transaction::forgetDeadBlob);
+    }
+    return stored;
+  }
+
+  private Origin newOrigin(long version) {
+    return new Origin(hasVersions() ? version : 0, Set.of(), retention.author(), "")
+        .with(Trait.HAS_ID, versioning == Versioning.ENABLED);
+  }
+
+  /** Puts a record in the place of the present one. */
+  private void show(StoredRecord record) {
+    Optional<StoredRecord> replaced = present();
+    transaction.write(slot, generation, key.hash(), row, record);
+    row = Optional.of(record);
+    replaced.ifPresent(value -> retire(value, record.metadata().version()));
+    transaction.changed(slot, state, key.hash(), key);
+  }
+
+  /** Deletes the key, and returns the marker for that, if it has versions. */
+  @CanIgnoreReturnValue
+  Optional<StoredRecord> delete(long version) {
+    displaceNullVersion(version);
+    Optional<StoredRecord> deleted = hasVersions() ? row : present();
+    drop();
+    deleted.ifPresent(value -> retire(value, version));
+    return hasVersions() ? Optional.of(mark(version)) : Optional.empty();
+  }
+
+  /** Removes the record among the values, if there is one, and keeps nothing of it. */
+  void drop() {
+    if (row.isPresent()) {
+      Mark mark = present().isPresent() ? Mark.DELETED : Mark.EXPIRED;
+      transaction.remove(slot, generation, key.hash(), row.get());
+      row = Optional.empty();
+      transaction.changed(slot, state, key.hash(), key, mark, time.millis());
+    }
+  }
+
+  /** Adds a delete marker as the newest version. */
+  StoredRecord mark(long version) {
+    Origin origin = new Origin(version, Set.of(), retention.author(), "");
+    StoredRecord marker =
+        StoredRecord.marker(
+            key,
+            version,
+            origin.with(Trait.HAS_ID, versioning == Versioning.ENABLED || hasNullVersion()));
+    add(Layer.VERSIONS, marker);
+    return marker;
+  }
+
+  private boolean hasNullVersion() {
+    return view.record(Layer.VERSIONS, slot, generation, key.hash().withId(0)).isPresent();
+  }
+
+  /** While versioning is suspended, each change replaces the version null, wherever that is. */
+  private void displaceNullVersion(long version) {
+    if (versioning == Versioning.SUSPENDED) {
+      view.record(Layer.VERSIONS, slot, generation, key.hash().withId(0))
+          .ifPresent(
+              old -> {
+                remove(new HistoryEntry(Layer.VERSIONS, old));
+                if (!old.metadata().isMarker()) {
+                  retire(old, version);
+                }
+              });
+    }
   }
 
   /**
-   * Keeps a displaced value, if the command asks for that, instead of the one that is kept for its
-   * key now. A held one stays; holding it again restarts its time.
+   * Puts a displaced value into the layer that decides for how long it stays.
    *
    * @param version that of the change, which shows when it happened
    */
   private void retire(StoredRecord value, long version) {
-    if (!transaction.keeps()) {
-      return;
+    if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
+      add(Layer.VERSIONS, ended(value, version).withExpiry(Optional.empty()));
+    } else if (retention.keeps() && retention.isOfFormat4()) {
+      keepAsInFormat4(value.withOrigin(Origin.NONE).withVersion(version));
+    } else if (retention.keeps()) {
+      add(retention.keptIn().orElseThrow(), ended(value, version));
     }
-    Optional<StoredRecord> held = view.held(slot, generation, hash);
-    if (held.isPresent()) {
-      if (transaction.holds()) {
-        transaction.writeKeepingValue(
-            slot, Layer.HELD.in(generation), hash, held.get(), held.get().withVersion(version));
+  }
+
+  private StoredRecord ended(StoredRecord value, long version) {
+    Origin was = value.metadata().origin();
+    Origin origin =
+        new Origin(value.metadata().id(), was.traits(), was.storedBy(), retention.author());
+    return value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version);
+  }
+
+  /** A key has one former value. A held one stays; holding it again restarts its time. */
+  private void keepAsInFormat4(StoredRecord value) {
+    Optional<StoredRecord> held = view.held(slot, generation, key.hash());
+    if (held.isEmpty()) {
+      if (retention.holds()) {
+        transaction.remove(Layer.KEPT, slot, generation, key.hash());
       }
-      return;
+      add(retention.keptIn().orElseThrow(), value);
+    } else if (retention.holds()) {
+      transaction.writeKeepingValue(
+          slot,
+          Layer.HELD.in(generation),
+          key.hash(),
+          held.get(),
+          held.get().withVersion(value.metadata().version()));
     }
-    if (transaction.holds()) {
-      transaction.remove(Layer.KEPT, slot, generation, hash);
+  }
+
+  /** Adds a former value. In {@link Layer#KEPT} it replaces the one that is there. */
+  void add(Layer layer, StoredRecord record) {
+    KeyHash address = layer.addressOf(record.metadata());
+    assert layer == Layer.KEPT || view.record(layer, slot, generation, address).isEmpty()
+        : "an entry of a history is overwritten";
+    transaction.put(layer, slot, generation, address, record);
+    record.blob().ifPresent(transaction::forgetDeadBlob);
+    transaction.logChange(slot, state, address);
+  }
+
+  /** Removes a former value. The caller sees to it that the newest version stays right. */
+  void remove(HistoryEntry former) {
+    transaction.remove(slot, former.layer().in(generation), former.address(), former.record());
+    transaction.logChange(slot, state, former.address());
+  }
+
+  /**
+   * Removes any entry for good. If that makes an old value the newest version, it is present again.
+   */
+  void removeVersion(HistoryEntry entry) {
+    boolean wasNewest = entry.layer() == Layer.VALUES || (row.isEmpty() && isNewestVersion(entry));
+    if (entry.layer() == Layer.VALUES) {
+      transaction.nextVersion(time.millis());
+      drop();
+    } else {
+      remove(entry);
     }
-    transaction.put(
-        transaction.holds() ? Layer.HELD : Layer.KEPT,
-        slot,
-        generation,
-        hash,
-        value.withVersion(version));
-    value.blob().ifPresent(transaction::forgetDeadBlob);
+    if (wasNewest) {
+      nextVersionBelow(entry).filter(next -> !next.isMarker()).ifPresent(this::promote);
+    }
+  }
+
+  /** Whether removing an entry would change the value that readers find. */
+  boolean isNeeded(HistoryEntry entry) {
+    return entry.layer() == Layer.VALUES
+        || (row.isEmpty()
+            && isNewestVersion(entry)
+            && nextVersionBelow(entry).filter(next -> !next.isMarker()).isPresent());
+  }
+
+  private boolean isNewestVersion(HistoryEntry entry) {
+    return entry.isMarker()
+        && entries().newest(Set.of(Layer.VERSIONS)).orElseThrow().id() == entry.id();
+  }
+
+  private Optional<HistoryEntry> nextVersionBelow(HistoryEntry entry) {
+    return entries().next(entry.id(), Set.of(Layer.VERSIONS));
+  }
+
+  /** It keeps its id, and gets a new version, so that the feed reports it. */
+  private void promote(HistoryEntry old) {
+    remove(old);
+    Origin was = old.metadata().origin();
+    Origin origin =
+        new Origin(was.born(), was.traits(), was.storedBy(), "").with(Trait.HELD, false);
+    show(old.record().withOrigin(origin).withVersion(transaction.nextVersion(time.millis())));
+    old.record().blob().ifPresent(transaction::forgetDeadBlob);
+  }
+
+  /** Makes a saved version the newest one of a key without a value, with its id. */
+  void insertNewest(StoredRecord saved) {
+    drop();
+    if (saved.metadata().isMarker()) {
+      add(Layer.VERSIONS, saved.withVersion(saved.metadata().id()));
+    } else {
+      show(saved.withVersion(transaction.nextVersion(time.millis())));
+    }
+  }
+
+  /** For assertions after a change. */
+  boolean isConsistent() {
+    if (!has(Layer.VERSIONS)) {
+      return true;
+    }
+    HistoryEntry newest = entries().newest(Set.of(Layer.VERSIONS)).orElseThrow();
+    return row.map(StoredRecord::metadata)
+        .map(value -> value.id() > newest.id() && (value.hasId() || !hasNullVersion()))
+        .orElse(newest.isMarker());
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
   @Override
   public R apply(StoreTransaction transaction) {
-    return change.apply(transaction.keepingIn(Layer.HELD));
+    return change.apply(transaction.with(Retention.ofFormat4(Layer.HELD)));
   }
 
   @Override
@@ -26,6 +26,9 @@ public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<
 
   /** The command itself, whether it keeps, holds or drops a value. */
   static StoreCommand<?> unwrap(StoreCommand<?> command) {
+    if (command instanceof RetiringCommand<?> retiring) {
+      return retiring.change();
+    }
     if (command instanceof HoldingCommand<?> holding) {
       return holding.change;
     }
@@ -51,9 +54,10 @@ public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<
         && one.expires().equals(other.expires());
   }
 
-  static Refusal wouldExpire() {
+  /** The same bytes with a time to live would hide a loss until undo has nothing left. */
+  public static Refusal wouldExpire() {
     return new Refusal(
         ErrorCode.CONFLICT,
-        "The right safe_write sets no time to live on a key that exists. Nothing was changed.");
+        "The right safe_write sets no time to live on a key that exists, or that undo can bring back. Use a new key. Nothing was changed.");
   }
 }

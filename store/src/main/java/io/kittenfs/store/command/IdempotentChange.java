@@ -18,6 +18,8 @@ public record IdempotentChange(
     StoreCommand<?> inner = HoldingCommand.unwrap(change);
     Preconditions.checkArgument(
         inner instanceof DeleteCommand
+            || inner instanceof RemoveCommand
+            || inner instanceof RestoreCommand
             || inner instanceof UndoCommand
             || inner instanceof TouchCommand,
         "not a change of one key");

@@ -28,7 +28,10 @@ public record IdempotentPut(
   public IdempotentPut {
     StoreCommand<?> put = HoldingCommand.unwrap(change);
     Preconditions.checkArgument(
-        put instanceof PutCommand || put instanceof DatedPutCommand, "only a put is remembered");
+        put instanceof PutCommand
+            || put instanceof DatedPutCommand
+            || put instanceof AddVersionCommand,
+        "only a put is remembered");
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.model.Origin;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.GenerationState;
@@ -59,7 +60,7 @@ public final class ImportCommand {
             generation,
             incoming.hash(),
             transaction.view().record(slot, generation, incoming.hash()),
-            record.withVersion(transaction.nextVersion(nowMillis)));
+            record.withOrigin(Origin.NONE).withVersion(transaction.nextVersion(nowMillis)));
       }
       return null;
     }

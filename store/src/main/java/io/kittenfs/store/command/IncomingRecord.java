@@ -10,7 +10,7 @@ import java.util.Optional;
  * The change of one key in a stream of records: its record at the source, or its removal. Records
  * of other layers follow later.
  *
- * @param hash the hash of the key
+ * @param hash the hash of the key, or the address of an entry in its history
  * @param record empty for a removal
  * @param layer that of the record; {@link Layer#VALUES} for a removal
  */
@@ -18,7 +18,7 @@ public record IncomingRecord(KeyHash hash, Optional<StoredRecord> record, Layer 
 
   /** The record of a key in a layer at the source. */
   public static IncomingRecord of(Layer layer, StoredRecord record) {
-    return new IncomingRecord(record.metadata().key().hash(), Optional.of(record), layer);
+    return new IncomingRecord(layer.addressOf(record.metadata()), Optional.of(record), layer);
   }
 
   /** The removal of a key at the source. */

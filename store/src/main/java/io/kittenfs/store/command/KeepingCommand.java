@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public record KeepingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
   @Override
   public R apply(StoreTransaction transaction) {
-    return change.apply(transaction.keepingIn(Layer.KEPT));
+    return change.apply(transaction.with(Retention.ofFormat4(Layer.KEPT)));
   }
 
   @Override

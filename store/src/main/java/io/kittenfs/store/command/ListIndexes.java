@@ -12,7 +12,6 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -25,8 +24,6 @@ import java.util.function.BiConsumer;
  * at which a value expires.
  */
 record ListIndexes(Transaction txn, StoreView view) {
-
-  private static final List<Layer> FORMER = List.of(Layer.KEPT, Layer.HELD);
 
   /** Follows a change of a record, after its name has been indexed. */
   void changed(
@@ -42,8 +39,10 @@ record ListIndexes(Transaction txn, StoreView view) {
       if (lasts(before) != lasts(after)) {
         setDeleted(slot, generation, key, !lasts(after));
       }
-    } else if (FORMER.contains(layer) && before.isPresent() != after.isPresent()) {
-      boolean isDeleted = after.isPresent() && isDeleted(slot, generation, key);
+    } else if (Layer.FORMER.contains(layer) && before.isPresent() != after.isPresent()) {
+      boolean hasAny =
+          after.isPresent() || (layer != Layer.KEPT && view.formerName(slot, key).isIn(generation));
+      boolean isDeleted = hasAny && isDeleted(slot, generation, key);
       set(RowKeys.deletedName(key.utf8()), slot, generation, isDeleted);
     }
   }
@@ -87,14 +86,9 @@ record ListIndexes(Transaction txn, StoreView view) {
   }
 
   private void setDeleted(int slot, int ofValues, Key key, boolean isDeleted) {
-    for (Layer layer : FORMER) {
-      int generation = layer.in(ofValues);
-      // The counters are in memory, and spare most new keys a read of the disk.
-      if (view.generation(slot, generation).counters().keys() > 0
-          && view.name(RowKeys.keptName(key.utf8()))
-              .filter(it -> it.isIn(generation))
-              .isPresent()) {
-        set(RowKeys.deletedName(key.utf8()), slot, generation, isDeleted);
+    for (Layer layer : Layer.FORMER) {
+      if (view.has(layer, slot, ofValues, key)) {
+        set(RowKeys.deletedName(key.utf8()), slot, layer.in(ofValues), isDeleted);
       }
     }
   }
@@ -111,7 +105,7 @@ record ListIndexes(Transaction txn, StoreView view) {
 
   /** Adds a generation to a row, or takes it out. */
   private void set(byte[] row, int slot, int generation, boolean isIn) {
-    NameEntry entry = view.name(row).orElseGet(() -> new NameEntry(slot, new int[0]));
+    NameEntry entry = view.name(row).orElseGet(() -> NameEntry.empty(slot));
     if (entry.isIn(generation) == isIn) {
       return;
     }

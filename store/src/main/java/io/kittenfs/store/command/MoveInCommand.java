@@ -108,7 +108,7 @@ public final class MoveInCommand {
     private void take(StoreTransaction transaction, int generation, IncomingRecord incoming) {
       KeyHash hash = incoming.hash();
       if (incoming.layer() == Layer.VALUES) {
-        transaction.removeKept(slot, generation, hash);
+        Layer.FORMER.forEach(layer -> transaction.remove(layer, slot, generation, hash));
       }
       if (incoming.record().isPresent()) {
         transaction.put(incoming.layer(), slot, generation, hash, incoming.record().get());
@@ -137,7 +137,7 @@ public final class MoveInCommand {
     public SlotDigest apply(StoreTransaction transaction) {
       int generation = transaction.view().importing(slot, epoch, move).generation();
       transaction.show(slot, generation);
-      return transaction.view().generation(slot, generation).counters().digest();
+      return transaction.view().digest(slot, generation);
     }
   }
 

@@ -7,8 +7,6 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.record.BlobValue;
-import io.kittenfs.store.record.ExpiryTime;
-import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
@@ -48,17 +46,23 @@ public record PutCommand(
 
   /** Stores the value with these times. */
   Stored apply(StoreTransaction transaction, Instant modified, Optional<Instant> expires) {
-    SlotState state = transaction.view().writable(slot);
-    ExpiryTime time = transaction.view().time(nowMillis);
-    History history = new History(transaction, slot, state, hash, time);
+    History history = History.of(transaction, slot, key, nowMillis);
     Optional<Metadata> present = history.present().map(StoredRecord::metadata);
     condition.require(present);
-    if (transaction.holds() && present.isPresent()) {
-      if (ttl.isPresent() || expires.isPresent()) {
+    Retention retention = transaction.retention();
+    boolean willExpire = ttl.isPresent() || expires.isPresent();
+    if (retention.holds() && retention.isOfFormat4() && present.isPresent()) {
+      if (willExpire) {
         throw HoldingCommand.wouldExpire();
       }
       HoldingCommand.requireRoom(
-          transaction.view().held(slot, state.generation(), hash), present.get());
+          transaction.view().held(slot, transaction.view().slot(slot).generation(), hash),
+          present.get());
+    } else if (retention.holds()
+        && !retention.isOfFormat4()
+        && willExpire
+        && (present.isPresent() || history.entries().former(history.time()).isPresent())) {
+      throw HoldingCommand.wouldExpire();
     }
 
     StoredRecord record =
@@ -66,15 +70,14 @@ public record PutCommand(
             transaction.nextVersion(nowMillis),
             present.map(Metadata::created).orElse(modified),
             modified,
-            expires.or(() -> ttl.map(time::after)));
+            expires.or(() -> ttl.map(history.time()::after)));
     transaction.usage().obeyQuotas();
-    history.store(record);
-    transaction.changed(slot, state, hash, key);
-    return new Stored(record.metadata(), present.isEmpty());
+    Metadata stored = history.store(record, false).metadata();
+    assert history.isConsistent() : key;
+    return new Stored(stored, present.isEmpty());
   }
 
-  private StoredRecord record(
-      long version, Instant created, Instant modified, Optional<Instant> expires) {
+  StoredRecord record(long version, Instant created, Instant modified, Optional<Instant> expires) {
     return new StoredRecord(
         new Metadata(
             key,

@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
   /** The maximum size of a result without the fields of its value. */
-  static final int MAX_BYTES = 2 * Key.MAX_BYTES + 512;
+  static final int MAX_BYTES = 2 * Key.MAX_BYTES + 1024;
 
   private static final int DIGEST_BYTES = 32;
 

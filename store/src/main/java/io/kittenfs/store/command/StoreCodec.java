@@ -111,7 +111,13 @@ public final class StoreCodec implements CommandCodec {
           format(NEWEST_VERSION, 59, CountCommand.Begin.class),
           format(NEWEST_VERSION, 60, CountCommand.Step.class),
           format(NEWEST_VERSION, 61, WriteRulesCommand.class),
-          format(NEWEST_VERSION, 62, JoinCommand.class));
+          format(NEWEST_VERSION, 62, JoinCommand.class),
+          format(NEWEST_VERSION, 63, RetiringCommand.class),
+          format(NEWEST_VERSION, 64, RemoveCommand.class),
+          format(NEWEST_VERSION, 65, PurgeCommand.class),
+          format(NEWEST_VERSION, 66, RestoreCommand.class),
+          format(NEWEST_VERSION, 67, AddVersionCommand.class),
+          format(NEWEST_VERSION, 68, TagVersionCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

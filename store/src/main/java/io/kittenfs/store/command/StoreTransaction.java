@@ -1,7 +1,5 @@
 package io.kittenfs.store.command;
 
-import com.google.common.collect.MapDifference;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
@@ -9,7 +7,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.model.Quota;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BucketRows;
@@ -19,6 +16,7 @@ import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.IndexState;
+import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.LastVersion;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.Mark;
@@ -30,7 +28,9 @@ import io.kittenfs.store.record.StoreTotals;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 
 /**
@@ -43,35 +43,28 @@ final class StoreTransaction {
   private final ChangeListener listener;
   private final UsageChanges usage;
 
-  /** Where the command keeps the value that it deletes or replaces; null for nowhere. */
-  private final Layer keptIn;
+  private final Retention retention;
 
   StoreTransaction(Transaction txn, ChangeListener listener) {
-    this(txn, listener, new UsageChanges(txn), null);
+    this(txn, listener, new UsageChanges(txn), Retention.NONE);
   }
 
   private StoreTransaction(
-      Transaction txn, ChangeListener listener, UsageChanges usage, Layer keptIn) {
+      Transaction txn, ChangeListener listener, UsageChanges usage, Retention retention) {
     this.usage = usage;
     this.listener = listener;
     this.txn = txn;
     this.view = new StoreView(txn::get);
-    this.keptIn = keptIn;
+    this.retention = retention;
   }
 
-  /** This transaction for a command that keeps the value that it deletes or replaces. */
-  StoreTransaction keepingIn(Layer layer) {
-    return new StoreTransaction(txn, listener, usage, layer);
+  /** This transaction for a command that treats the value that it displaces in this way. */
+  StoreTransaction with(Retention other) {
+    return new StoreTransaction(txn, listener, usage, other);
   }
 
-  /** Whether the command keeps the value that it deletes or replaces. */
-  boolean keeps() {
-    return keptIn != null;
-  }
-
-  /** Whether it holds that value; see {@link HoldingCommand}. */
-  boolean holds() {
-    return keptIn == Layer.HELD;
+  Retention retention() {
+    return retention;
   }
 
   StoreView view() {
@@ -109,19 +102,27 @@ final class StoreTransaction {
   }
 
   void putRules(WriteRules rules) {
-    MapDifference<String, Quota> changed =
-        Maps.difference(BucketRows.rules(txn.residentRows()).quotas(), rules.quotas());
-    changed.entriesOnlyOnLeft().keySet().forEach(bucket -> txn.delete(RowKeys.quota(bucket)));
-    Sets.difference(rules.quotas().keySet(), changed.entriesInCommon().keySet())
-        .forEach(
-            bucket ->
-                txn.put(RowKeys.quota(bucket), BucketRows.encode(rules.quotas().get(bucket))));
+    Sets.difference(BucketRows.rules(txn.residentRows()).buckets(), rules.buckets())
+        .forEach(bucket -> txn.delete(RowKeys.quota(bucket)));
+    for (String bucket : rules.buckets()) {
+      byte[] row = BucketRows.encode(rules, bucket);
+      if (!Arrays.equals(row, txn.get(RowKeys.quota(bucket)))) {
+        txn.put(RowKeys.quota(bucket), row);
+      }
+    }
     txn.put(RowKeys.writeVersion(), Longs.toByteArray(rules.version()));
   }
 
   /** As {@link Transaction#scan}. */
   void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
     txn.scan(prefix, from, row);
+  }
+
+  /** As {@link KeyHistory.Seek#first}. */
+  byte[] first(byte[] prefix, byte[] from) {
+    AtomicReference<byte[]> found = new AtomicReference<>();
+    txn.scan(prefix, from, (key, row) -> !found.compareAndSet(null, row));
+    return found.get();
   }
 
   /** Whether the store has no record at all. */
@@ -143,6 +144,7 @@ final class StoreTransaction {
   }
 
   void putGeneration(int slot, int generation, GenerationState state) {
+    assert state.counters().isPossible() : state;
     txn.put(RowKeys.generation(slot, generation), state.encode());
   }
 
@@ -153,6 +155,7 @@ final class StoreTransaction {
   /** The next version, which is higher than all earlier ones, even if the clock was set back. */
   long nextVersion(long nowMillis) {
     LastVersion next = view.lastVersion().next(nowMillis);
+    assert next.version() > view.lastVersion().version();
     txn.put(RowKeys.version(), next.encode());
     return next.version();
   }
@@ -222,7 +225,7 @@ final class StoreTransaction {
     } else {
       addName(after.metadata().key(), slot, generation);
     }
-    after.blob().ifPresent(id -> txn.put(RowKeys.liveBlob(id), new byte[0]));
+    after.blob().ifPresent(this::own);
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(counters.plus(after)));
@@ -252,7 +255,7 @@ final class StoreTransaction {
     usage.changed(slot, generation, hash, Optional.of(record), Optional.empty());
   }
 
-  /** Removes the kept or held record of a key. Returns it, if there is one. */
+  /** Removes the one former value that a key has in format 4. Returns it, if there is one. */
   @CanIgnoreReturnValue
   Optional<StoredRecord> removeKept(int slot, int generation, KeyHash hash) {
     return remove(
@@ -268,6 +271,7 @@ final class StoreTransaction {
   }
 
   /** Removes the record of a key from a layer of a generation. Returns it, if there is one. */
+  @CanIgnoreReturnValue
   Optional<StoredRecord> remove(Layer layer, int slot, int generation, KeyHash hash) {
     Optional<StoredRecord> found = view.record(layer, slot, generation, hash);
     found.ifPresent(record -> remove(slot, layer.in(generation), hash, record));
@@ -285,6 +289,11 @@ final class StoreTransaction {
         putGeneration(slot, number, state.with(GenerationState.Status.DROPPED));
       }
     }
+  }
+
+  private void own(BlobId id) {
+    assert txn.get(RowKeys.liveBlob(id)) == null : "a blob has two owners";
+    txn.put(RowKeys.liveBlob(id), new byte[0]);
   }
 
   void forgetDeadBlob(BlobId id) {
@@ -315,16 +324,18 @@ final class StoreTransaction {
 
   /** The time by which the generation lists the record, if it does. */
   private static Optional<Instant> time(int generation, StoredRecord record) {
-    return Layer.of(generation) == Layer.VALUES
-        ? record.metadata().expires()
-        : Optional.of(record.metadata().written());
+    return switch (Layer.of(generation)) {
+      case VALUES -> record.metadata().expires();
+      case VERSIONS -> Optional.empty();
+      default -> Optional.of(record.metadata().written());
+    };
   }
 
   /** The row of a key in the index of the generation's layer; empty if the layer has none. */
   private static Optional<byte[]> nameRow(Key key, int generation) {
     return switch (Layer.of(generation)) {
       case VALUES -> Optional.of(RowKeys.name(key.utf8()));
-      case KEPT, HELD -> Optional.of(RowKeys.keptName(key.utf8()));
+      case KEPT, HELD, VERSIONS -> Optional.of(RowKeys.keptName(key.utf8()));
       case MARKS -> Optional.of(RowKeys.markName(key.utf8()));
       case ANSWERS -> Optional.empty();
     };
@@ -334,7 +345,7 @@ final class StoreTransaction {
     nameRow(key, generation)
         .ifPresent(
             name -> {
-              NameEntry entry = view.name(name).orElseGet(() -> new NameEntry(slot, new int[0]));
+              NameEntry entry = view.name(name).orElseGet(() -> NameEntry.empty(slot));
               txn.put(name, entry.with(generation).encode());
             });
   }

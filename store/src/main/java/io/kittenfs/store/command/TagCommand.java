@@ -46,7 +46,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
     return Optional.of(tagged);
   }
 
-  private Metadata tagged(Metadata before) {
+  Metadata tagged(Metadata before) {
     try {
       RepresentationFields after =
           before.fields().withTags(new String(tags, StandardCharsets.US_ASCII));

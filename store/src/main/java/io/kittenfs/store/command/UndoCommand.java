@@ -12,7 +12,8 @@ import java.util.Optional;
 /**
  * Brings back the value that a key had before it was last deleted or replaced, with its fields and
  * times, and keeps the present value in its place. So a second undo reverts the first. Returns the
- * new metadata; empty if nothing is kept for the key.
+ * new metadata; empty if nothing is kept for the key. In format 5, {@link RestoreCommand} does
+ * this.
  *
  * @param slot the slot of the key
  * @param hash the hash of the key
@@ -27,8 +28,8 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     SlotState state = transaction.view().writable(slot);
     ExpiryTime time = transaction.view().time(nowMillis);
     int generation = state.generation();
-    History history = new History(transaction.keepingIn(Layer.KEPT), slot, state, hash, time);
-    condition.require(history.present().map(StoredRecord::metadata));
+    Optional<StoredRecord> before = transaction.view().record(slot, generation, hash);
+    condition.require(before.filter(record -> !time.isOver(record)).map(StoredRecord::metadata));
     Optional<StoredRecord> kept =
         transaction
             .view()
@@ -38,13 +39,21 @@ public record UndoCommand(int slot, KeyHash hash, Precondition condition, long n
     if (kept.isEmpty()) {
       return Optional.empty();
     }
-    long version = transaction.nextVersion(nowMillis);
-    StoredRecord restored = kept.get().withVersion(version);
+    History history =
+        History.of(
+            transaction.with(Retention.ofFormat4(Layer.KEPT)),
+            slot,
+            kept.get().metadata().key(),
+            nowMillis);
+    StoredRecord restored = kept.get().withVersion(transaction.nextVersion(nowMillis));
     transaction.usage().obeyQuotas();
-    transaction.removeKept(slot, generation, hash);
-    history.store(restored);
-    restored.blob().ifPresent(transaction::forgetDeadBlob);
-    transaction.changed(slot, state, hash, restored.metadata().key());
-    return Optional.of(restored.metadata());
+    transaction.remove(
+        transaction.view().record(Layer.KEPT, slot, generation, hash).isPresent()
+            ? Layer.KEPT
+            : Layer.HELD,
+        slot,
+        generation,
+        hash);
+    return Optional.of(history.store(restored, true).metadata());
   }
 }

@@ -1,7 +1,6 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Quota;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BucketRows;
 import java.util.List;
@@ -11,27 +10,27 @@ import java.util.TreeMap;
 /**
  * Replaces the {@link WriteRules} of a store, unless it has this version or a later one.
  *
- * @param buckets the names of all that have a quota
- * @param quotas their rows, in the same order
+ * @param buckets the names of all that have any
+ * @param rows their rules, in the same order
  */
-public record WriteRulesCommand(long version, List<Key> buckets, List<byte[]> quotas)
+public record WriteRulesCommand(long version, List<Key> buckets, List<byte[]> rows)
     implements StoreCommand<Void> {
   /** The command for these rules. */
   public static WriteRulesCommand of(WriteRules rules) {
     return new WriteRulesCommand(
         rules.version(),
-        rules.quotas().keySet().stream().map(Key::of).toList(),
-        rules.quotas().values().stream().map(BucketRows::encode).toList());
+        rules.buckets().stream().map(Key::of).toList(),
+        rules.buckets().stream().map(bucket -> BucketRows.encode(rules, bucket)).toList());
   }
 
   @Override
   public Void apply(StoreTransaction transaction) {
     if (version > transaction.view().writeVersion()) {
-      SortedMap<String, Quota> byBucket = new TreeMap<>();
+      SortedMap<String, byte[]> byBucket = new TreeMap<>();
       for (int i = 0; i < buckets.size(); i++) {
-        byBucket.put(buckets.get(i).text(), BucketRows.quota(quotas.get(i)));
+        byBucket.put(buckets.get(i).text(), rows.get(i));
       }
-      transaction.putRules(new WriteRules(version, byBucket));
+      transaction.putRules(BucketRows.rules(version, byBucket));
     }
     return null;
   }

@@ -6,15 +6,18 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +35,7 @@ public final class Damage {
 
   private static final String MENDED = "It will be replaced from another copy";
 
-  /** Stands for the version of a record that cannot be read. */
+  /** Stands for the id of a record that cannot be read. */
   private static final long UNKNOWN = -1;
 
   private final boolean hasOthers;
@@ -46,8 +49,13 @@ public final class Damage {
   /** Whether the file exists; guarded by this. */
   private boolean isMarked;
 
-  /** The versions of the damaged records, by the hashes of their keys. */
-  private final Map<KeyHash, Long> values = new ConcurrentHashMap<>();
+  /**
+   * @param asVersion where the record is if it is an old version, or becomes one
+   */
+  private record Place(KeyHash hash, KeyHash asVersion) {}
+
+  /** The ids of the damaged records, by where they lie. */
+  private final Map<Place, Long> values = new ConcurrentHashMap<>();
 
   /**
    * Reads whether damage was known when the store was last open.
@@ -115,12 +123,18 @@ public final class Damage {
 
   /** Records that the value of a record is damaged. */
   public void value(StoredRecord record) {
-    Key key = record.metadata().key();
-    if (isNew(key, record.metadata().version())) {
+    Metadata damaged = record.metadata();
+    if (isNew(new Place(damaged.key().hash(), Layer.VERSIONS.addressOf(damaged)), damaged.id())) {
       LOGGER.error(
           "The value of the key {} is damaged on the disk. {}",
           visible(record),
-          hasOthers ? MENDED : "Store it again, or delete the key");
+          hasOthers
+              ? MENDED
+              : damaged.origin().born() == 0
+                  ? "Store it again, or delete the key"
+                  : "Remove its version "
+                      + damaged.versionId()
+                      + " with S3, or all with kittenfs rm --forever");
     }
   }
 
@@ -131,7 +145,7 @@ public final class Damage {
 
   /** Records that the record of a key cannot be read. */
   public void unreadable(Key key) {
-    if (isNew(key, UNKNOWN)) {
+    if (isNew(new Place(key.hash(), key.hash()), UNKNOWN)) {
       LOGGER.error(
           "The record of the key {} cannot be read: the disk is damaged. {}",
           PercentEncoding.encodePath(key.text()),
@@ -139,10 +153,9 @@ public final class Damage {
     }
   }
 
-  private boolean isNew(Key key, long version) {
+  private boolean isNew(Place place, long version) {
     boolean isNew =
-        values.size() < MAX_VALUES
-            && !Long.valueOf(version).equals(values.put(key.hash(), version));
+        values.size() < MAX_VALUES && !Long.valueOf(version).equals(values.put(place, version));
     updateMark();
     return isNew;
   }
@@ -151,18 +164,22 @@ public final class Damage {
    * The number of values that are still damaged; at least 1 if there is a problem with any other
    * row.
    *
-   * @param records finds the current record of a key
+   * @param records finds the record at an address
    */
-  public long values(Function<KeyHash, Optional<StoredRecord>> records) {
+  public long values(BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
     values.entrySet().removeIf(value -> !isThere(value.getKey(), value.getValue(), records));
     updateMark();
     return Math.max(values.size(), found != null || isUnverified ? 1 : 0);
   }
 
   private static boolean isThere(
-      KeyHash hash, long version, Function<KeyHash, Optional<StoredRecord>> records) {
+      Place place, long id, BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
     try {
-      return records.apply(hash).filter(it -> it.metadata().version() == version).isPresent();
+      return Stream.of(
+              records.apply(Layer.VALUES, place.hash()),
+              records.apply(Layer.VERSIONS, place.asVersion()))
+          .flatMap(Optional::stream)
+          .anyMatch(it -> it.metadata().id() == id);
     } catch (KittenException e) {
       return true;
     }

@@ -2,7 +2,6 @@ package io.kittenfs.store.keys;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.KeyOutcome;
@@ -12,7 +11,6 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.Admission;
 import io.kittenfs.store.PreparedWrite;
@@ -48,8 +46,8 @@ record StoreCalls(Store store, BodyRules bodies) {
           .filter(any -> !StoreKeys.isRepeat(store, put.key(), put.change()));
     }
     return call instanceof KeyCall.Undo undo
-        ? quotas
-            .ofUndo(undo.key())
+        ? store
+            .demandOfUndo(undo.key(), undo.id())
             .filter(any -> !StoreKeys.isRepeat(store, undo.key(), undo.change()))
         : Optional.empty();
   }
@@ -95,14 +93,14 @@ record StoreCalls(Store store, BodyRules bodies) {
       return put(batch, put);
     }
     if (call instanceof KeyCall.Delete delete) {
-      return delete(batch, delete).then(result -> KeyOutcome.ofRemoval(result.get().isPresent()));
-    }
-    if (call instanceof KeyCall.Undo undo) {
       return batch
-          .undo(undo.key(), undo.change().condition(), undo.change().idempotencyKey())
-          .then(result -> KeyOutcome.of(result.get().map(value -> WriteResult.of(value, false))));
+          .remove(delete.key(), delete.change(), delete.removal())
+          .then(result -> KeyOutcome.ofRemoval(result.get().map(KeyOutcome.Removed::of)));
     }
-    return batch.forgetHeld(call.key()).then(result -> KeyOutcome.ofRemoval(result.get()));
+    KeyCall.Undo undo = (KeyCall.Undo) call;
+    return batch
+        .undo(undo.key(), undo.change(), undo.id())
+        .then(result -> KeyOutcome.of(result.get().map(value -> WriteResult.of(value, false))));
   }
 
   private static Optional<Value> open(StoreBatch batch, KeyCall.Read read) {
@@ -120,12 +118,5 @@ record StoreCalls(Store store, BodyRules bodies) {
           .put(put.key(), StoreKeys.request(writer.finish(), fields, options, Optional.empty()))
           .then(result -> KeyOutcome.of(Optional.of(StoreKeys.result(result.get()))));
     }
-  }
-
-  private static PreparedWrite<Optional<Metadata>> delete(StoreBatch batch, KeyCall.Delete call) {
-    ChangeOptions change = call.change();
-    return change.holds()
-        ? batch.deleteAndHold(call.key(), change.condition(), change.idempotencyKey())
-        : batch.delete(call.key(), change.condition(), call.forever(), change.idempotencyKey());
   }
 }

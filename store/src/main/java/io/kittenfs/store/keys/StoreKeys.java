@@ -21,8 +21,11 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.store.Admission;
 import io.kittenfs.store.PutRequest;
 import io.kittenfs.store.QuotaGuard;
@@ -78,6 +81,11 @@ public final class StoreKeys implements KeyOperations {
           }
           if (options.source() instanceof ReadSource.Held) {
             return store.getHeld(key).map(found -> open(found, options));
+          }
+          if (options.source() instanceof ReadSource.Version version) {
+            return store
+                .getVersion(key, version.id(), version.withUndo())
+                .map(found -> open(found, options));
           }
           return options.wantsContent()
               ? store.get(key).map(found -> open(found, options))
@@ -298,7 +306,8 @@ public final class StoreKeys implements KeyOperations {
         change.idempotencyKey(),
         options.times(),
         change.holds(),
-        joins);
+        joins,
+        change.author());
   }
 
   static WriteResult result(Stored stored) {
@@ -306,50 +315,45 @@ public final class StoreKeys implements KeyOperations {
   }
 
   @Override
-  public boolean delete(Key key, ChangeOptions options, boolean forever) {
-    return change(
-            store ->
-                options.holds()
-                    ? store.deleteAndHold(key, options.condition(), options.idempotencyKey())
-                    : store.delete(key, options.condition(), forever, options.idempotencyKey()))
-        .isPresent();
+  public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
+    return change(store -> store.remove(key, options, removal)).map(KeyOutcome.Removed::of);
   }
 
   @Override
   public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
-    return change(store -> store.touch(key, options.condition(), ttl, options.idempotencyKey()));
+    return change(store -> store.touch(key, options.condition(), ttl, options.idempotencyKey()))
+        .map(touched -> WriteResult.of(touched, false));
   }
 
   @Override
-  public Optional<WriteResult> undo(Key key, ChangeOptions options) {
+  public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
     return change(
-        store ->
-            admitted(
-                store,
-                key,
-                store.buckets().quotas().ofUndo(key).filter(any -> !isRepeat(store, key, options)),
-                () -> store.undo(key, options.condition(), options.idempotencyKey())));
+            store ->
+                admitted(
+                    store,
+                    key,
+                    store.demandOfUndo(key, id).filter(any -> !isRepeat(store, key, options)),
+                    () -> store.undo(key, options, id)))
+        .map(restored -> WriteResult.of(restored, false));
   }
 
   @Override
-  public boolean forgetHeld(Key key) {
-    return call(store -> frozen.write(store.slots(), () -> store.forgetHeld(key)));
+  public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
+    return change(store -> store.tag(key, id, tags))
+        .map(tagged -> new VersionTag(tagged.versionId(), tagged.isMarker()));
   }
 
-  @Override
-  public boolean tag(Key key, String tags) {
-    return change(store -> store.tag(key, tags)).isPresent();
-  }
-
-  /** The keys must differ. Throws if this store does not answer for the first one. */
+  /**
+   * The keys must differ, except in removals by id. Throws if this store does not answer for the
+   * first one.
+   */
   @Override
   public List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
     return calls.isEmpty() ? List.of() : call(store -> new StoreCalls(store, bodies).runAll(calls));
   }
 
-  private Optional<WriteResult> change(Function<Store, Optional<Metadata>> change) {
-    return call(store -> frozen.write(store.slots(), () -> change.apply(store)))
-        .map(changed -> WriteResult.of(changed, false));
+  private Optional<Metadata> change(Function<Store, Optional<Metadata>> change) {
+    return call(store -> frozen.write(store.slots(), () -> change.apply(store)));
   }
 
   private <T> T call(StoreAccess.Call<T> call) {

@@ -116,7 +116,7 @@ public final class CountersCheck {
 
   private void addNames(NameEntry entry) {
     for (int generation : entry.generations()) {
-      tally(new Generation(entry.slot(), generation)).names++;
+      tally(new Generation(entry.slot(), generation)).names += entry.count(generation);
     }
   }
 

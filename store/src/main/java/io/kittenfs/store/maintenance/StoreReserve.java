@@ -7,6 +7,7 @@ import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReaper;
+import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreTotals;
@@ -84,6 +85,11 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   @Override
   public boolean holdsValues() {
     return orElse(false, () -> StoreTotals.of(database.residentRows()).held().keys() > 0);
+  }
+
+  @Override
+  public boolean hasVersions() {
+    return orElse(false, () -> !BucketRows.rules(database.residentRows()).versioning().isEmpty());
   }
 
   @Override

@@ -107,7 +107,7 @@ public final class UsageCount {
         Counters counters = Formats.decode(cursor.value(), GenerationState::decode).counters();
         if (BucketShare.counts(layer)) {
           stored =
-              stored.plus(Usage.of(layer == Layer.VALUES ? counters.keys() : 0, counters.bytes()));
+              stored.plus(Usage.of(layer == Layer.HELD ? 0 : counters.keys(), counters.bytes()));
         }
       }
       Usage counted = Usage.ZERO;

@@ -1,37 +1,50 @@
 package io.kittenfs.store.record;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Bytes;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Usage;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.model.WriteRules;
 import java.nio.ByteBuffer;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /** The formats of the rows of buckets: format(1), then numbers of eight bytes. */
 public final class BucketRows {
   private static final byte FORMAT = 1;
+  private static final int QUOTA_BYTES = 1 + 2 * Long.BYTES;
+
+  /** A setting is written as its index in its list, so add new ones at the end. */
+  private static final ImmutableList<Versioning> VERSIONING =
+      ImmutableList.of(Versioning.OFF, Versioning.ENABLED, Versioning.SUSPENDED);
 
   private BucketRows() {}
 
   /** The row of a bucket's counters. */
   public static byte[] encode(Usage usage) {
-    return ByteBuffer.allocate(1 + 4 * Long.BYTES)
+    return ByteBuffer.allocate(1 + 6 * Long.BYTES)
         .put(FORMAT)
         .putLong(usage.objects())
         .putLong(usage.bytes())
         .putLong(usage.heldBytes())
         .putLong(usage.uploadBytes())
+        .putLong(usage.versions())
+        .putLong(usage.versionBytes())
         .array();
   }
 
-  /** The row of a bucket's quota. */
-  public static byte[] encode(Quota quota) {
-    return ByteBuffer.allocate(1 + 2 * Long.BYTES)
+  /** The row with the rules of a bucket: its quota, then its versioning(1). */
+  public static byte[] encode(WriteRules rules, String bucket) {
+    Quota quota = rules.quotas().getOrDefault(bucket, Quota.NONE);
+    return ByteBuffer.allocate(QUOTA_BYTES + 1)
         .put(FORMAT)
         .putLong(quota.maxBytes())
         .putLong(quota.maxObjects())
+        .put((byte) VERSIONING.indexOf(rules.versioning().getOrDefault(bucket, Versioning.OFF)))
         .array();
   }
 
@@ -41,7 +54,9 @@ public final class BucketRows {
       return Usage.ZERO;
     }
     ByteBuffer in = open(row);
-    return new Usage(in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    LongSupplier next = () -> in.hasRemaining() ? in.getLong() : 0;
+    return new Usage(
+        in.getLong(), in.getLong(), in.getLong(), in.getLong(), next.getAsLong(), next.getAsLong());
   }
 
   /** Reads a quota; null stands for none. */
@@ -53,16 +68,33 @@ public final class BucketRows {
     return new Quota(in.getLong(), in.getLong());
   }
 
+  /** Reads the versioning in the same row. */
+  public static Versioning versioning(byte[] row) {
+    return row == null || row.length == QUOTA_BYTES
+        ? Versioning.OFF
+        : VERSIONING.get(row[QUOTA_BYTES]);
+  }
+
   /** The rules among the resident rows of a store. */
   public static WriteRules rules(NavigableMap<byte[], byte[]> resident) {
-    SortedMap<String, Quota> quotas = new TreeMap<>();
+    SortedMap<String, byte[]> rows = new TreeMap<>();
     byte[] prefix = RowKeys.quota("");
     resident
         .subMap(prefix, Bytes.concat(prefix, new byte[] {(byte) 0xff}))
-        .forEach(
-            (key, row) ->
-                quotas.put(RowKeys.bucketOf(key, prefix), Formats.decode(row, BucketRows::quota)));
-    return new WriteRules(new StoreView(resident::get).writeVersion(), quotas);
+        .forEach((key, row) -> rows.put(RowKeys.bucketOf(key, prefix), row));
+    return rules(new StoreView(resident::get).writeVersion(), rows);
+  }
+
+  /** The rules in these rows, by bucket. */
+  public static WriteRules rules(long version, SortedMap<String, byte[]> rows) {
+    return new WriteRules(
+        version,
+        Maps.filterValues(
+            Maps.transformValues(rows, row -> Formats.decode(row, BucketRows::quota)),
+            quota -> !quota.equals(Quota.NONE)),
+        Maps.filterValues(
+            Maps.transformValues(rows, row -> Formats.decode(row, BucketRows::versioning)),
+            state -> state != Versioning.OFF));
   }
 
   private static ByteBuffer open(byte[] row) {

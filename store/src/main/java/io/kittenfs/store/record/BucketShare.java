@@ -32,19 +32,22 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
 
   /** That of a record in a layer that {@link #counts}. */
   public static BucketShare of(Layer layer, Metadata value) {
-    return layer == Layer.HELD
-        ? new BucketShare(
-            BucketName.of(value.key()).orElse(OUTSIDE),
-            new Usage(0, value.size(), value.size(), 0),
-            Optional.empty())
-        : of(value.key(), value.fields(), value.size());
+    if (layer == Layer.VALUES) {
+      return of(value.key(), value.fields(), value.size());
+    }
+    return new BucketShare(
+        BucketName.of(value.key()).orElse(OUTSIDE),
+        layer == Layer.HELD
+            ? new Usage(0, value.size(), value.size(), 0)
+            : Usage.ofVersion(value.size()),
+        Optional.empty());
   }
 
   /**
    * Whether the records of a layer count. Kept values do not, since they give way by themselves.
    */
   public static boolean counts(Layer layer) {
-    return layer == Layer.VALUES || layer == Layer.HELD;
+    return layer == Layer.VALUES || layer == Layer.HELD || layer == Layer.VERSIONS;
   }
 
   /** The usage of parts with this many bytes. */

@@ -55,6 +55,11 @@ public record Counters(long keys, long bytes, long blobBytes, long digestHigh, l
         sum);
   }
 
+  /** For assertions: whether any records have these counters. */
+  public boolean isPossible() {
+    return keys == 0 ? equals(ZERO) : keys > 0 && blobBytes >= 0 && bytes >= blobBytes;
+  }
+
   /** The digest by which copies of a slot are compared. */
   public SlotDigest digest() {
     return new SlotDigest(keys, bytes, String.format("%016x%016x", digestHigh, digestLow));

@@ -1,5 +1,10 @@
 package io.kittenfs.store.record;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Metadata;
+
 /**
  * What a generation of a slot contains. The layers have generation numbers of their own: that of
  * the values, with one more bit. So counters, digests, sweeps and snapshots work on each of them.
@@ -13,13 +18,21 @@ public enum Layer {
   ANSWERS(1 << 30, 4),
 
   /**
-   * As {@link #KEPT}, but neither a later change nor a full disk displaces them. A key is in at
-   * most one of the two.
+   * As {@link #KEPT}, but any number for each key. Neither a later change nor a full disk displaces
+   * them.
    */
   HELD(1 << 29, 5),
 
   /** The last {@link Mark} of each key, in a slot with a horizon. */
-  MARKS(1 << 28, 6);
+  MARKS(1 << 28, 6),
+  /**
+   * Old versions and delete markers, any number for each key. They stay until they are removed by
+   * id.
+   */
+  VERSIONS(1 << 27, 7);
+
+  /** Those with the history of keys. */
+  public static final ImmutableSet<Layer> FORMER = Sets.immutableEnumSet(KEPT, HELD, VERSIONS);
 
   private final int bit;
   private final byte code;
@@ -55,6 +68,18 @@ public enum Layer {
       }
     }
     return VALUES;
+  }
+
+  /**
+   * Where a record lies in this layer. A value that an earlier release has held lies under the hash
+   * of its key, and the version {@code null} under the id 0.
+   */
+  public KeyHash addressOf(Metadata record) {
+    KeyHash hash = record.key().hash();
+    if (this == VERSIONS) {
+      return hash.withId(record.versionId().value());
+    }
+    return this == HELD && record.origin().born() != 0 ? hash.withId(record.id()) : hash;
   }
 
   /** Distinguishes the layers in streams and commands. */

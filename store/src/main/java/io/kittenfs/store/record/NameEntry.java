@@ -1,6 +1,8 @@
 package io.kittenfs.store.record;
 
+import com.google.common.primitives.Ints;
 import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 
 /**
@@ -8,33 +10,63 @@ import java.util.Arrays;
  * than one generation holds a key while a new one is filled beside the visible one, or until an old
  * one is swept.
  *
+ * <p>As a row: slot(2), then each generation(4). If any has several records of the key, the slot
+ * has its highest bit set, and the number of records(4) of each generation follows at the end.
+ *
  * @param slot the slot of the key
  * @param generations their numbers, none twice; shared and never changed
+ * @param counts how many records of the key each of them has; likewise
  */
-public record NameEntry(int slot, int[] generations) {
+public record NameEntry(int slot, int[] generations, int[] counts) {
+  private static final int WITH_COUNTS = 1 << 15;
+
+  /** That of a key that no generation holds. */
+  public static NameEntry empty(int slot) {
+    return new NameEntry(slot, new int[0], new int[0]);
+  }
+
   /** Whether this generation holds the key. */
   public boolean isIn(int generation) {
-    return Arrays.stream(generations).anyMatch(held -> held == generation);
+    return Ints.contains(generations, generation);
   }
 
-  /** The entry with one more generation that holds the key. */
+  /** How many records of the key a generation has. */
+  public int count(int generation) {
+    int index = Ints.indexOf(generations, generation);
+    return index < 0 ? 0 : counts[index];
+  }
+
+  /** The entry with one more record in a generation. */
   public NameEntry with(int generation) {
-    int[] more = Arrays.copyOf(generations, generations.length + 1);
-    more[generations.length] = generation;
-    return new NameEntry(slot, more);
+    return isIn(generation)
+        ? counting(generation, 1)
+        : new NameEntry(
+            slot,
+            Ints.concat(generations, new int[] {generation}),
+            Ints.concat(counts, new int[] {1}));
   }
 
-  /** The entry without this generation. */
+  /** The entry with one record less in a generation. */
   public NameEntry without(int generation) {
-    return new NameEntry(
-        slot, Arrays.stream(generations).filter(held -> held != generation).toArray());
+    if (count(generation) > 1) {
+      return counting(generation, -1);
+    }
+    int[] others = Arrays.stream(generations).filter(held -> held != generation).toArray();
+    return new NameEntry(slot, others, Arrays.stream(others).map(this::count).toArray());
+  }
+
+  private NameEntry counting(int generation, int more) {
+    int[] changed = counts.clone();
+    changed[Ints.indexOf(generations, generation)] += more;
+    return new NameEntry(slot, generations, changed);
   }
 
   /** The row, as {@link #decode} reads it. */
   public byte[] encode() {
-    ByteBuffer out = ByteBuffer.allocate(Short.BYTES + generations.length * Integer.BYTES);
-    out.putShort((short) slot);
-    Arrays.stream(generations).forEach(out::putInt);
+    boolean hasCounts = counts.length > 0 && Ints.max(counts) > 1;
+    int[] numbers = hasCounts ? Ints.concat(generations, counts) : generations;
+    ByteBuffer out = ByteBuffer.allocate(Short.BYTES + numbers.length * Integer.BYTES);
+    out.putShort((short) (hasCounts ? slot | WITH_COUNTS : slot)).asIntBuffer().put(numbers);
     return out.array();
   }
 
@@ -46,9 +78,17 @@ public record NameEntry(int slot, int[] generations) {
    */
   public static NameEntry decode(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
-    int slot = Short.toUnsignedInt(in.getShort());
-    int[] generations = new int[in.remaining() / Integer.BYTES];
-    in.asIntBuffer().get(generations);
-    return new NameEntry(slot, generations);
+    int head = Short.toUnsignedInt(in.getShort());
+    boolean hasCounts = head >= WITH_COUNTS;
+    IntBuffer numbers = in.asIntBuffer();
+    int[] generations = new int[numbers.remaining() / (hasCounts ? 2 : 1)];
+    int[] counts = new int[generations.length];
+    numbers.get(generations);
+    if (hasCounts) {
+      numbers.get(counts);
+    } else {
+      Arrays.fill(counts, 1);
+    }
+    return new NameEntry(head & ~WITH_COUNTS, generations, counts);
   }
 }

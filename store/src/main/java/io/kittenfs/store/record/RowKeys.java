@@ -14,9 +14,9 @@ import java.util.Arrays;
  * <pre>
  * s slot(2)                          state of a slot
  * g slot(2) generation(4)            state of a generation: its status and counters
- * r slot(2) generation(4) hash(32)   record
+ * r slot(2) generation(4) hash(32)   record; see Layer.addressOf for those of a history
  * n key                              name index: slot(2), then each generation(4) that holds the key
- * k key                              the same for keys whose deleted or replaced value is kept
+ * k key                              the same for keys with former values or versions
  * o key                              the part of k whose keys have no present value, or one that
  *                                    expires
  * u name                             the same as n for unfinished uploads, by their UploadName
@@ -280,7 +280,7 @@ public final class RowKeys {
     return ascii("au" + upload + bucket);
   }
 
-  /** The key of a bucket's quota, or the prefix of all such keys. */
+  /** The key of a bucket's quota and versioning, or the prefix of all such keys. */
   public static byte[] quota(String bucket) {
     return ascii("mquota/" + bucket);
   }

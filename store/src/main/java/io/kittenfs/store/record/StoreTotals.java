@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 /**
  * The counters of all generations of a store, added up.
  *
- * @param values the records that are visible, or on their way to or from another store
+ * @param values the present values and the old versions, also on their way to or from another store
  * @param kept the deleted and replaced values that are kept for undo
  * @param held further such values, which do not give way
  * @param dropped the records that are being swept away
@@ -34,7 +34,7 @@ public record StoreTotals(
       all = all.plus(state.counters());
       if (state.status() == GenerationState.Status.DROPPED) {
         dropped = dropped.plus(state.counters());
-      } else if (layer == Layer.VALUES) {
+      } else if (layer == Layer.VALUES || layer == Layer.VERSIONS) {
         values = values.plus(state.counters());
       } else if (layer == Layer.KEPT) {
         kept = kept.plus(state.counters());

@@ -3,15 +3,21 @@ package io.kittenfs.store.record;
 import com.google.common.primitives.Longs;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.Usage;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.SavedRegistry;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Reads the rows of a database, a cursor or a transaction. */
 public final class StoreView {
@@ -123,7 +129,41 @@ public final class StoreView {
     return read(RowKeys.quota(bucket), BucketRows::quota);
   }
 
-  /** The version of those quotas; 0 if there never were any. */
+  /** The versioning that writes to a key obey here. A mirror can always make its state anew. */
+  public Versioning versioning(Key key) {
+    return writeVersion() == 0 || InternalKeys.isMirrorState(key)
+        ? Versioning.OFF
+        : BucketName.of(key)
+            .map(bucket -> read(RowKeys.quota(bucket), BucketRows::versioning))
+            .orElse(Versioning.OFF);
+  }
+
+  /** The entry of a key in the index of former values. */
+  public NameEntry formerName(int slot, Key key) {
+    return name(RowKeys.keptName(key.utf8())).orElseGet(() -> NameEntry.empty(slot));
+  }
+
+  /**
+   * Whether a key has an entry in a layer of former values. Does not read the disk if the layer is
+   * empty.
+   */
+  public boolean has(Layer layer, int slot, int generation, Key key) {
+    int number = layer.in(generation);
+    return generation(slot, number).counters().keys() > 0 && formerName(slot, key).isIn(number);
+  }
+
+  /** The digest of a generation, by which a move compares its two copies. */
+  public SlotDigest digest(int slot, int generation) {
+    SlotDigest present = generation(slot, generation).counters().digest();
+    return needsFormat5()
+        ? present.withHistory(
+            Layer.FORMER.stream()
+                .map(layer -> generation(slot, layer.in(generation)).counters().digest().digest())
+                .collect(Collectors.joining(" ")))
+        : present;
+  }
+
+  /** The version of those quotas and states; 0 if there never were any. */
   public long writeVersion() {
     return read(RowKeys.writeVersion(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
@@ -167,11 +207,14 @@ public final class StoreView {
   public Counters countersAside(int slot) {
     return counters(slot, Layer.KEPT)
         .plus(counters(slot, Layer.HELD))
+        .plus(counters(slot, Layer.VERSIONS))
         .plus(counters(slot, Layer.MARKS))
         .plus(counters(slot, Layer.ANSWERS));
   }
 
-  /** The held record of a key. Reads no row from the disk in a slot that holds none. */
+  /**
+   * The value that an earlier release has held for a key. Reads no row in a slot that holds none.
+   */
   public Optional<StoredRecord> held(int slot, int generation, KeyHash hash) {
     return generation(slot, Layer.HELD.in(generation)).counters().keys() == 0
         ? Optional.empty()

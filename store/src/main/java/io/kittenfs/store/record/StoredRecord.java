@@ -1,11 +1,13 @@
 package io.kittenfs.store.record;
 
 import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
 import io.kittenfs.model.RepresentationFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +21,12 @@ import java.util.Optional;
  *
  * <pre>
  * format(1) version(8) created(8) modified(8) expires(8) key(2+n) content type(2+n) size(8) digest(32)
- * in format 2: further fields(2+n)
+ * from format 2 on: further fields(2+n), in format 3: origin
  * | kind(1) value(n) or blob id(32)
  * </pre>
  *
- * A record without further fields is written in format 1. The digests of slots are updated with
- * each write, so the digest of a record must be the same before and after an upgrade.
+ * A record is written in the lowest format that has all of it. The digests of slots are updated
+ * with each write, so the digest of a record must be the same before and after an upgrade.
  *
  * @param metadata the metadata of the value
  * @param value the bytes, or the name of their blob
@@ -32,12 +34,14 @@ import java.util.Optional;
 public record StoredRecord(Metadata metadata, StagedValue value) {
   private static final byte ONLY_TYPE = 1;
   private static final byte FURTHER_FIELDS = 2;
+  private static final byte WITH_ORIGIN = 3;
   private static final byte INLINE = 0;
   private static final byte BLOB = 1;
   private static final int VALUE_DIGEST_BYTES = 32;
   private static final int FIXED_HEADER_BYTES =
       1 + 4 * Long.BYTES + 2 * Short.BYTES + Long.BYTES + VALUE_DIGEST_BYTES;
   private static final long NEVER = 0;
+  private static final String MARKER_TYPE = "application/octet-stream";
 
   /** The maximum size of a record without its key, its fields and its value. */
   private static final int MAX_OVERHEAD_BYTES = 128;
@@ -52,6 +56,29 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     return new StoredRecord(metadata.withVersion(version), value);
   }
 
+  /** This record with another origin. */
+  public StoredRecord withOrigin(Origin origin) {
+    return new StoredRecord(metadata.withOrigin(origin), value);
+  }
+
+  /** A delete marker. */
+  public static StoredRecord marker(Key key, long version, Origin origin) {
+    HashCode digest = Hashing.sha256().hashBytes(new byte[0]);
+    Instant time = Metadata.timeOf(origin.born());
+    return new StoredRecord(
+        new Metadata(
+            key,
+            version,
+            time,
+            time,
+            RepresentationFields.ofType(MARKER_TYPE),
+            0,
+            digest,
+            Optional.empty(),
+            origin.with(Origin.Trait.MARKER, true)),
+        new InlineValue(new byte[0], 0, 0, digest.asBytes()));
+  }
+
   /** This record with another expiry time; empty for never. */
   public StoredRecord withExpiry(Optional<Instant> expires) {
     return new StoredRecord(metadata.withExpiry(expires), value);
@@ -59,7 +86,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
 
   /** An upper bound of the encoded size in bytes, calculated without encoding it. */
   public int weight() {
-    return weight(metadata.key(), metadata.fields(), value);
+    return weight(metadata.key(), metadata.fields(), value) + OriginFormat.size(metadata.origin());
   }
 
   /** The weight of a record that would consist of these parts. */
@@ -91,9 +118,13 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     byte[] contentType = metadata.contentType().getBytes(StandardCharsets.UTF_8);
     byte[] further = FurtherFields.encode(metadata.fields());
     int length = FIXED_HEADER_BYTES + key.length + contentType.length + more;
-    ByteBuffer out =
-        ByteBuffer.allocate(length + (further.length == 0 ? 0 : Short.BYTES + further.length));
-    out.put(further.length == 0 ? ONLY_TYPE : FURTHER_FIELDS)
+    boolean hasOrigin = !metadata.origin().equals(Origin.NONE);
+    boolean hasFurther = hasOrigin || further.length > 0;
+    length +=
+        (hasFurther ? Short.BYTES + further.length : 0)
+            + (hasOrigin ? OriginFormat.size(metadata.origin()) : 0);
+    ByteBuffer out = ByteBuffer.allocate(length);
+    out.put(hasOrigin ? WITH_ORIGIN : hasFurther ? FURTHER_FIELDS : ONLY_TYPE)
         .putLong(metadata.version())
         .putLong(metadata.created().toEpochMilli())
         .putLong(metadata.modified().toEpochMilli())
@@ -101,10 +132,10 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     putShortBytes(out, key);
     putShortBytes(out, contentType);
     out.putLong(value.size()).put(value.digest());
-    if (further.length > 0) {
+    if (hasFurther) {
       putShortBytes(out, further);
     }
-    return out;
+    return hasOrigin ? out.put(OriginFormat.encode(metadata.origin())) : out;
   }
 
   /**
@@ -115,7 +146,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   public static StoredRecord decode(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     byte format = in.get();
-    Formats.check(format, ONLY_TYPE, FURTHER_FIELDS);
+    Formats.check(format, ONLY_TYPE, WITH_ORIGIN);
     long version = in.getLong();
     Instant created = Instant.ofEpochMilli(in.getLong());
     Instant modified = Instant.ofEpochMilli(in.getLong());
@@ -135,7 +166,8 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
             FurtherFields.decode(contentType, further),
             size,
             HashCode.fromBytes(digest),
-            expiry(expires)),
+            expiry(expires),
+            format == WITH_ORIGIN ? OriginFormat.decode(in) : Origin.NONE),
         decodeValue(in, size, digest));
   }
 

@@ -7,10 +7,12 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
 import io.kittenfs.model.RepresentationFields;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.Optional;
  *                  size(8) digest(32) further fields(2+n) value(size)
  *   or per removal: 2(1) hash(32)
  *   or per record of another {@link Layer}: the same with its code(1)
+ *   before a record that has one: 127(1) origin(2+n)
  * then: 0(1) records(8) bytes(8)
  * </pre>
  *
@@ -36,6 +39,7 @@ public final class TransferFormat {
   private static final long MAGIC_ONLY_TYPE = 0x4b495454454e3032L;
   private static final byte END = 0;
   private static final byte REMOVAL = 2;
+  private static final byte ORIGIN = 127;
   private static final int DIGEST_BYTES = 32;
   private static final long NEVER = 0;
 
@@ -85,6 +89,10 @@ public final class TransferFormat {
   public static void writeHeader(DataOutputStream out, StoredRecord record, Layer layer)
       throws IOException {
     Metadata metadata = record.metadata();
+    if (!metadata.origin().equals(Origin.NONE)) {
+      out.writeByte(ORIGIN);
+      writeBytes(out, OriginFormat.encode(metadata.origin()));
+    }
     out.writeByte(layer.code());
     writeBytes(out, metadata.key().utf8());
     writeBytes(out, metadata.contentType().getBytes(StandardCharsets.UTF_8));
@@ -151,8 +159,21 @@ public final class TransferFormat {
     return switch (code) {
       case REMOVAL -> new Removal(KeyHash.ofBytes(readFully(in, KeyHash.BYTES)));
       case END -> new End(in.readLong(), in.readLong());
+      case ORIGIN -> {
+        Origin origin = origin(readBytes(in));
+        Header header = readHeader(in, further, layer(in.readByte()));
+        yield new Header(header.metadata().withOrigin(origin), header.layer());
+      }
       default -> readHeader(in, further, layer(code));
     };
+  }
+
+  private static Origin origin(byte[] encoded) {
+    try {
+      return OriginFormat.decode(ByteBuffer.wrap(encoded));
+    } catch (RuntimeException e) {
+      throw damaged();
+    }
   }
 
   private static Layer layer(byte code) {

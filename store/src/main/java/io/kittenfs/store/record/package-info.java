@@ -13,10 +13,9 @@
  *   <li>The command that replaces a value also keeps it ({@code KeepingCommand}), and the one that
  *       stores a value also stores its result ({@code IdempotentPut}, {@code IdempotentChange}), so
  *       all copies do the same. The file of a large value stays where it is.
- *   <li>{@code HoldingCommand} uses a third layer, which a full disk does not touch. A key is in
- *       that one or in that of kept values, so an undo has one meaning. The leader decides whether
- *       such a change is safe ({@code SafeWrites}), and submits it on condition that the key is
- *       unchanged; so the rule can get stricter without a new command.
+ *   <li>{@code HoldingCommand} uses a third layer, which a full disk does not touch. The leader
+ *       decides whether such a change is safe ({@code SafeWrites}), and submits it on condition
+ *       that the key is unchanged; so the rule can get stricter without a new command.
  *   <li>The master sends the time for which values are kept only when all workers know these
  *       commands. A worker keeps it in {@code identity.json}. Until it has received one, it adds
  *       nothing to the layers and removes nothing.
@@ -28,7 +27,21 @@
  * move with their slots, so a store with one copy waits for the format, too. Format 4 adds trailers
  * and joined blobs, which never leave their worker, and the marks and horizons of the feed, which
  * wait for all. Format 5 adds the counters and quotas of buckets, the two indexes below, and the
- * fields for the Expires and the checksum of S3 objects.
+ * fields for the Expires and the checksum of S3 objects, and histories.
+ *
+ * <h2>Histories</h2>
+ *
+ * <p>The history of a key is its present value, its one kept value, and any number of held values
+ * and versions ({@code KeyHistory}). Each is one row; nothing points to the newest, so no pointer
+ * can be stale. The id of an entry is the version with which it was first stored ({@code Origin}).
+ * Held values and versions lie under 24 bytes of the key's hash and the inverted id, so those of a
+ * key are together, the newest first, and apart from all that ordinary reads and lists touch. The
+ * version {@code null} has the address of id 0. The index of former values counts the entries of a
+ * key in each layer, so that no seek passes the deleted rows of other keys.
+ *
+ * <p>{@code History} makes all changes. With format 5, {@code RetiringCommand} replaces the two
+ * commands above, which keep their effect for old logs. Whether a bucket has versions is a row of
+ * each store, which a command sets, so even a leader that is cut off from the master obeys it.
  *
  * <h2>Indexes</h2>
  *

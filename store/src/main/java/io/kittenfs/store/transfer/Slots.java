@@ -246,7 +246,7 @@ public final class Slots {
           if (!state.role().isOwner() && state.role() != SlotRole.RELEASED) {
             throw state.notOwner(slot);
           }
-          return counters.digest();
+          return view.digest(slot, state.generation());
         });
   }
 

@@ -179,7 +179,7 @@ public final class StoreExport implements Closeable {
           "The file of a large value cannot be read, so its slot cannot be copied. Restore the"
               + " file, or store or delete the key with the hash "
               + record.metadata().key().hash()
-              + ", which this worker's log names.",
+              + ", which this worker's log names. An old version goes only with rm --forever, or by its id.",
           e);
     }
     return new OpenBlob(record.metadata(), reader, () -> blobs.damaged(record));

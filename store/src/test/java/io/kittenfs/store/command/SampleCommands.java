@@ -3,13 +3,18 @@ package io.kittenfs.store.command;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.Quota;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
@@ -21,10 +26,12 @@ import io.kittenfs.store.record.StoredRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** At least one command of every kind, always the same ones, by name. */
 final class SampleCommands {
@@ -169,9 +176,54 @@ final class SampleCommands {
     all.put("CountCommand.Step", new CountCommand.Step());
     all.put(
         "WriteRulesCommand",
-        WriteRulesCommand.of(
-            new WriteRules(epoch, ImmutableSortedMap.of("box", new Quota(5L, null)))));
+        new WriteRulesCommand(
+            epoch,
+            List.of(Key.of("box")),
+            List.of(HexFormat.of().parseHex("0100000000000000057fffffffffffffff"))));
     all.put("JoinCommand", new JoinCommand(Key.of("other"), key, put));
+    all.put(
+        "WriteRulesCommand.versioning",
+        WriteRulesCommand.of(
+            new WriteRules(
+                epoch,
+                ImmutableSortedMap.of(),
+                ImmutableSortedMap.of("box", Versioning.SUSPENDED))));
+    all.put("RetiringCommand", new RetiringCommand<>(Layer.HELD, "cat (0123)", put));
+    Instant then = Instant.ofEpochMilli(now);
+    all.put(
+        "RemoveCommand",
+        new RemoveCommand(
+            513, key, Removal.ofVersion(new VersionId(move)), new Precondition.Present(), now));
+    all.put("PurgeCommand", new PurgeCommand(513, key, Removal.FOREVER.onlySince(then), move, now));
+    all.put("RestoreCommand", new RestoreCommand(513, key, move, new Precondition.Absent(), now));
+    all.put(
+        "AddVersionCommand",
+        new AddVersionCommand(
+            new GivenTimes(Optional.of(then), Optional.empty())
+                .with(
+                    new GivenVersion(
+                        new VersionId(move),
+                        GivenVersion.Kind.HELD,
+                        true,
+                        Optional.of(then.plusSeconds(1)))),
+            put));
+    all.put("TagVersionCommand", new TagVersionCommand(513, key, move, PURR, now));
+    all.put(
+        "MoveInCommand.Write.version",
+        new MoveInCommand.Write(
+            513,
+            epoch,
+            move,
+            List.of(
+                IncomingRecord.of(
+                    Layer.VERSIONS,
+                    record(key, type, inline)
+                        .withOrigin(
+                            new Origin(
+                                70,
+                                Set.of(Origin.Trait.HAS_ID, Origin.Trait.HELD),
+                                "cat",
+                                "dog"))))));
     return all;
   }
 

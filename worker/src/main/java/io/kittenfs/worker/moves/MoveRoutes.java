@@ -122,7 +122,10 @@ public final class MoveRoutes {
   private void obey(Exchange exchange) throws IOException {
     WriteRules rules =
         JsonBodies.read(
-            exchange, WriteRules.class, RULES_BYTES, "The body must be the quotas of buckets.");
+            exchange,
+            WriteRules.class,
+            RULES_BYTES,
+            "The body must be the rules for writes to buckets.");
     store(exchange).with(store -> store.slots().rules().obey(rules));
     exchange.status(204);
   }

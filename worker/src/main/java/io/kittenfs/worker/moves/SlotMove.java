@@ -159,7 +159,7 @@ final class SlotMove {
             ErrorCode.UNAVAILABLE,
             "Slot " + slot + " changes faster than it can be sent; it stays here for now.");
       }
-      if (!theirs.equals(slots.digest(slot))) {
+      if (!theirs.matches(slots.digest(slot))) {
         throw new KittenException(
             ErrorCode.INTERNAL,
             "The destination's copy of slot "

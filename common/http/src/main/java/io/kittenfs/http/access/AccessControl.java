@@ -249,6 +249,11 @@ public final class AccessControl {
     return callers == null ? Optional.empty() : identified(exchange).token();
   }
 
+  /** Whether the sender of a request, which has been allowed, has the admin right or needs none. */
+  public boolean isAdmin(Exchange exchange) {
+    return callers == null || identified(exchange).has(Right.ADMIN);
+  }
+
   /** Counts a request with an invalid signature. */
   public void countFailure(Exchange exchange) {
     failed.add(exchange.remoteAddress());

@@ -32,6 +32,7 @@ final class JettyExchange implements ServedExchange {
   private static final int SMALL_BYTES = 64 << 10;
 
   private final Request request;
+  private final RequestNotes notes;
   private final Response response;
   private final Callback callback;
   private final UnreadBody unread;
@@ -77,6 +78,7 @@ final class JettyExchange implements ServedExchange {
     this.unread = unread;
     this.memory = bodies.share(isSmall(request.getLength()) ? (int) request.getLength() : 0);
     this.request = request;
+    this.notes = LoggedRequests.notesOf(request);
     this.response = response;
     this.callback = Callback.from(callback, memory::giveBack);
     this.query = new Query(request.getHttpURI().getQuery());
@@ -132,7 +134,7 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public RequestNotes notes() {
-    return LoggedRequests.notesOf(request);
+    return notes;
   }
 
   @Override

@@ -51,7 +51,9 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
 
   /** The notes of a request. */
   static RequestNotes notesOf(Request request) {
-    return request.getAttribute(NOTES) instanceof RequestNotes notes ? notes : RequestNotes.NONE;
+    return request.getAttribute(NOTES) instanceof RequestNotes notes
+        ? notes
+        : RequestNotes.ofSender();
   }
 
   @Override

@@ -1,0 +1,38 @@
+package io.kittenfs.app.backup;
+
+/** What a backup has of keys. Each part has a list, and runs of values. */
+enum Part {
+  PRESENT("kittenfs-keys", "", "keys"),
+  /** One held value for each key, from a cluster of an earlier release. */
+  HELD("kittenfs-held-keys", "held", "held values"),
+  /** Old versions, delete markers and held values, with their ids. */
+  HISTORY("kittenfs-history-keys", "history-", "former values");
+
+  private final String list;
+  private final String runs;
+  private final String plural;
+
+  Part(String list, String runs, String plural) {
+    this.list = list;
+    this.runs = runs;
+    this.plural = plural;
+  }
+
+  /** The entry name of its list. The entry of a value with this key differs by its headers. */
+  String list() {
+    return list;
+  }
+
+  /** The name of one of its runs. */
+  String run(int number) {
+    return this == HELD ? runs : runs + number;
+  }
+
+  static Part ofRun(String name) {
+    return name.equals(HELD.runs) ? HELD : name.startsWith(HISTORY.runs) ? HISTORY : PRESENT;
+  }
+
+  String plural() {
+    return plural;
+  }
+}

@@ -1,0 +1,51 @@
+package io.kittenfs.app.client;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import io.kittenfs.client.internal.Call;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The flags that set the versioning of a bucket. A picocli mixin. */
+final class VersionFlags {
+  @Option(
+      names = "--versions",
+      negatable = true,
+      description =
+          "Keep each value that is deleted or replaced, as an old version; or keep no further ones.")
+  private Boolean isEnabled;
+
+  @Option(
+      names = "--keep-versions",
+      paramLabel = "DAYS",
+      converter = Days.class,
+      description =
+          "Remove an old version after so many days, such as 30d; or forever, the default.")
+  private String days;
+
+  /** Turns a number of days into a parameter. */
+  static final class Days implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      if (!text.matches("(?i)forever|[1-9][0-9]{0,5}d?")) {
+        throw new TypeConversionException(
+            "'" + text + "' is neither a number of days, such as 30d, nor forever");
+      }
+      return CharMatcher.is('d').trimTrailingFrom(Ascii.toLowerCase(text));
+    }
+  }
+
+  boolean isEmpty() {
+    return isEnabled == null && days == null;
+  }
+
+  /** A time to keep versions asks for versions, unless a flag says otherwise. */
+  Call addedTo(Call call) {
+    Call withState =
+        isEmpty()
+            ? call
+            : call.with("versioning", isEnabled == null || isEnabled ? "enabled" : "suspended");
+    return days == null ? withState : withState.with("keep_versions", days);
+  }
+}

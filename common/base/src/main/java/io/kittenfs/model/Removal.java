@@ -1,0 +1,88 @@
+package io.kittenfs.model;
+
+import com.google.common.base.Splitter;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+
+/**
+ * What a deletion removes of a key. Immutable.
+ *
+ * @param version for the two kinds that remove one
+ * @param since for {@link Kind#FOREVER} and {@link Kind#HELD}: values that were stored before this
+ *     stay
+ */
+public record Removal(Kind kind, VersionId version, Instant since) {
+  /** An ordinary deletion. */
+  public static final Removal PRESENT = of(Kind.PRESENT);
+
+  /** An ordinary deletion by S3. */
+  public static final Removal MARK = of(Kind.MARK);
+
+  /** Of a key and all its history. */
+  public static final Removal FOREVER = of(Kind.FOREVER);
+
+  /** Of all held values of a key. */
+  public static final Removal HELD = of(Kind.HELD);
+
+  /** Logs have the order of these constants. */
+  public enum Kind {
+    /** The present value, which goes into the history. */
+    PRESENT,
+    /** The same, but a bucket with versions gets a delete marker even if there is no value. */
+    MARK,
+    /** The present value and the history, for good. */
+    FOREVER,
+    /** Only the held values, for good. */
+    HELD,
+    /** One version, for good. If it is the newest, the next one takes its place. */
+    VERSION,
+    /** The same, unless that would change which value the key has. */
+    OLD_VERSION
+  }
+
+  private static Removal of(Kind kind) {
+    return new Removal(kind, VersionId.NULL, Instant.EPOCH);
+  }
+
+  /** Of one version. Without versions, that of {@code null} is an ordinary deletion. */
+  public static Removal ofVersion(VersionId id) {
+    return new Removal(Kind.VERSION, id, Instant.EPOCH);
+  }
+
+  /** Of a version that is not needed for the present value. */
+  public static Removal ofOldVersion(VersionId id) {
+    return new Removal(Kind.OLD_VERSION, id, Instant.EPOCH);
+  }
+
+  /** The same, but only of values that were stored from this time on. */
+  public Removal onlySince(Instant time) {
+    return new Removal(kind, version, time);
+  }
+
+  /**
+   * Whether it is an ordinary deletion for a key without versions, and so in all earlier releases.
+   */
+  public boolean isOrdinaryWithoutVersions() {
+    return kind == Kind.PRESENT || kind == Kind.MARK || equals(ofVersion(VersionId.NULL));
+  }
+
+  /** Its form between nodes. */
+  public String text() {
+    return kind + " " + version + " " + since;
+  }
+
+  /** Reads {@link #text}, and refuses anything else with INVALID_REQUEST. */
+  public static Removal parse(String text) {
+    List<String> parts = Splitter.on(' ').splitToList(text);
+    try {
+      return new Removal(
+          Kind.valueOf(parts.get(0)), VersionId.of(parts.get(1)), Instant.parse(parts.get(2)));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException e) {
+      throw new KittenException(
+          ErrorCode.INVALID_REQUEST, "This kind of deletion is unknown. Nothing was changed.", e);
+    }
+  }
+}

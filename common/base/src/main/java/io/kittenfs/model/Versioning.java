@@ -1,0 +1,11 @@
+package io.kittenfs.model;
+
+/** Whether a bucket keeps versions. Rows on the disk have the order of these constants. */
+public enum Versioning implements WireName {
+  /** It never did. */
+  OFF,
+  /** Each value gets an id, and stays as a version when it is deleted or replaced. */
+  ENABLED,
+  /** Its versions stay, but a new value is the version {@code null}, and replaces that one. */
+  SUSPENDED
+}

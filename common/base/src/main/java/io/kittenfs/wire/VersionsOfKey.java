@@ -1,0 +1,32 @@
+package io.kittenfs.wire;
+
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Key;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * A key in a worker's page of histories.
+ *
+ * @param versions the newest first; never empty
+ * @param more whether older ones did not fit into the page
+ */
+public record VersionsOfKey(String key, List<VersionEntry> versions, boolean more) {
+  /** Reads that of a listed key. */
+  public static VersionsOfKey of(ListedKey listed) {
+    try {
+      return WireJson.read(listed.json().getBytes(StandardCharsets.UTF_8), VersionsOfKey.class);
+    } catch (IOException e) {
+      throw new KittenException(
+          ErrorCode.BAD_GATEWAY, "A worker sent a malformed list of versions.", e);
+    }
+  }
+
+  /** This as an entry of a page. */
+  public ListedKey listed() {
+    return new ListedKey(Key.of(key), WireJson.text(this));
+  }
+}

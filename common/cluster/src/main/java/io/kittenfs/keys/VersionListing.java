@@ -1,0 +1,108 @@
+package io.kittenfs.keys;
+
+import com.google.common.base.Suppliers;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.VersionsOfKey;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The histories of keys, entry by entry: keys in order, and the entries of each with the newest
+ * first. An entry that exists all the time is returned exactly once. Used by one thread.
+ */
+public final class VersionListing {
+  private final ClusterKeys keys;
+  private final ListScope scope;
+  private final int atMost;
+  private final Supplier<KeyListing> listing;
+  private final Deque<VersionEntry> entries = new ArrayDeque<>();
+
+  /** The key whose older entries are still to be fetched, and the id below which they are. */
+  private Optional<ListScope> rest = Optional.empty();
+
+  /**
+   * An entry, or a prefix that stands for several keys.
+   *
+   * @param entry empty for a prefix
+   */
+  public record Item(String name, Optional<VersionEntry> entry) {}
+
+  /**
+   * @param scope one that {@linkplain ListScope#isOfHistory is of histories}
+   * @param after only keys after this one, as in {@link ClusterKeys#list}
+   * @param afterVersion also the entries of that key below this id
+   * @param atMost roughly how many entries are wanted
+   */
+  public VersionListing(
+      ClusterKeys keys,
+      ListScope scope,
+      Optional<Key> after,
+      Optional<VersionId> afterVersion,
+      int atMost) {
+    this.keys = keys;
+    this.scope = scope;
+    this.atMost = atMost;
+    this.listing = Suppliers.memoize(() -> keys.list(scope, after, atMost));
+    this.rest =
+        after
+            .filter(
+                key ->
+                    key.text().startsWith(scope.prefix())
+                        && scope.beginning(key).isEmpty()
+                        && scope.kind() != ListScope.Kind.AT)
+            .flatMap(key -> afterVersion.map(id -> scope.below(key, id.value())));
+  }
+
+  /** All of a scope. */
+  public VersionListing(ClusterKeys keys, ListScope scope) {
+    this(keys, scope, Optional.empty(), Optional.empty(), Integer.MAX_VALUE);
+  }
+
+  /**
+   * The next one, or empty at the end.
+   *
+   * @throws NoIndexException while a worker runs an earlier release, and as {@link KeyListing#next}
+   */
+  public Optional<Item> next() {
+    if (entries.isEmpty() && rest.isPresent()) {
+      Optional<ListedKey> older = keys.list(rest.get(), Optional.empty(), atMost).next();
+      rest = Optional.empty();
+      older.ifPresent(this::take);
+    }
+    if (entries.isEmpty()) {
+      Optional<ListedKey> listed = listing.get().next();
+      if (listed.isEmpty() || listed.get().isPrefix()) {
+        return listed.map(prefix -> new Item(prefix.key().text(), Optional.empty()));
+      }
+      take(listed.get());
+    }
+    VersionEntry entry = entries.remove();
+    return Optional.of(new Item(entry.key(), Optional.of(entry)));
+  }
+
+  /** All that are left. Each is fetched when it is needed. */
+  public Stream<Item> stream() {
+    return Stream.generate(this::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow);
+  }
+
+  /** The same for a scope without a delimiter. */
+  public Stream<VersionEntry> entries() {
+    return stream().map(item -> item.entry().orElseThrow());
+  }
+
+  private void take(ListedKey listed) {
+    VersionsOfKey history = VersionsOfKey.of(listed);
+    entries.addAll(history.versions());
+    if (history.more()) {
+      rest =
+          Optional.of(scope.below(listed.key(), VersionId.of(entries.getLast().version()).value()));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+// The history of one file: its old versions, its deletions, and what undo keeps.
+
+import {h, show} from './dom.js';
+import {button, notice, table} from './controls.js';
+import {reason, size, time, visible} from './format.js';
+import {ask, send, url} from './api.js';
+import {may, mayDestroy} from './login.js';
+import {nameOf} from './folder.js';
+import {changed} from './live.js';
+
+const PAGE = 20;
+
+/** @type {(key: string, etag: string, version?: string) => Promise<{etag: string}>} */
+const restore = (key, etag, version) => ask('POST', url('/kv:undo', {key, version}), undefined, {headers: {'If-Match': etag}});
+
+/**
+ * No link opens an old version, so its bytes pass through this page. Without a type, no browser shows them as a page.
+ * @param {Version} entry
+ */
+async function download({key, version}) {
+  const bytes = await (await send('GET', url('/kv:versions', {key, version}))).blob();
+  const href = URL.createObjectURL(bytes.slice(0, bytes.size, 'application/octet-stream'));
+  h('a', {href, download: nameOf(key)}).click();
+  URL.revokeObjectURL(href);
+}
+
+/** @param {Version} entry */
+const describe = ({kind, latest, value}) => {
+  if (!value) return 'Deleted';
+  if (latest) return `${size(value.size)}, present`;
+  return kind === 'undo' ? `${size(value.size)}, kept for undo` : size(value.size);
+};
+
+/**
+ * Shows nothing for a file that has only its present value.
+ * @type {(value: Value, caller: Caller, close: () => void) => HTMLElement}
+ */
+export const history = ({key, etag}, caller, close) => {
+  const element = h('div.stack');
+  const isAdmin = may(caller, 'admin');
+  /** @type {Version[]} */
+  const entries = [];
+  /** @param {Version} entry */
+  const bringBack = async entry => {
+    close();
+    const restored = await restore(key, etag, entry.version);
+    notice(`Restored a former version of ${visible(nameOf(key))}.`, () => restore(key, restored.etag).then(changed));
+    await changed();
+  };
+  /** @param {Version} entry */
+  const row = entry => {
+    const isFormer = Boolean(entry.value) && !entry.latest;
+    return [time(entry.stored_at), describe(entry), visible(entry.stored_by ?? ''), h('div.row', {},
+      isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => download(entry)),
+      isFormer && may(caller, 'write') && mayDestroy(caller) && button('Restore that version', () => bringBack(entry)))];
+  };
+  /** @type {(after?: string) => Promise<void>} */
+  const load = async after => {
+    /** @type {VersionPage} */
+    const page = await ask('GET', url('/kv:versions', {key, after_version: after, limit: PAGE}));
+    entries.push(...page.versions);
+    const older = page.next_version;
+    show(element, entries.length > 1 && [h('h3', {}, 'History'), table([['Stored'], ['Version'], [isAdmin ? 'By' : ''], ['Actions', 'actions']], entries.map(row)),
+      older && button('Show older ones', () => load(older))]);
+  };
+  load().catch(failure => show(element, h('small', {}, `Former versions are unknown: ${reason(failure)}`)));
+  return element;
+};

@@ -1,0 +1,163 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.api.internal.VersionPage;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkheads;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.NoIndexException;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Lists and reads the histories of keys, and adds saved entries to them: {@code /kv:versions}. Safe
+ * for use by many threads.
+ */
+record VersionRoutes(
+    ClusterKeys keys, AccessControl control, Bulkheads limits, InstantSource clock) {
+  static final String AT = "at";
+  private static final int DEFAULT_LIMIT = 100;
+  private static final int MAX_LIMIT = 1_000;
+
+  /**
+   * A route of its own: {@code /kv} ignores a {@code ?version=} that a web page adds, and may be
+   * public.
+   */
+  void addTo(Routes routes) {
+    routes
+        .openTo(Access.PER_KEY)
+        .getList(KvProtocol.VERSIONS, this::listFolder)
+        .getKey(KvProtocol.VERSIONS, this::get);
+    routes.putKey(
+        KvProtocol.VERSIONS,
+        this::put,
+        KvProtocol.VERSION,
+        "kind",
+        "null_version",
+        "ended_at",
+        KvProtocol.MODIFIED_AT,
+        KvProtocol.EXPIRES_AT);
+  }
+
+  /** A reader sees what undo keeps only if it is an admin: a deleted value is meant to be gone. */
+  static ReadSource source(Exchange exchange, VersionId id, AccessControl control) {
+    return new ReadSource.Version(Optional.of(id), control.isAdmin(exchange));
+  }
+
+  private void listFolder(Exchange exchange) throws IOException {
+    ListQuery query = ListQuery.of(exchange);
+    ListScope all =
+        query
+            .scope()
+            .as(exchange.query().flag("former") ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY);
+    ListScope scope = TimeParameters.past(exchange, AT, clock).map(all::at).orElse(all);
+    list(
+        exchange,
+        most -> new VersionListing(keys, scope, query.after(), afterVersion(exchange), most));
+  }
+
+  private static Optional<VersionId> afterVersion(Exchange exchange) {
+    return exchange.query().get("after_version").filter(text -> !text.isEmpty()).map(VersionId::of);
+  }
+
+  private void get(Exchange exchange, Key key) throws IOException {
+    Optional<VersionId> id = ValueHandler.version(exchange);
+    if (id.isEmpty()) {
+      ListScope scope =
+          ListScope.of("")
+              .as(ListScope.Kind.HISTORY)
+              .below(key, afterVersion(exchange).map(VersionId::value).orElse(Long.MAX_VALUE));
+      list(
+          exchange,
+          most -> new VersionListing(keys, scope, Optional.empty(), Optional.empty(), most));
+      return;
+    }
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    limits
+        .forwarding()
+        .run(
+            () ->
+                new ValueHandler(cluster).get(exchange, key, source(exchange, id.get(), control)));
+  }
+
+  private void list(Exchange exchange, IntFunction<VersionListing> listing) throws IOException {
+    int limit = exchange.query().number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
+    limits
+        .lists()
+        .run(
+            () ->
+                Json.write(
+                    exchange,
+                    200,
+                    page(listing.apply(limit + 1), limit, control.isAdmin(exchange))));
+  }
+
+  private static VersionPage page(VersionListing listing, int limit, boolean withTokens) {
+    List<VersionListing.Item> items = take(listing, limit + 1);
+    List<VersionListing.Item> page = items.subList(0, Math.min(limit, items.size()));
+    Optional<VersionListing.Item> last =
+        items.size() > limit ? Optional.of(page.get(limit - 1)) : Optional.empty();
+    return new VersionPage(
+        page.stream()
+            .flatMap(item -> item.entry().stream())
+            .map(entry -> withTokens ? entry : entry.withoutTokens())
+            .toList(),
+        page.stream()
+            .filter(item -> item.entry().isEmpty())
+            .map(VersionListing.Item::name)
+            .toList(),
+        last.map(VersionListing.Item::name).orElse(null),
+        last.filter(item -> item.name().equals(items.get(limit).name()))
+            .flatMap(VersionListing.Item::entry)
+            .map(VersionEntry::version)
+            .orElse(null));
+  }
+
+  private static List<VersionListing.Item> take(VersionListing listing, int count) {
+    try {
+      return listing.stream().limit(count).toList();
+    } catch (NoIndexException e) {
+      throw tooOld(e);
+    }
+  }
+
+  /** The refusal of a list that some worker cannot make. */
+  static KittenException tooOld(NoIndexException cause) {
+    return new KittenException(
+        ErrorCode.CONFLICT,
+        "Versions can be listed only when all workers run this release. Upgrade the others.",
+        cause);
+  }
+
+  private void put(Exchange exchange, Key key) throws IOException {
+    PutOptions options = PutHead.ofRaw(exchange);
+    if (options.times().version().isEmpty() || InternalKeys.isOfUpload(key)) {
+      throw KittenException.invalid(
+          "This route restores an entry of a backup, and needs its ?version=. Nothing was stored.");
+    }
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    limits
+        .forwarding()
+        .run(
+            () ->
+                KvResponses.written(
+                    exchange, key, cluster.put(key, options, new ClientBody(exchange))));
+  }
+}

@@ -1,0 +1,129 @@
+package io.kittenfs.master.node;
+
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds what a lifecycle rule removes at some time.
+ *
+ * @param keepDeleted for so long a version stays that a token with the right safe_write has deleted
+ *     or replaced
+ */
+record DueRemovals(ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Duration keepDeleted) {
+  private static final ChangeOptions BY_RULE = ChangeOptions.NONE.by("lifecycle rule");
+
+  /** Goes through a list. Used by one thread. */
+  @FunctionalInterface
+  interface Steps {
+    /** Adds what is due of the next entry, and returns false at the end of the list. */
+    boolean addNext(List<KeyCall> due) throws IOException;
+  }
+
+  /** Whether a rule removes anything but uploads, which expire by themselves. */
+  static boolean hasAny(PrefixRules.Expiry rule) {
+    return rule.days() > 0 || rule.noncurrentDays() > 0 || rule.expiredMarkers();
+  }
+
+  Steps ofKeys() {
+    KeyListing listing =
+        keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
+    return due -> {
+      Optional<ListedKey> key = listing.next();
+      if (key.isPresent()) {
+        ListingEntry value = key.get().entry();
+        if (!now.isBefore(rule.dueFor(value.modifiedAt()))) {
+          // Unless it is stored again meanwhile.
+          due.add(
+              new KeyCall.Delete(
+                  key.get().key(), BY_RULE.when(Precondition.matching(value.etag())), false));
+        }
+      }
+      return key.isPresent();
+    };
+  }
+
+  Steps ofVersions() {
+    return new OldVersions(
+        new VersionListing(keys, ListScope.of(rule.prefix()).as(ListScope.Kind.VERSIONS))
+            .entries()
+            .iterator());
+  }
+
+  private final class OldVersions implements Steps {
+    private final PeekingIterator<VersionEntry> entries;
+
+    /** The entry before the next one, if that is of the same key. */
+    private Optional<VersionEntry> newer = Optional.empty();
+
+    /** The marker at the top of this key, as long as no version below it stays. */
+    private Optional<VersionEntry> marker = Optional.empty();
+
+    private int oldOnes;
+
+    OldVersions(Iterator<VersionEntry> all) {
+      this.entries = Iterators.peekingIterator(all);
+    }
+
+    @Override
+    public boolean addNext(List<KeyCall> due) {
+      if (!entries.hasNext()) {
+        return false;
+      }
+      VersionEntry entry = entries.next();
+      if (newer.isEmpty()) {
+        marker = Optional.of(entry).filter(top -> top.kind() == VersionEntry.Kind.MARKER);
+        oldOnes = 0;
+      } else if (++oldOnes > rule.newerVersions() && isDue(entry, newer.get())) {
+        due.add(removal(entry));
+      } else {
+        marker = Optional.empty();
+      }
+      newer =
+          Optional.of(entry)
+              .filter(any -> entries.hasNext() && entries.peek().key().equals(entry.key()));
+      if (newer.isEmpty()) {
+        marker.filter(this::isExpired).ifPresent(alone -> due.add(removal(alone)));
+      }
+      return true;
+    }
+
+    private boolean isDue(VersionEntry old, VersionEntry successor) {
+      // A marker does not record when it was replaced.
+      Instant ended = old.kind() == VersionEntry.Kind.MARKER ? successor.storedAt() : old.endedAt();
+      return rule.noncurrentDays() > 0
+          && !now.isBefore(rule.dueForOld(ended))
+          && !(old.held() && now.isBefore(ended.plus(keepDeleted)));
+    }
+
+    /** As at AWS, a rule that deletes keys also removes their markers. */
+    private boolean isExpired(VersionEntry alone) {
+      return rule.expiredMarkers()
+          || (rule.days() > 0 && !now.isBefore(rule.dueFor(alone.storedAt())));
+    }
+
+    private KeyCall removal(VersionEntry entry) {
+      return new KeyCall.Delete(
+          Key.of(entry.key()), BY_RULE, Removal.ofOldVersion(VersionId.of(entry.version())));
+    }
+  }
+}

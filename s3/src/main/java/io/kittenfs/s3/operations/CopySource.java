@@ -1,0 +1,45 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.CopiedValues;
+import io.kittenfs.keys.CopySteps;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
+import io.kittenfs.s3.protocol.Target;
+import java.util.Optional;
+
+/**
+ * The object that a request copies.
+ *
+ * @param version empty for the present one
+ */
+public record CopySource(Target object, Optional<VersionId> version) {
+  /**
+   * Describes it, if it meets the conditions of the request, and names its version in the response.
+   */
+  public ValueInfo describe(Exchange exchange, KeyOperations keys) {
+    ValueInfo value =
+        CopySteps.source(
+            keys,
+            object.key(),
+            ObjectFields.conditionsOnSource(exchange).from(Versions.source(version)));
+    value
+        .version()
+        .map(VersionTag::id)
+        .or(() -> version)
+        .ifPresent(id -> exchange.header("x-amz-copy-source-version-id", id.text()));
+    return value;
+  }
+
+  /** The body of a copy, to which the caller adds all of it or a part. */
+  public CopiedValues body(KeyOperations keys) {
+    return new CopiedValues(keys).from(Versions.source(version));
+  }
+
+  /** Stands for it in the fingerprint of a request. */
+  String text() {
+    return object.text() + version.filter(id -> !id.isNull()).map(id -> "?" + id).orElse("");
+  }
+}

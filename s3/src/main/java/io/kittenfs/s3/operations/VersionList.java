@@ -1,0 +1,184 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.NoIndexException;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.VersionListing;
+import io.kittenfs.keys.VersionListing.Item;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Lists the versions and the delete markers of a bucket. Safe for use by many threads. */
+public record VersionList(ClusterKeys keys) {
+  private static final String NULL = VersionId.NULL.text();
+
+  public void list(Exchange exchange, Target bucket) throws IOException {
+    Parameters parameters = Parameters.of(exchange);
+    int most = parameters.number("max-keys", Listings.MAX_KEYS, 0, Integer.MAX_VALUE);
+    int limit = Math.min(most, Listings.MAX_KEYS);
+    String delimiter = parameters.text("delimiter");
+    boolean isEncoded = parameters.text("encoding-type").equals("url");
+    UnaryOperator<String> encoding = isEncoded ? PercentEncoding::encodePath : text -> text;
+    UnaryOperator<String> name = key -> encoding.apply(key.substring(bucket.text().length()));
+    List<Item> items = limit == 0 ? List.of() : items(bucket, parameters, limit + 1);
+    List<Item> page = items.subList(0, Math.min(limit, items.size()));
+
+    Xml answer = Xml.of("ListVersionsResult");
+    List<VersionEntry> entries = page.stream().flatMap(item -> item.entry().stream()).toList();
+    Map<Key, KeyOutcome> headers =
+        Listings.wantsMetadata(parameters)
+            ? keys.headAll(
+                entries.stream()
+                    .filter(VersionEntry::latest)
+                    .map(entry -> Key.of(entry.key()))
+                    .toList())
+            : Map.of();
+    for (VersionEntry entry : entries) {
+      add(
+          answer,
+          entry,
+          name.apply(entry.key()),
+          Optional.ofNullable(headers.get(Key.of(entry.key())))
+              .filter(any -> entry.latest())
+              .flatMap(KeyOutcome::foundInfo));
+    }
+    page.stream()
+        .filter(item -> item.entry().isEmpty())
+        .forEach(
+            folder ->
+                answer
+                    .begin("CommonPrefixes")
+                    .add("Prefix", name.apply(folder.name()))
+                    .end("CommonPrefixes"));
+    answer
+        .add("Name", bucket.bucket())
+        .add("Prefix", encoding.apply(parameters.text("prefix")))
+        .add("MaxKeys", most)
+        .add("IsTruncated", items.size() > limit);
+    if (!delimiter.isEmpty()) {
+      answer.add("Delimiter", encoding.apply(delimiter));
+    }
+    if (isEncoded) {
+      answer.add("EncodingType", "url");
+    }
+    answer
+        .add("KeyMarker", encoding.apply(parameters.text("key-marker")))
+        .add("VersionIdMarker", parameters.text("version-id-marker"));
+    if (items.size() > limit) {
+      Item last = page.get(limit - 1);
+      // Clients delete the version null between two pages, so its place must be in the marker.
+      boolean goesOn = last.name().equals(items.get(limit).name());
+      answer
+          .add("NextKeyMarker", name.apply(last.name()))
+          .add(
+              "NextVersionIdMarker",
+              last.entry()
+                  .filter(entry -> goesOn || !entry.nullVersion())
+                  .map(VersionEntry::version)
+                  .orElse(NULL));
+    }
+    answer.write(exchange, 200);
+  }
+
+  private static void add(
+      Xml answer, VersionEntry entry, String name, Optional<ValueInfo> metadata) {
+    ListingEntry value = entry.value();
+    String element = value == null ? "DeleteMarker" : "Version";
+    // Clients choose the version of a time by this. A restored one keeps the earlier time of its
+    // value.
+    Instant stored = value != null && entry.nullVersion() ? value.modifiedAt() : entry.storedAt();
+    answer.begin(element).add("Key", name).add("LastModified", stored);
+    if (value != null) {
+      answer
+          .add("ETag", ObjectFields.etag(value))
+          .add("Size", value.size())
+          .add("StorageClass", "STANDARD");
+    }
+    Listings.addOwner(answer)
+        .add("VersionId", entry.nullVersion() ? NULL : entry.version())
+        .add("IsLatest", entry.latest());
+    metadata.ifPresent(found -> Listings.addMetadata(answer, found));
+    answer.end(element);
+  }
+
+  private List<Item> items(Target bucket, Parameters parameters, int count) throws IOException {
+    ListScope scope =
+        new ListScope(bucket.text() + parameters.text("prefix"), parameters.text("delimiter"));
+    Optional<Key> after =
+        parameters
+            .get("key-marker")
+            .filter(text -> !text.isEmpty())
+            .map(text -> Key.of(bucket.text() + text));
+    Optional<VersionId> afterVersion = Versions.parse(parameters.text("version-id-marker"));
+    if (afterVersion.isPresent() && after.isEmpty()) {
+      throw S3Error.invalid("A version-id-marker needs a key-marker.");
+    }
+    ListScope versions = scope.as(ListScope.Kind.VERSIONS);
+    try {
+      Optional<VersionId> place =
+          afterVersion.flatMap(
+              id -> id.isNull() ? placeOfNull(versions, after.orElseThrow()) : Optional.of(id));
+      return new VersionListing(keys, versions, after, place, count).stream().limit(count).toList();
+    } catch (NoIndexException e) {
+      return withoutVersions(keys.list(scope, after, count), count);
+    }
+  }
+
+  private Optional<VersionId> placeOfNull(ListScope versions, Key key) {
+    return new VersionListing(keys, versions.below(key, Long.MAX_VALUE))
+        .entries()
+        .filter(VersionEntry::nullVersion)
+        .findFirst()
+        .map(entry -> VersionId.of(entry.version()));
+  }
+
+  /** While a worker runs an earlier release, each object is its only version. */
+  private static List<Item> withoutVersions(KeyListing listing, int count) throws IOException {
+    List<Item> items = new ArrayList<>();
+    while (items.size() < count) {
+      Optional<ListedKey> listed = listing.next();
+      if (listed.isEmpty()) {
+        break;
+      }
+      String key = listed.get().key().text();
+      items.add(
+          new Item(
+              key,
+              listed.get().isPrefix()
+                  ? Optional.empty()
+                  : Optional.of(
+                      new VersionEntry(
+                          key,
+                          NULL,
+                          VersionEntry.Kind.VERSION,
+                          true,
+                          true,
+                          false,
+                          null,
+                          null,
+                          null,
+                          null,
+                          listed.get().entry()))));
+    }
+    return items;
+  }
+}

@@ -1,0 +1,97 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the ids of versions in requests, and writes those in responses. */
+public final class Versions {
+  static final String ID = "x-amz-version-id";
+  static final String PARAMETER = "versionId";
+  private static final String MARKER = "x-amz-delete-marker";
+
+  private Versions() {}
+
+  /** The version that a request names. */
+  static Optional<VersionId> named(Exchange exchange) {
+    return parse(Parameters.of(exchange).text(PARAMETER));
+  }
+
+  /** Empty for empty text. */
+  static Optional<VersionId> parse(String text) {
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            VersionId.parse(text)
+                .orElseThrow(() -> S3Error.invalid("This is not the id of a version.")));
+  }
+
+  /** Where the version with an id is read; without one, the present value. */
+  public static ReadSource source(Optional<VersionId> id) {
+    return id.<ReadSource>map(ReadSource.Version::of).orElse(ReadSource.CURRENT);
+  }
+
+  /**
+   * Names the version that a request has stored or removed, unless the head of its response is
+   * gone.
+   */
+  public static void announce(Exchange exchange, Optional<VersionTag> version) {
+    if (!exchange.committed()) {
+      version.ifPresent(it -> headers(it).forEach(exchange::header));
+    }
+  }
+
+  /** The same for one that was read. The version null is named only where there may be others. */
+  static void announce(Exchange exchange, ValueInfo value, boolean hasVersions) {
+    announce(
+        exchange,
+        value
+            .version()
+            .or(
+                () ->
+                    hasVersions
+                        ? Optional.of(new VersionTag(VersionId.NULL, false))
+                        : Optional.empty()));
+  }
+
+  private static Map<String, String> headers(VersionTag version) {
+    return version.isMarker()
+        ? Map.of(ID, version.id().text(), MARKER, "true")
+        : Map.of(ID, version.id().text());
+  }
+
+  /**
+   * The value that a read has found. Refuses a delete marker, and a version or a key that is
+   * missing.
+   */
+  static ValueInfo require(Optional<ValueInfo> found, Optional<VersionId> named) {
+    ValueInfo value = found.orElseThrow(() -> missing(named));
+    if (value.isMarker()) {
+      throw ofMarker(value.version().orElseThrow(), named)
+          .with(Map.of("Last-Modified", Conditions.httpDate(value.modified())));
+    }
+    return value;
+  }
+
+  static S3Error missing(Optional<VersionId> named) {
+    return named.isPresent()
+        ? new S3Error(404, "NoSuchVersion", "This key has no such version.")
+        : S3Error.noSuchKey();
+  }
+
+  static S3Error ofMarker(VersionTag marker, Optional<VersionId> named) {
+    S3Error refusal =
+        named.isEmpty()
+            ? S3Error.noSuchKey()
+            : new S3Error(405, "MethodNotAllowed", "This version is a delete marker.")
+                .with(Map.of("Allow", "DELETE"));
+    return refusal.with(headers(marker));
+  }
+}

@@ -1,0 +1,116 @@
+package io.kittenfs.store;
+
+import com.google.common.hash.Hashing;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.store.command.HoldingCommand;
+import io.kittenfs.store.command.IdempotentChange;
+import io.kittenfs.store.command.RetiringCommand;
+import io.kittenfs.store.command.StoreCommand;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.runtime.Submitter;
+import io.kittenfs.wire.WorkerFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Wraps and submits the commands that change one key, in the newest form that all workers know.
+ * Thread-safe.
+ */
+record Commands(StoreOptions options, StoreView view, StoreReader reader, Submitter submitter) {
+
+  /**
+   * A request that changes an existing key.
+   *
+   * @param content everything that distinguishes it from another request with the same key. Its
+   *     text must be the same in all releases
+   */
+  record Change(Key key, long now, Optional<IdempotencyKey> once, List<?> content) {}
+
+  int slotOf(Key key) {
+    return key.hash().slot(options.slots());
+  }
+
+  /**
+   * Whether keys have a history. A store that has rows of format 5 knows that before its worker
+   * does.
+   */
+  boolean haveHistory() {
+    return options.commonFormat().getAsInt() >= WorkerFormat.HISTORY || view.needsFormat5();
+  }
+
+  void requireFormat(int format, String what) {
+    if (options.commonFormat().getAsInt() < format && !view.needsFormat5()) {
+      throw WorkerFormat.tooOld(what);
+    }
+  }
+
+  /** Whether displaced values are kept for undo. */
+  boolean keep() {
+    return options.keepDeleted().get().filter(time -> !time.isZero()).isPresent();
+  }
+
+  /**
+   * Says what becomes of the value that a command displaces.
+   *
+   * @param keptIn as in {@link RetiringCommand}
+   */
+  <R> StoreCommand<R> retiring(Layer keptIn, String author, StoreCommand<R> command) {
+    return new RetiringCommand<>(
+        keptIn == Layer.KEPT && !keep() ? Layer.VALUES : keptIn, author, command);
+  }
+
+  /** The same in format 4, for {@link SafeWrites}. */
+  <R> StoreCommand<R> holding(StoreCommand<R> command) {
+    requireFormat(WorkerFormat.TAGS_AND_RULES, "The right safe_write works");
+    return new HoldingCommand<>(command);
+  }
+
+  <R> PreparedWrite<R> prepared(StoreCommand<R> command) {
+    return () -> {
+      CompletableFuture<R> result = submitter.begin(command);
+      return () -> CommandLog.await(submitter.scheduler(), result);
+    };
+  }
+
+  PreparedWrite<Optional<Metadata>> prepared(
+      Change change, StoreCommand<Optional<Metadata>> command) {
+    return expiringIfUnmet(
+        prepared(remembered(change, command)), change.key().hash(), change.now());
+  }
+
+  /** Removes the value of the key if the condition failed because it has expired. */
+  <R> PreparedWrite<R> expiringIfUnmet(PreparedWrite<R> write, KeyHash hash, long now) {
+    return write.then(
+        result -> {
+          try {
+            return result.get();
+          } catch (PreconditionFailedException e) {
+            reader.expire(hash, now);
+            throw e;
+          }
+        });
+  }
+
+  private StoreCommand<Optional<Metadata>> remembered(
+      Change change, StoreCommand<Optional<Metadata>> command) {
+    if (change.once().isEmpty()
+        || options.keepDeleted().get().isEmpty()
+        || options.commonFormat().getAsInt() < WorkerFormat.GIVEN_TIMES) {
+      return command;
+    }
+    return new IdempotentChange(
+        slotOf(change.key()),
+        change.once().get().id(change.key().hash()),
+        Hashing.sha256().hashUnencodedChars(change.content().toString()).asBytes(),
+        change.now(),
+        command);
+  }
+}

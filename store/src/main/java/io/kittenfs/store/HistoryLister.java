@@ -1,0 +1,168 @@
+package io.kittenfs.store;
+
+import com.google.common.primitives.Bytes;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.store.record.ExpiryTime;
+import io.kittenfs.store.record.Formats;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.NameEntry;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.SlotStates;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.VersionsOfKey;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Lists the histories of keys through one cursor. It merges the index of present values with that
+ * of former ones. For a single page.
+ */
+final class HistoryLister {
+  /** A page ends after it has read so many keys, even if it shows none of them. */
+  private static final int MAX_KEYS_READ = 2_000;
+
+  private final Cursor cursor;
+  private final StoreView view;
+  private final SlotStates states;
+  private final ExpiryTime time;
+  private final ListScope scope;
+  private final Set<Layer> layers;
+  private final Index present = new Index(RowKeys::name);
+  private final Index former = new Index(RowKeys::keptName);
+
+  private record Name(Key key, NameEntry entry) {}
+
+  HistoryLister(Cursor cursor, SlotStates states, long nowMillis, ListScope scope) {
+    this.cursor = cursor;
+    this.view = new StoreView(cursor::get);
+    this.states = states;
+    this.time = view.time(nowMillis);
+    this.scope = scope;
+    this.layers = scope.kind() == ListScope.Kind.VERSIONS ? KeyHistory.VERSIONS : KeyHistory.ALL;
+  }
+
+  /**
+   * @param limit the most entries and prefixes; the last key may lack its older entries
+   * @param bytes the most bytes that the keys of all entries take, unless there is only one
+   */
+  ListingPage page(Optional<Key> after, int limit, long bytes) {
+    List<ListedKey> page = new ArrayList<>();
+    int room = limit;
+    long bytesLeft = bytes;
+    Optional<Key> last = after;
+    byte[] from = after.map(scope::behind).orElseGet(() -> new byte[0]);
+    for (int read = 0; ; read++) {
+      Optional<Key> key = next(from);
+      if (key.isEmpty()) {
+        return new ListingPage(page, null, states.owned());
+      }
+      // A page that ended within a folder that it has not shown would skip the rest of it.
+      boolean mayEnd = last.isPresent() && Arrays.equals(from, scope.behind(last.get()));
+      if (read > 0 && mayEnd && (room <= 0 || bytesLeft <= 0 || read >= MAX_KEYS_READ)) {
+        return new ListingPage(page, last.orElseThrow().text(), states.owned());
+      }
+
+      Optional<Key> folder = scope.beginning(key.get());
+      int most =
+          folder.isPresent()
+              ? 1
+              : (int) Math.max(1, Math.min(room, bytesLeft / key.get().utf8().length));
+      List<VersionEntry> entries =
+          entries(key.get()).limit(folder.isPresent() ? 1 : most + 1L).toList();
+      if (entries.isEmpty() && folder.isPresent()) {
+        from = Bytes.concat(key.get().utf8(), new byte[1]);
+        continue;
+      }
+      last = folder.or(() -> key);
+      from = scope.behind(last.orElseThrow());
+      int shown = Math.min(most, entries.size());
+      if (shown > 0) {
+        page.add(
+            folder
+                .map(ListedKey::ofPrefix)
+                .orElseGet(
+                    () ->
+                        new VersionsOfKey(
+                                key.get().text(), entries.subList(0, shown), entries.size() > shown)
+                            .listed()));
+      }
+      room -= shown;
+      bytesLeft -= (long) shown * last.orElseThrow().utf8().length;
+    }
+  }
+
+  /** The first key from these bytes on that has anything in the layers that are listed. */
+  private Optional<Key> next(byte[] from) {
+    Optional<Key> ofFormer = former.first(from).map(Name::key);
+    Optional<Key> ofPresent =
+        scope.kind() == ListScope.Kind.FORMER
+            ? Optional.empty()
+            : present.first(from).map(Name::key);
+    return Stream.concat(ofFormer.stream(), ofPresent.stream()).min(Key::compareTo);
+  }
+
+  private Stream<VersionEntry> entries(Key key) {
+    NameEntry name =
+        former.head.filter(it -> it.key().equals(key)).or(() -> present.head).orElseThrow().entry();
+    KeyHistory history =
+        new KeyHistory(
+            view,
+            KeyHistory.Seek.of(cursor),
+            name,
+            states.get(name.slot()).generation(),
+            key.hash());
+    HistoryDescription description =
+        new HistoryDescription(history, time, () -> view.versioning(key));
+    return scope.kind() == ListScope.Kind.AT
+        ? description.at(scope.before()).stream()
+        : description.below(scope.before(), layers);
+  }
+
+  /** Reads one index of names. It seeks only after its first name was used. */
+  private final class Index {
+    private final UnaryOperator<byte[]> rowOf;
+    private Optional<Name> head = Optional.empty();
+    private boolean hasEnded;
+
+    Index(UnaryOperator<byte[]> rowOf) {
+      this.rowOf = rowOf;
+    }
+
+    Optional<Name> first(byte[] from) {
+      if (!hasEnded
+          && head.filter(name -> Arrays.compareUnsigned(name.key().utf8(), from) >= 0).isEmpty()) {
+        head = seek(from);
+        hasEnded = head.isEmpty();
+      }
+      return head;
+    }
+
+    private Optional<Name> seek(byte[] from) {
+      byte[] prefix = scope.prefix().getBytes(StandardCharsets.UTF_8);
+      byte[] within = rowOf.apply(prefix);
+      cursor.seek(Arrays.compareUnsigned(from, prefix) < 0 ? within : rowOf.apply(from));
+      while (cursor.nextWithin(within)
+          && (!scope.isOfOneKey() || cursor.key().length == within.length)) {
+        NameEntry entry = Formats.decode(cursor.value(), NameEntry::decode);
+        int shown = states.get(entry.slot()).generation();
+        if (states.shows(entry.slot(), shown)
+            && layers.stream().anyMatch(layer -> entry.isIn(layer.in(shown)))) {
+          return Optional.of(new Name(Key.ofUtf8(RowKeys.withoutFamily(cursor.key())), entry));
+        }
+      }
+      return Optional.empty();
+    }
+  }
+}

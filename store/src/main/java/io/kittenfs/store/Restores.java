@@ -1,0 +1,186 @@
+package io.kittenfs.store;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.error.SlotFrozenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.store.blob.StagedValues;
+import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.command.RestoreCommand;
+import io.kittenfs.store.command.RetiringCommand;
+import io.kittenfs.store.command.UndoCommand;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StagedValue;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.wire.WorkerFormat;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Brings back former values. One that is kept or held moves back. An old version is copied, so that
+ * the history stays as it was; a large one shares its file with the copy. Thread-safe.
+ */
+record Restores(Commands commands, StoreWriter writer, StagedValues values, SpaceGuard space) {
+
+  /** The entry that an undo would bring back, as far as this copy knows. */
+  Optional<HistoryEntry> wanted(Key key, Optional<VersionId> id) {
+    return commands
+        .reader()
+        .entryWithinRead(
+            key,
+            (history, time) ->
+                id.isPresent() ? history.find(id.get(), KeyHistory.ALL) : history.former(time));
+  }
+
+  /**
+   * As {@link Store#undo}, once the log allows reads.
+   *
+   * @param isAlone false in a batch, whose other writes must not wait for the file of a large value
+   */
+  PreparedWrite<Optional<Metadata>> prepare(
+      Key key, ChangeOptions options, Optional<VersionId> id, boolean isAlone) {
+    // First, so that a change in between fails the condition of the copy.
+    Optional<Metadata> present =
+        hasVersions(key)
+            ? commands.reader().recordWithinRead(key.hash()).map(StoredRecord::metadata)
+            : Optional.empty();
+    Optional<HistoryEntry> wanted = wanted(key, id);
+    List<?> content =
+        id.isPresent()
+            ? List.of("undo", options.condition(), id.get())
+            : List.of("undo", options.condition());
+    if (wanted.filter(entry -> entry.layer() == Layer.VERSIONS).isPresent()) {
+      return copy(
+          wanted.get(),
+          options,
+          content,
+          id.isPresent() ? options.condition() : narrowed(options.condition(), present),
+          isAlone);
+    }
+
+    if (wanted.filter(entry -> entry.layer() == Layer.HELD).isPresent()) {
+      // A stolen token can fill the disk; restoring a held value must still work.
+      space.checkUrgent();
+    } else {
+      // Making room could remove the very value that is wanted.
+      space.check(0);
+      values.checkOtherCopies();
+    }
+    Commands.Change change =
+        new Commands.Change(
+            key, commands.submitter().nowMillis(), options.idempotencyKey(), content);
+    int slot = commands.slotOf(key);
+    if (id.isEmpty() && !commands.haveHistory()) {
+      return commands.prepared(
+          change, new UndoCommand(slot, key.hash(), options.condition(), change.now()));
+    }
+    commands.requireFormat(WorkerFormat.HISTORY, "A value can be restored by its id");
+    // No entry has the id 1.
+    long number =
+        id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
+    return commands.prepared(
+        change,
+        new RetiringCommand<>(
+            Layer.KEPT,
+            options.author(),
+            new RestoreCommand(slot, key, number, options.condition(), change.now())));
+  }
+
+  private boolean hasVersions(Key key) {
+    int slot = commands.slotOf(key);
+    return commands.view().has(Layer.VERSIONS, slot, commands.view().slot(slot).generation(), key);
+  }
+
+  /** The newest former version is the right one only while the key is as it was read. */
+  private static Precondition narrowed(Precondition condition, Optional<Metadata> present) {
+    return condition instanceof Precondition.None ? SafeWrites.unchanged(present) : condition;
+  }
+
+  private PreparedWrite<Optional<Metadata>> copy(
+      HistoryEntry old,
+      ChangeOptions options,
+      List<?> content,
+      Precondition condition,
+      boolean isAlone) {
+    if (old.isMarker()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This version is a deletion. Choose an earlier one, or delete the key.");
+    }
+    if (old.record().blob().isPresent() && !isAlone) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "A large version is restored by itself. Try again.");
+    }
+    PutRequest request =
+        new PutRequest(
+            stage(old),
+            old.metadata().fields(),
+            condition,
+            Optional.empty(),
+            options
+                .idempotencyKey()
+                .map(once -> new IdempotencyKey(once.text(), Optional.of(content.toString()))),
+            new GivenTimes(Optional.of(old.metadata().modified()), Optional.empty()),
+            false,
+            Optional.empty(),
+            options.author());
+    try {
+      return writer
+          .put(old.metadata().key(), request, commands.reader()::recordWithinRead)
+          .then(
+              result ->
+                  Optional.of(await(result, request, !condition.equals(options.condition()))));
+    } catch (SlotFrozenException e) {
+      values.discard(request.value());
+      throw e;
+    }
+  }
+
+  private Metadata await(Supplier<Stored> result, PutRequest request, boolean isNarrowed) {
+    try {
+      return result.get().metadata();
+    } catch (SlotFrozenException e) {
+      values.discard(request.value());
+      throw e;
+    } catch (PreconditionFailedException e) {
+      throw isNarrowed ? RestoreCommand.changedMeanwhile() : e;
+    }
+  }
+
+  private StagedValue stage(HistoryEntry old) {
+    Metadata metadata = old.metadata();
+    return old.record()
+        .blob()
+        .flatMap(blob -> values.join(List.of(blob), metadata.size(), metadata.digest().asBytes()))
+        .orElseGet(() -> copyOfBytes(old));
+  }
+
+  private StagedValue copyOfBytes(HistoryEntry old) {
+    Key key = old.metadata().key();
+    StoreReader.Records same =
+        hash -> wanted(key, Optional.of(new VersionId(old.id()))).map(HistoryEntry::record);
+    try (OpenValue value =
+            commands.reader().get(key.hash(), same).orElseThrow(RestoreCommand::changedMeanwhile);
+        ValueWriter copy = values.newValue()) {
+      value.writeTo(copy, 0, old.metadata().size());
+      return copy.finish(old.metadata().digest());
+    } catch (IOException e) {
+      throw new KittenException(
+          ErrorCode.INTERNAL, "This version cannot be read. See this node's log.", e);
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package io.kittenfs.store.command;
+
+import com.google.common.base.Preconditions;
+import com.google.common.math.LongMath;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
+import io.kittenfs.model.Origin.Trait;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.StoredRecord;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Adds a saved value to the history of its key, with the id that it had. It displaces no value. The
+ * result counts as created if the entry is the newest one now.
+ *
+ * @param put a {@link PutCommand}
+ */
+public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
+    implements StoreCommand<Stored> {
+  /** Versions show the time to the store, so one from the future would expire keys early. */
+  private static final int MAX_MILLIS_AHEAD = 2_000;
+
+  /** Checks what is read from a log. */
+  public AddVersionCommand {
+    Preconditions.checkArgument(
+        put instanceof PutCommand && times.version().isPresent(), "not a saved version");
+  }
+
+  private GivenVersion place() {
+    return times.version().orElseThrow();
+  }
+
+  @Override
+  public Stored apply(StoreTransaction transaction) {
+    PutCommand value = (PutCommand) put;
+    History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
+    value.condition().require(history.present().map(StoredRecord::metadata));
+    StoredRecord saved = saved(value, transaction.retention().author());
+    requirePossible(transaction.view(), value);
+    Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
+    if (known.isPresent()) {
+      return new Stored(known.get().readable().metadata(), false, true);
+    }
+
+    long id = place().id().value();
+    transaction.raiseVersion(id + 1);
+    transaction.usage().obeyQuotas();
+    boolean isNewest =
+        place().kind() != GivenVersion.Kind.HELD
+            && history
+                .entries()
+                .newest(KeyHistory.VERSIONS)
+                .filter(newest -> newest.id() > id)
+                .isEmpty();
+    if (place().kind() == GivenVersion.Kind.HELD) {
+      history.add(Layer.HELD, saved.withVersion(transaction.nextVersion(value.nowMillis())));
+    } else if (isNewest) {
+      insertNewest(history, saved);
+    } else {
+      history.add(
+          Layer.VERSIONS,
+          asOld(saved, place().ended().orElse(Instant.ofEpochMilli(value.nowMillis()))));
+    }
+    assert history.isConsistent() : value.key();
+    Optional<StoredRecord> present =
+        history.present().filter(record -> record.metadata().id() == id);
+    return new Stored(present.orElse(saved).metadata(), isNewest && place().ended().isEmpty());
+  }
+
+  private void insertNewest(History history, StoredRecord saved) {
+    new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
+    if (place().ended().isEmpty()) {
+      history.insertNewest(saved);
+      return;
+    }
+    // What has replaced it is missing, and it must not become present.
+    history.add(Layer.VERSIONS, asOld(saved, place().ended().get()));
+    if (!saved.metadata().isMarker()) {
+      long next = saved.metadata().id() + 1;
+      history.add(
+          Layer.VERSIONS,
+          StoredRecord.marker(
+              saved.metadata().key(), next, new Origin(next, Set.of(Trait.HAS_ID), "", "")));
+    }
+  }
+
+  private static StoredRecord asOld(StoredRecord saved, Instant ended) {
+    long version = LongMath.saturatedMultiply(ended.toEpochMilli(), Metadata.PER_MILLI);
+    return saved.withVersion(Math.max(version, saved.metadata().id())).withExpiry(Optional.empty());
+  }
+
+  private StoredRecord saved(PutCommand value, String author) {
+    long id = place().id().value();
+    boolean isHeld = place().kind() == GivenVersion.Kind.HELD;
+    Origin origin =
+        new Origin(id, Set.of(), author, "")
+            .with(Trait.HAS_ID, !isHeld && !place().isNull())
+            .with(Trait.HELD, isHeld);
+    Instant modified = times.modified().orElse(Metadata.timeOf(id));
+    return place().kind() == GivenVersion.Kind.MARKER
+        ? StoredRecord.marker(value.key(), id, origin)
+        : value.record(id, modified, modified, times.expires()).withOrigin(origin);
+  }
+
+  private void requirePossible(StoreView view, PutCommand value) {
+    long id = place().id().value();
+    if (id > view.lastVersion().version()
+        && id / Metadata.PER_MILLI > value.nowMillis() + MAX_MILLIS_AHEAD) {
+      throw new Refusal(
+          ErrorCode.INVALID_REQUEST,
+          "This version is from "
+              + Metadata.timeOf(id)
+              + ", later than the clock of this worker. Nothing was stored.");
+    }
+    if (place().kind() == GivenVersion.Kind.MARKER && value.value().size() > 0) {
+      throw new Refusal(
+          ErrorCode.INVALID_REQUEST, "A delete marker has no bytes. Nothing was stored.");
+    }
+    if (place().kind() != GivenVersion.Kind.HELD
+        && view.versioning(value.key()) == Versioning.OFF) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "This bucket keeps no versions. Nothing was stored; kittenfs bucket set --versions turns them on.");
+    }
+  }
+
+  /** The entry that has the place of the saved one already. Refused if it is another value. */
+  private Optional<HistoryEntry> known(KeyHistory entries, Metadata saved) {
+    Optional<HistoryEntry> known =
+        entries
+            .find(place().id(), KeyHistory.ALL)
+            .or(
+                () ->
+                    place().kind() != GivenVersion.Kind.HELD && place().isNull()
+                        ? entries.find(VersionId.NULL, KeyHistory.VERSIONS)
+                        : Optional.empty());
+    if (known
+        .filter(
+            entry ->
+                entry.isMarker() != saved.isMarker()
+                    || !entry.metadata().digest().equals(saved.digest()))
+        .isPresent()) {
+      throw new PreconditionFailedException(
+          Optional.of(known.get().readable().metadata().etag()),
+          "The key has another value as this version. Nothing was stored.");
+    }
+    return known;
+  }
+
+  @Override
+  public Stream<BlobValue> blobs() {
+    return put.blobs();
+  }
+}

@@ -1,0 +1,58 @@
+package io.kittenfs.store.command;
+
+import com.google.common.collect.Iterables;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Goes on with the removal of former values that one {@link RemoveCommand} could not finish.
+ * Returns the id below which to go on; 0 at the end.
+ *
+ * @param removal of all of a history, or of its held values
+ * @param below only entries with a lower id, so that those that were added meanwhile stay
+ * @param nowMillis the leader's clock, in milliseconds since 1970
+ */
+public record PurgeCommand(int slot, Key key, Removal removal, long below, long nowMillis)
+    implements StoreCommand<Long> {
+  /** A command holds up the writes behind it, so it reads no more entries than this. */
+  public static final int MAX_ENTRIES = 128;
+
+  /**
+   * @param first one of the entries that it has removed
+   * @param next as the result of the command
+   */
+  record Step(Optional<StoredRecord> first, long next) {}
+
+  @Override
+  public Long apply(StoreTransaction transaction) {
+    History history = History.of(transaction, slot, key, nowMillis);
+    long next = purge(history).next();
+    KeyHistory rest = history.entries();
+    if (next == 0 && removal.kind() == Removal.Kind.FOREVER && rest.count(Layer.VERSIONS) == 1) {
+      // The marker under which they lay.
+      rest.newest(Set.of(Layer.VERSIONS)).filter(HistoryEntry::isMarker).ifPresent(history::remove);
+    }
+    assert history.isConsistent() : key;
+    return next;
+  }
+
+  Step purge(History history) {
+    Set<Layer> layers = removal.kind() == Removal.Kind.HELD ? Set.of(Layer.HELD) : Layer.FORMER;
+    List<HistoryEntry> found = history.entries().below(below, layers).limit(MAX_ENTRIES).toList();
+    List<HistoryEntry> unwanted =
+        found.stream()
+            .filter(entry -> !entry.metadata().modified().isBefore(removal.since()))
+            .toList();
+    unwanted.forEach(history::remove);
+    return new Step(
+        unwanted.stream().findFirst().map(HistoryEntry::readable),
+        found.size() < MAX_ENTRIES ? 0 : Iterables.getLast(found).id());
+  }
+}

@@ -1,0 +1,108 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Removal;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Deletes a key, or removes entries of its history, if the condition holds. Returns the marker that
+ * it has added, or else a value that it has removed; empty if nothing has changed.
+ *
+ * @param condition must hold for the present value, or for the one version that is removed
+ * @param nowMillis the leader's clock, in milliseconds since 1970
+ */
+public record RemoveCommand(
+    int slot, Key key, Removal removal, Precondition condition, long nowMillis)
+    implements StoreCommand<Optional<Metadata>> {
+
+  @Override
+  public Optional<Metadata> apply(StoreTransaction transaction) {
+    History history = History.of(transaction, slot, key, nowMillis);
+    Optional<StoredRecord> result;
+    if (removal.isOrdinaryWithoutVersions()
+        && !(removal.kind() == Removal.Kind.VERSION && history.hasVersions())) {
+      result = delete(transaction, history);
+    } else if (transaction.retention().holds()) {
+      throw new Refusal(
+          ErrorCode.FORBIDDEN,
+          "The right safe_write removes no version, because that cannot be undone. Nothing was changed.");
+    } else {
+      result =
+          switch (removal.kind()) {
+            case FOREVER -> forget(transaction, history);
+            case HELD ->
+                new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis)
+                    .purge(history)
+                    .first();
+            default -> removeVersion(history);
+          };
+    }
+    assert history.isConsistent() : key;
+    return result.map(StoredRecord::metadata);
+  }
+
+  private Optional<StoredRecord> delete(StoreTransaction transaction, History history) {
+    Optional<StoredRecord> present = history.present();
+    condition.require(present.map(StoredRecord::metadata));
+    if (!history.hasRow()) {
+      if (removal.kind() != Removal.Kind.MARK || !history.hasVersions()) {
+        return Optional.empty();
+      }
+      // Otherwise markers for keys that never existed could fill the disk.
+      transaction.usage().obeyQuotas();
+    } else if (present.isPresent() && !transaction.retention().keeps()) {
+      // Undo must not bring back an older value in place of the one that is not kept.
+      history.entries().newest(Set.of(Layer.KEPT)).ifPresent(history::remove);
+    }
+    return history.delete(transaction.nextVersion(history.time().millis())).or(() -> present);
+  }
+
+  /** If one command cannot remove all, it returns the newest entry: the rest lies below that. */
+  private Optional<StoredRecord> forget(StoreTransaction transaction, History history) {
+    Optional<StoredRecord> present = history.present();
+    condition.require(present.map(StoredRecord::metadata));
+    PurgeCommand.Step step =
+        new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis).purge(history);
+    if (present
+        .filter(value -> value.metadata().modified().isBefore(removal.since()))
+        .isPresent()) {
+      return step.next() > 0 ? present : step.first();
+    }
+    boolean needsMarker =
+        step.next() > 0
+            || history
+                .entries()
+                .newest(Set.of(Layer.VERSIONS))
+                .filter(newest -> !newest.isMarker())
+                .isPresent();
+    if (!history.hasRow() && !needsMarker) {
+      return step.first();
+    }
+    long version = transaction.nextVersion(history.time().millis());
+    history.drop();
+    Optional<StoredRecord> marker =
+        needsMarker ? Optional.of(history.mark(version)) : Optional.empty();
+    return step.next() > 0 ? marker : present.or(step::first);
+  }
+
+  private Optional<StoredRecord> removeVersion(History history) {
+    Optional<HistoryEntry> entry =
+        history
+            .entries()
+            .find(removal.version(), KeyHistory.VERSIONS)
+            .filter(found -> removal.kind() == Removal.Kind.VERSION || !history.isNeeded(found));
+    condition.require(
+        entry.filter(found -> !found.isMarker()).map(found -> found.readable().metadata()));
+    entry.ifPresent(history::removeVersion);
+    return entry.map(HistoryEntry::readable);
+  }
+}

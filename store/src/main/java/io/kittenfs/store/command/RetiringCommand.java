@@ -1,0 +1,31 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.Layer;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Does what another command does, and puts the value that it displaces into the history of its key.
+ * The successor of {@link KeepingCommand} and {@link HoldingCommand}, once all workers read format
+ * 5.
+ *
+ * @param keptIn where that value goes unless it is a version: {@link Layer#KEPT}, {@link
+ *     Layer#HELD}, or {@link Layer#VALUES} for nowhere
+ * @param author names the token that the request has; may be empty
+ */
+public record RetiringCommand<R>(Layer keptIn, String author, StoreCommand<R> change)
+    implements StoreCommand<R> {
+  @Override
+  public R apply(StoreTransaction transaction) {
+    return change.apply(
+        transaction.with(
+            new Retention(
+                Optional.of(keptIn).filter(layer -> layer != Layer.VALUES), author, false)));
+  }
+
+  @Override
+  public Stream<BlobValue> blobs() {
+    return change.blobs();
+  }
+}

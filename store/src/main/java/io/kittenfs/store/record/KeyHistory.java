@@ -1,0 +1,168 @@
+package io.kittenfs.store.record;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.VersionId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reads the values of one key in all layers, the newest first. Each entry takes one seek in each
+ * layer that has several. It remembers what it has read, so use another one after a change. Not
+ * thread-safe.
+ */
+public final class KeyHistory {
+  /** The present value and all former ones. */
+  public static final ImmutableSet<Layer> ALL =
+      Sets.immutableEnumSet(Layer.VALUES, Layer.KEPT, Layer.HELD, Layer.VERSIONS);
+
+  /** Those that S3 knows. */
+  public static final ImmutableSet<Layer> VERSIONS =
+      Sets.immutableEnumSet(Layer.VALUES, Layer.VERSIONS);
+
+  private static final Comparator<HistoryEntry> BY_ID = Comparator.comparingLong(HistoryEntry::id);
+
+  /** Finds rows in their order. */
+  @FunctionalInterface
+  public interface Seek {
+    /** The value of the first row with a prefix from a key on; null if there is none. */
+    byte[] first(byte[] prefix, byte[] from);
+
+    /** That of a cursor, which it moves. */
+    static Seek of(Cursor cursor) {
+      return (prefix, from) -> {
+        cursor.seek(from);
+        return cursor.nextWithin(prefix) ? cursor.value() : null;
+      };
+    }
+  }
+
+  private final StoreView view;
+  private final Seek seek;
+  private final NameEntry name;
+  private final int generation;
+  private final KeyHash hash;
+  private final Map<Layer, Optional<HistoryEntry>> unordered = new EnumMap<>(Layer.class);
+
+  /**
+   * @param name that of the key in an index of former values
+   * @param generation that of the present values
+   */
+  public KeyHistory(StoreView view, Seek seek, NameEntry name, int generation, KeyHash hash) {
+    this.view = view;
+    this.seek = seek;
+    this.name = name;
+    this.generation = generation;
+    this.hash = hash;
+  }
+
+  /** That of a key in a generation of its slot. */
+  public static KeyHistory of(StoreView view, Seek seek, int slot, int generation, Key key) {
+    return new KeyHistory(view, seek, view.formerName(slot, key), generation, key.hash());
+  }
+
+  /** How many former values it has in a layer. */
+  public int count(Layer layer) {
+    return name.count(layer.in(generation));
+  }
+
+  /** The entries of some layers with an id below this one. Reads each when it is needed. */
+  public Stream<HistoryEntry> below(long id, Set<Layer> layers) {
+    return Stream.iterate(
+            next(id, layers), Optional::isPresent, last -> next(last.orElseThrow().id(), layers))
+        .map(Optional::orElseThrow);
+  }
+
+  /** The newest entry of some layers. */
+  public Optional<HistoryEntry> newest(Set<Layer> layers) {
+    return next(Long.MAX_VALUE, layers);
+  }
+
+  /** The newest one with an id below this one. */
+  public Optional<HistoryEntry> next(long id, Set<Layer> layers) {
+    List<HistoryEntry> candidates = new ArrayList<>();
+    for (Layer layer : layers) {
+      unordered(layer).filter(entry -> entry.id() < id).ifPresent(candidates::add);
+      ordered(layer, id).ifPresent(candidates::add);
+    }
+    return candidates.stream().max(BY_ID);
+  }
+
+  /** The entry with an id. */
+  public Optional<HistoryEntry> find(VersionId id, Set<Layer> layers) {
+    for (Layer layer : layers) {
+      Optional<HistoryEntry> found =
+          unordered(layer)
+              .filter(
+                  entry ->
+                      id.isNull()
+                          ? !entry.isForUndo() && !entry.metadata().hasId()
+                          : entry.id() == id.value())
+              .or(
+                  () ->
+                      hasOrdered(layer) && !id.isNull()
+                          ? at(layer, hash.withId(id.value()))
+                          : Optional.empty());
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The value that undo brings back: the newest former one that has not expired. */
+  public Optional<HistoryEntry> former(ExpiryTime time) {
+    return below(Long.MAX_VALUE, Layer.FORMER)
+        .filter(entry -> !entry.isMarker() && !time.isOver(entry.record()))
+        .findFirst();
+  }
+
+  /** The one entry of a layer whose address does not have its id. */
+  private Optional<HistoryEntry> unordered(Layer layer) {
+    if (layer != Layer.VALUES && count(layer) == 0) {
+      return Optional.empty();
+    }
+    return unordered.computeIfAbsent(
+        layer, first -> at(layer, layer == Layer.VERSIONS ? hash.withId(0) : hash));
+  }
+
+  private Optional<HistoryEntry> at(Layer layer, KeyHash address) {
+    return view.record(name.slot(), layer.in(generation), address)
+        .map(record -> new HistoryEntry(layer, record));
+  }
+
+  /** Without this check, a seek might pass the deleted rows of many other keys. */
+  private boolean hasOrdered(Layer layer) {
+    return (layer == Layer.HELD || layer == Layer.VERSIONS) && count(layer) > 0;
+  }
+
+  private Optional<HistoryEntry> ordered(Layer layer, long below) {
+    if (!hasOrdered(layer) || below <= 1) {
+      return Optional.empty();
+    }
+    byte[] from = RowKeys.record(name.slot(), layer.in(generation), hash.withId(below - 1));
+    Optional<HistoryEntry> found = first(layer, from);
+    if (found.isEmpty() || found.get().address().equals(hash.withId(found.get().id()))) {
+      return found;
+    }
+    // The unordered entry lies among the others.
+    byte[] its = RowKeys.record(name.slot(), layer.in(generation), found.get().address());
+    return first(layer, Arrays.copyOf(its, its.length + 1));
+  }
+
+  private Optional<HistoryEntry> first(Layer layer, byte[] from) {
+    byte[] any = RowKeys.record(name.slot(), layer.in(generation), hash);
+    return Optional.ofNullable(seek.first(Arrays.copyOf(any, any.length - Long.BYTES), from))
+        .map(row -> new HistoryEntry(layer, Formats.decode(row, StoredRecord::decode)));
+  }
+}
