@@ -18,6 +18,8 @@ serve_photos() { # FLAG...
 
 before_README() { ln -s "$ROOT/kittenfs" .; }
 before_versions() { serve "kittenfs serve"; }
+before_lock() { make_photos && export RESTIC_PASSWORD=a-password && serve "kittenfs serve --plain-http"; }
+before_lock_what_defeats_a_lock() { cmp restored/photos/cat.jpg cat.jpg && restic --no-cache check --read-data; }
 before_recipes() { serve "kittenfs serve"; }
 before_s3() { make_photos && export RESTIC_PASSWORD=a-password; }
 before_s3_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }

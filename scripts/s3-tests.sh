@@ -9,7 +9,7 @@
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 url=http://127.0.0.1:3000
-left_out="object_lock or encryption or sse_ or logging
+left_out="encryption or sse_ or logging
   or website or iam or cloud_ or public_block or block_public or ignore_public or bucket_ownership
   or create_bucket_bucket_owner or object_writer"
 # These wait for days to pass, which only Ceph can shorten.
@@ -56,6 +56,7 @@ start() {
       minio server --address 127.0.0.1:3000 "$work/data" >"$work/log" 2>&1 &
   else
     KITTEN_CLUSTER_SECRET_FILE=$work/secret KITTEN_STRICT_BUCKETS=${KITTEN_STRICT_BUCKETS:-true} \
+      KITTEN_MAX_RETENTION=50000d \
       "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$program" serve "$work/data" --port 3000 >"$work/log" 2>&1 &
   fi
   server=$!

@@ -14,7 +14,7 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 help_if_asked "$@"
 PATH=$PATH:/usr/sbin:/sbin
 PAGES=(cluster domain security recipes recovery changes tour README minio s3 python javascript backup monitoring tls
-  node-local-keys api versions)
+  node-local-keys api versions lock)
 
 run_pages() { # PAGE...
   local program
@@ -22,7 +22,7 @@ run_pages() { # PAGE...
     say "The guides need root, and namespaces of Linux." >&2
     exit 77
   fi
-  for program in aws caddy ccache certbot gcc git mc minio nginx node pebble promtool rclone restic tofu; do
+  for program in age aws caddy ccache certbot gcc git mc minio nginx node pebble promtool rclone restic tofu; do
     command -v $program >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
   done
   build_if_needed "$(find_java)"

@@ -1,3 +1,11 @@
+# Before the first tag, a maintainer must:
+# 1. Register the namespace io.kittenfs at Maven Central, and add the project's url, its developers, and the url and
+#    connection of scm to pom.xml.
+# 2. Set the repository variables IMAGE (registry host and name), REGISTRY_USER, and MAVEN_PUBLISHER (the URL of
+#    Central's publisher API, up to /publisher).
+# 3. Set the secrets REGISTRY_PASSWORD, MAVEN_TOKEN (Central's user:password in base64), and SIGNING_KEY (an armored
+#    GPG key without a passphrase, whose public part is on a key server).
+# 4. Afterwards, add the download addresses to the README and docs/install.md.
 name: release
 # Publishes the release of a tag such as v1.0.0. CONTRIBUTING.md lists the variables and secrets.
 on:

@@ -16,6 +16,7 @@ import java.time.Instant;
  * @param storedBy the name and the id of the token that stored it; null except for an admin
  * @param endedBy the same for the token that deleted or replaced it
  * @param value null for a delete marker and for a value that is lost
+ * @param lock null for a version that has none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VersionEntry(
@@ -29,7 +30,18 @@ public record VersionEntry(
     Instant endedAt,
     String storedBy,
     String endedBy,
-    ListingEntry value) {
+    ListingEntry value,
+    Lock lock) {
+  /**
+   * What keeps a version from being removed.
+   *
+   * @param mode {@code governance} or {@code compliance}; null without a retention period
+   * @param until the end of that period, which may have passed
+   * @param daysAfter if positive, it is also locked while it is the present value, and for so many
+   *     days after that
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Lock(String mode, Instant until, boolean legalHold, int daysAfter) {}
 
   /** What an entry is. */
   public enum Kind {
@@ -50,6 +62,6 @@ public record VersionEntry(
   /** The same without the names of tokens. */
   public VersionEntry withoutTokens() {
     return new VersionEntry(
-        key, version, kind, latest, nullVersion, held, storedAt, endedAt, null, null, value);
+        key, version, kind, latest, nullVersion, held, storedAt, endedAt, null, null, value, lock);
   }
 }

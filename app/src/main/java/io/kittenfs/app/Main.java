@@ -23,6 +23,7 @@ import io.kittenfs.app.client.Undo;
 import io.kittenfs.app.cp.Cp;
 import io.kittenfs.app.cp.Mv;
 import io.kittenfs.app.home.Certificate;
+import io.kittenfs.app.home.ConfirmTime;
 import io.kittenfs.app.mirror.Mirror;
 import io.kittenfs.app.mirror.Watch;
 import io.kittenfs.app.serve.Serve;
@@ -144,6 +145,7 @@ public final class Main {
     all.put("bucket", () -> BucketCommands.all(context));
     all.put("token", () -> TokenCommands.all(context));
     all.put("cluster", () -> ClusterCommands.all(context));
+    all.put("confirm-time", () -> new ConfirmTime(context.clock()));
     all.put("certificate", () -> new Certificate(environment));
     // No method reference: one to a class as old as picocli crashes Java 25 when it writes its AOT
     // cache.

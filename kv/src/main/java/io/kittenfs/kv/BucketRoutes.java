@@ -14,6 +14,7 @@ import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Versioning;
@@ -39,6 +40,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
   private static final String OBJECTS = "quota_objects";
   private static final String VERSIONING = "versioning";
   private static final String DAYS = "keep_versions";
+  private static final String LOCK = "lock_days";
   private static final int MAX_DAYS = 999_999;
 
   void addTo(Routes routes) {
@@ -46,7 +48,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
         .openTo(Access.KNOWN)
         .get(KvProtocol.BUCKETS, limited(this::list))
         .get(ONE, limited(this::describe))
-        .command(ONE, limited(this::create), BYTES, OBJECTS, VERSIONING, DAYS)
+        .command(ONE, limited(this::create), BYTES, OBJECTS, VERSIONING, DAYS, LOCK)
         .delete(ONE, limited(this::delete));
     routes
         .set(
@@ -60,9 +62,12 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
             OBJECTS)
         .set(
             ONE + "/versions",
-            limited(exchange -> set(exchange, "?" + VERSIONING + "=, ?" + DAYS + "= or both")),
+            limited(
+                exchange ->
+                    set(exchange, "?" + VERSIONING + "=, ?" + DAYS + "= or ?" + LOCK + "=")),
             VERSIONING,
-            DAYS);
+            DAYS,
+            LOCK);
   }
 
   /** Each of these asks all groups. */
@@ -129,7 +134,12 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
   private void create(Exchange exchange) {
     String name = name(exchange);
     control.requireForKey(exchange, "PUT", name + "/");
-    PrefixRules.Change settings = settings(exchange, name);
+    PrefixRules.Change asked = settings(exchange, name);
+    // A new bucket has no old versions that such a rule could take by surprise.
+    PrefixRules.Change settings =
+        asked.lock() == null || asked.versionDays() != null
+            ? asked
+            : asked.with(asked.versioning(), asked.lock().days());
     Optional<AccessToken> token = control.tokenOf(exchange);
     if (settings.concernsFurther()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
@@ -178,13 +188,17 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
 
   private static PrefixRules.Change settings(Exchange exchange, String name) {
     Query query = exchange.query();
-    return PrefixRules.Change.ofQuota(name, limit(exchange, BYTES), limit(exchange, OBJECTS))
-        .with(
-            query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null),
-            query
-                .get(DAYS)
-                .map(text -> text.equals("forever") ? 0 : query.number(DAYS, 0, 1, MAX_DAYS))
-                .orElse(null));
+    PrefixRules.Change change =
+        PrefixRules.Change.ofQuota(name, limit(exchange, BYTES), limit(exchange, OBJECTS))
+            .with(
+                query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null),
+                query
+                    .get(DAYS)
+                    .map(text -> text.equals("forever") ? 0 : query.number(DAYS, 0, 1, MAX_DAYS))
+                    .orElse(null));
+    return query.get(LOCK).isEmpty()
+        ? change
+        : change.with(LockRule.renewing(query.number(LOCK, 0, 1, MAX_DAYS)));
   }
 
   private static Versioning versioning(String text) {

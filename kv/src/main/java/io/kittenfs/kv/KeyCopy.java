@@ -92,7 +92,7 @@ final class KeyCopy {
           try {
             ValueInfo source = CopySteps.source(cluster, from, onSource);
             PutOptions options =
-                PutOptions.of(source.fields())
+                PutOptions.of(source.fields().withoutLock())
                     .with(change)
                     .withTtl(ttl)
                     .withTimes(times)

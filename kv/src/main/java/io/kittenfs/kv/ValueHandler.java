@@ -15,6 +15,7 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
@@ -187,6 +188,16 @@ public record ValueHandler(KeyOperations keys) {
     String tags = exchange.header(RepresentationFields.TAGS).orElse("");
     ValueHeaders.write(
         keys.tag(key, version(exchange), tags).orElseThrow(KvResponses::missing), exchange::header);
+    exchange.status(204);
+  }
+
+  /** Changes the lock of a version: 204, or 404 when there is none. */
+  public void lock(Exchange exchange, Key key) {
+    ObjectLock change = ObjectLock.parse(exchange.query().get(KvProtocol.LOCK).orElseThrow());
+    ValueHeaders.write(
+        keys.lock(key, version(exchange), change, exchange.query().flag(KvProtocol.BYPASS))
+            .orElseThrow(KvResponses::missing),
+        exchange::header);
     exchange.status(204);
   }
 }

@@ -95,6 +95,7 @@ paths:
         - {name: modified_at, in: query, description: when the value was last changed; now by default, schema: {type: string, format: date-time}}
         - {name: expires_at, in: query, description: when the key expires; instead of ttl, schema: {type: string, format: date-time}}
         - {name: Kitten-MD5, in: header, description: "with any content, the MD5 of the value is stored with it", schema: {type: string}}
+        - {name: Kitten-Object-Lock, in: header, description: in a bucket with object lock, schema: {type: string}, example: "compliance=2027-01-01T00:00:00Z; legal-hold=on"}
         - {name: Kitten-Copy-From, in: header, description: "copy this key instead of sending a body; percent-encoded", schema: {type: string}}
         - {name: Kitten-Copy-Version, in: header, description: the version to copy; the present one by default, schema: {type: string}}
         - {name: Kitten-Copy-If-Match, in: header, description: the ETag that the copied value must have, schema: {type: string}}
@@ -152,6 +153,7 @@ paths:
         - {name: quota_objects, in: query, description: "a number, or none", schema: {type: string}, example: none}
         - {$ref: "#/components/parameters/Versioning"}
         - {$ref: "#/components/parameters/KeepVersions"}
+        - {$ref: "#/components/parameters/LockDays"}
       responses:
         "201": {description: it exists}
         default: {$ref: "#/components/responses/Problem"}
@@ -178,10 +180,11 @@ paths:
       - {name: name, in: path, required: true, schema: {type: string}, example: photos}
     put:
       tags: [keys]
-      summary: Set whether a bucket keeps versions, for how long, or both
+      summary: Set whether a bucket keeps versions, for how long, and whether they are locked
       parameters:
         - {$ref: "#/components/parameters/Versioning"}
         - {$ref: "#/components/parameters/KeepVersions"}
+        - {$ref: "#/components/parameters/LockDays"}
       responses:
         "204": {description: every later write obeys it}
         default: {$ref: "#/components/responses/Problem"}
@@ -193,7 +196,7 @@ paths:
         - {name: prefix, in: query, description: only keys that begin so, schema: {type: string}}
         - {name: delimiter, in: query, description: sums up the keys below it in prefixes, schema: {type: string}, example: /}
         - {$ref: "#/components/parameters/At"}
-        - {name: former, in: query, description: leave out present values, schema: {type: boolean}}
+        - {name: former, in: query, description: only keys that have a former value, schema: {type: boolean}}
         - {name: after, in: query, description: the member next of the last page, schema: {type: string}}
         - {$ref: "#/components/parameters/AfterVersion"}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
@@ -943,6 +946,7 @@ components:
     At: {name: at, in: query, description: "the keys as they were at this timestamp, or so long ago", schema: {type: string}, example: 2h}
     Versioning: {name: versioning, in: query, schema: {enum: [enabled, suspended]}}
     KeepVersions: {name: keep_versions, in: query, description: "the days after which an old version is removed, or forever", schema: {type: string}, example: "30"}
+    LockDays: {name: lock_days, in: query, description: "lock each new value until so many days after it is deleted or replaced", schema: {type: integer, minimum: 1}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: "with the same one, a repeated request gets the same answer for ten minutes", schema: {type: string, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: the ETag the key must have, schema: {type: string}}
     IfNoneMatch: {name: If-None-Match, in: header, description: "*, for a key that must not exist; to read, the ETag that you have", schema: {type: string}}
@@ -1032,6 +1036,13 @@ components:
               ended_at: {type: string, format: date-time, description: when it was deleted or replaced}
               stored_by: {type: string, description: "the token; only an admin sees it"}
               ended_by: {type: string}
+              lock:
+                type: object
+                properties:
+                  mode: {enum: [governance, compliance]}
+                  until: {type: string, format: date-time}
+                  legal_hold: {type: boolean}
+                  days_after: {type: integer, description: "if positive, it is also locked while it is present, and so many days after"}
               value: {$ref: "#/components/schemas/Entry"}
         prefixes: {type: array, items: {type: string}}
         next: {type: [string, "null"], description: ask with this as after for the next page}

@@ -21,8 +21,10 @@ import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Deletions;
 import io.kittenfs.s3.operations.Descriptions;
 import io.kittenfs.s3.operations.Downloads;
+import io.kittenfs.s3.operations.Encryption;
 import io.kittenfs.s3.operations.FixedSettings;
 import io.kittenfs.s3.operations.Listings;
+import io.kittenfs.s3.operations.ObjectLocks;
 import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Operation;
@@ -60,6 +62,8 @@ public final class S3Routes {
   private final Signatures signatures;
   private final Downloads downloads;
   private final ObjectRoutes objects;
+  private final ObjectLocks locks;
+  private final Encryption encryption;
   private final Deletions deletions;
   private final Buckets buckets;
   private final BucketList bucketList;
@@ -94,6 +98,8 @@ public final class S3Routes {
     this.downloads = new Downloads(keys, buckets, settings, new Expirations(control));
     this.objects = new ObjectRoutes(keys, objectNames, buckets, control, clock, scheduler);
 
+    this.locks = new ObjectLocks(keys, control, settings, clock);
+    this.encryption = new Encryption(keys);
     this.deletions = new Deletions(keys, objectNames, control, scheduler);
     this.bucketList = new BucketList(directory);
     this.uploadList = new UploadList(keys);
@@ -101,8 +107,10 @@ public final class S3Routes {
     this.versions = new VersionList(keys);
     this.uploads =
         new MultipartUploads(directory, objects, random, clock, scheduler, limits.cleanup());
-    this.forms = new FormUploads(objects, objectNames, buckets, signatures, control, clock);
     this.descriptions = new Descriptions(keys, buckets, settings);
+    this.forms =
+        new FormUploads(
+            objects, locks, encryption, objectNames, buckets, signatures, control, clock);
     this.forwarding = limits.forwarding();
     this.lists = limits.lists();
   }
@@ -148,7 +156,7 @@ public final class S3Routes {
         return NonBlockingRoute.NEEDS_THREAD;
       }
       admitted = admit(exchange, parameters, target);
-      Unsupported.refuse(exchange, parameters, admitted.operation(), admitted.target());
+      requireSupported(exchange, parameters, admitted);
     } catch (S3Error | KittenException e) {
       return S3Error.ofEither(e).about(target).answerNow(exchange);
     }
@@ -203,6 +211,16 @@ public final class S3Routes {
     return new Admitted(signer, operation, target);
   }
 
+  private void requireSupported(Exchange exchange, Parameters parameters, Admitted request) {
+    Unsupported.refuse(exchange, parameters, request.operation(), request.target());
+    if (request.target().isObject()) {
+      encryption.admit(exchange);
+    }
+    if (request.operation().describesObject()) {
+      locks.requirePossible(exchange, request.target());
+    }
+  }
+
   private void answer(Exchange exchange) throws IOException {
     Target target = UNKNOWN;
     try {
@@ -244,12 +262,12 @@ public final class S3Routes {
         && operation != Operation.GET_OBJECT) {
       buckets.require(exchange, target);
     }
-    Unsupported.refuse(exchange, parameters, operation, target);
+    requireSupported(exchange, parameters, request);
     String upload = parameters.text("uploadId");
     switch (operation) {
       case LIST_BUCKETS -> bucketList.list(exchange, signer);
       case HEAD_BUCKET -> exchange.status(200);
-      case CREATE_BUCKET -> buckets.create(exchange, signer, target);
+      case CREATE_BUCKET -> buckets.create(exchange, signer, target, control);
       case DELETE_BUCKET -> buckets.delete(exchange, signer, target);
       case GET_LOCATION -> Xml.of("LocationConstraint").write(exchange, 200);
       case VERSIONING -> buckets.versioning(exchange, signer, target, control);
@@ -258,6 +276,10 @@ public final class S3Routes {
       case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
       case CORS -> rules.cors(exchange, signer, target);
       case BUCKET_TAGS -> rules.tags(exchange, signer, target);
+      case BUCKET_LOCK -> rules.lock(exchange, signer, target);
+      case ENCRYPTION -> encryption.ofBucket(exchange, signer);
+      case RETENTION -> locks.retention(exchange, signer, target);
+      case LEGAL_HOLD -> locks.legalHold(exchange, signer, target);
       case LIST_OBJECTS -> listings.objects(exchange, target);
       case LIST_VERSIONS -> versions.list(exchange, target);
       case LIST_UPLOADS -> uploadList.list(exchange, target);

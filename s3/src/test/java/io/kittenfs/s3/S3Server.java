@@ -19,6 +19,7 @@ import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
@@ -57,7 +58,9 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   /** An open one, whose buckets must be created. */
   static S3Server likeMinio() {
     return new S3Server(
-        Optional.empty(), new S3Settings(List.of(), true, List.of(), Optional.empty(), true));
+        Optional.empty(),
+        new S3Settings(
+            List.of(), true, List.of(), Optional.empty(), true, LockRule.DEFAULT_MAX, false));
   }
 
   static S3Server guarded() {

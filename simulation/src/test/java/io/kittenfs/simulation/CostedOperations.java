@@ -77,6 +77,7 @@ final class CostedOperations {
     addKeys();
     addFolders();
     addVersions();
+    addLocks();
     addCommands();
     addJobs();
   }
@@ -271,10 +272,35 @@ final class CostedOperations {
           kv("PUT", "/kv:buckets/bucket-0/versions?versioning=enabled", "");
           store(folder, elements);
           test.pause(Duration.ofSeconds(100));
-          store(folder, elements);
+          batch(elements, number -> put(folder + number, "other"));
           return () ->
               assertThat(kv("POST", "/kv:undo?at=50s&prefix=" + folder, "").text())
                   .contains("\"restored\":" + elements);
+        });
+  }
+
+  private void addLocks() {
+    plain(
+        "s3 ENCRYPTION",
+        () -> s3.send(master().url().toString(), "GET", "/box?encryption", "", Map.of()));
+    onLocked("s3 BUCKET_LOCK", () -> s3("GET", "/bucket-1?object-lock", ""));
+    onLocked("s3 RETENTION", () -> s3("GET", "/bucket-1/locked?retention", ""));
+    onLocked(
+        "s3 LEGAL_HOLD",
+        () ->
+            s3("PUT", "/bucket-1/locked?legal-hold", "<LegalHold><Status>ON</Status></LegalHold>"));
+    onLocked(
+        "POST /kv:batch with a lock",
+        () -> batch(elements, number -> put("bucket-1/" + number, VALUE)));
+  }
+
+  private void onLocked(String name, Runnable operation) {
+    cases.put(
+        name,
+        folder -> {
+          kv("PUT", "/kv:buckets/bucket-1/versions?lock_days=1", "");
+          kv("PUT", "/kv/bucket-1/locked", VALUE);
+          return operation;
         });
   }
 

@@ -9,10 +9,13 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.store.command.HoldingCommand;
 import io.kittenfs.store.command.IdempotentChange;
+import io.kittenfs.store.command.LockTimes;
 import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.command.StoreCommand;
+import io.kittenfs.store.command.TimedCommand;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.runtime.Submitter;
 import io.kittenfs.wire.WorkerFormat;
@@ -24,7 +27,12 @@ import java.util.concurrent.CompletableFuture;
  * Wraps and submits the commands that change one key, in the newest form that all workers know.
  * Thread-safe.
  */
-record Commands(StoreOptions options, StoreView view, StoreReader reader, Submitter submitter) {
+record Commands(
+    StoreOptions options,
+    StoreView view,
+    StoreReader reader,
+    Submitter submitter,
+    StoreClock clock) {
 
   /**
    * A request that changes an existing key.
@@ -63,8 +71,24 @@ record Commands(StoreOptions options, StoreView view, StoreReader reader, Submit
    * @param keptIn as in {@link RetiringCommand}
    */
   <R> StoreCommand<R> retiring(Layer keptIn, String author, StoreCommand<R> command) {
-    return new RetiringCommand<>(
-        keptIn == Layer.KEPT && !keep() ? Layer.VALUES : keptIn, author, command);
+    return timed(
+        new RetiringCommand<>(
+            keptIn == Layer.KEPT && !keep() ? Layer.VALUES : keptIn, author, command));
+  }
+
+  /** Gives a command the times by which it judges locks, if the store can have any. */
+  <R> StoreCommand<R> timed(StoreCommand<R> command) {
+    if (view.writeVersion() == 0) {
+      return command;
+    }
+    long passed = clock.millisForReleasing().orElse(0);
+    return new TimedCommand<>(
+        new LockTimes(
+            passed,
+            clock.cautious().getAsLong(),
+            options.buckets().maxRetention().toMillis(),
+            options.keepDeleted().get().map(time -> passed - time.toMillis()).orElse(0L)),
+        command);
   }
 
   /** The same in format 4, for {@link SafeWrites}. */

@@ -109,6 +109,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
                     null,
                     null,
                     null,
+                    null,
                     null));
   }
 
@@ -120,7 +121,10 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         .filter(
             present ->
                 present.digest().equals(entry.metadata().digest())
-                    && present.fields().equals(entry.metadata().fields()))
+                    && present
+                        .fields()
+                        .withoutLock()
+                        .equals(entry.metadata().fields().withoutLock()))
         .isPresent();
   }
 
@@ -143,6 +147,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
             : metadata.expires().filter(end -> time.isOver(entry.record())).orElse(null),
         Strings.emptyToNull(origin.storedBy()),
         Strings.emptyToNull(origin.endedBy()),
-        entry.isMarker() ? null : ListedKey.entryOf(entry.readable().metadata()));
+        entry.isMarker() ? null : ListedKey.entryOf(entry.readable().metadata()),
+        ListedKey.lockOf(metadata));
   }
 }

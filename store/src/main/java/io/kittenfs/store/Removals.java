@@ -129,17 +129,19 @@ final class Removals {
             commands
                 .submitter()
                 .submit(
-                    new PurgeCommand(
-                        commands.slotOf(key),
-                        key,
-                        removal,
-                        next,
-                        commands.submitter().nowMillis()));
+                    commands.timed(
+                        new PurgeCommand(
+                            commands.slotOf(key),
+                            key,
+                            removal,
+                            next,
+                            commands.submitter().nowMillis())));
       }
     } catch (KittenException e) {
       throw new KittenException(
           ErrorCode.OUTCOME_UNKNOWN,
-          "Only a part of the history of this key was removed. Repeat the deletion.",
+          "Only a part of the history of this key was removed. "
+              + (e.code() == ErrorCode.FORBIDDEN ? "The rest has a lock." : "Repeat the deletion."),
           e);
     }
   }

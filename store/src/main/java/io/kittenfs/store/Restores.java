@@ -94,10 +94,11 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
         id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
     return commands.prepared(
         change,
-        new RetiringCommand<>(
-            Layer.KEPT,
-            options.author(),
-            new RestoreCommand(slot, key, number, options.condition(), change.now())));
+        commands.timed(
+            new RetiringCommand<>(
+                Layer.KEPT,
+                options.author(),
+                new RestoreCommand(slot, key, number, options.condition(), change.now()))));
   }
 
   private boolean hasVersions(Key key) {
@@ -128,7 +129,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     PutRequest request =
         new PutRequest(
             stage(old),
-            old.metadata().fields(),
+            old.metadata().fields().withoutLock(),
             condition,
             Optional.empty(),
             options

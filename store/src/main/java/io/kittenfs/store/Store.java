@@ -15,6 +15,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -332,6 +333,12 @@ public final class Store implements Closeable {
     return parts.writer.tag(key, id, tags);
   }
 
+  /** As {@link io.kittenfs.keys.KeyOperations#lock}, but returns the metadata. */
+  public Optional<Metadata> lock(
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
+    return parts.writer.lock(key, id, change, bypassesGovernance);
+  }
+
   /**
    * Brings back a former value of a key. The present one goes into the history.
    *
@@ -514,6 +521,11 @@ public final class Store implements Closeable {
    */
   public long damagedValues() {
     return parts.damage.values(parts.reader::copyIn);
+  }
+
+  /** The number of locked versions whose file no copy has. */
+  public long lostValues() {
+    return parts.keeper.lost();
   }
 
   /** Records that this copy is damaged, unless that is known already. */

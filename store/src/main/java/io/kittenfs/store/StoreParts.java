@@ -191,7 +191,7 @@ final class StoreParts implements Closeable {
         new StoreReader(options.slots(), slotStates, database, view, keeper, log, clock, damage);
     this.blobs = new SharedBlobs(database, files, values, reaper, reader);
     this.uploads = new UploadDigests(reader, scheduler);
-    Commands commands = new Commands(options, view, reader, submitter);
+    Commands commands = new Commands(options, view, reader, submitter, clock);
     SafeWrites safeWrites = new SafeWrites(options.slots(), view, reader, submitter);
     this.writer = new StoreWriter(commands, values, space, safeWrites);
     this.removals = new Removals(commands, values, space, reclaimer, safeWrites);

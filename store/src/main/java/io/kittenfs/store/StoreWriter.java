@@ -12,6 +12,7 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
@@ -22,6 +23,7 @@ import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.KeepingCommand;
+import io.kittenfs.store.command.LockCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.TagCommand;
@@ -232,6 +234,9 @@ final class StoreWriter {
     if (fields.tags().isPresent()) {
       commands.requireFormat(WorkerFormat.TAGS_AND_RULES, "Tags can be set");
     }
+    if (!ObjectLock.of(fields).isNone()) {
+      commands.requireFormat(WorkerFormat.HISTORY, "A value can be locked");
+    }
     int format = commonFormat.getAsInt();
     RepresentationFields known = format < WorkerFormat.S3_FIELDS ? fields.ofFormat4() : fields;
     return format < WorkerFormat.TAGS_AND_RULES
@@ -257,6 +262,24 @@ final class StoreWriter {
     commands.requireFormat(WorkerFormat.HISTORY, "A version can be tagged");
     return submitter.submit(
         new TagVersionCommand(slot, key, id.get().value(), text, submitter.nowMillis()));
+  }
+
+  /** As {@link Store#lock}. */
+  Optional<Metadata> lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
+    commands.requireFormat(WorkerFormat.HISTORY, "A version can be locked");
+    // Ending a lock is the first step to room on a full disk.
+    if (change.isHeld() || (change.period().isPresent() && !bypasses)) {
+      values.checkSpace();
+    }
+    return submitter.submit(
+        commands.timed(
+            new LockCommand(
+                commands.slotOf(key),
+                key,
+                id.map(VersionId::value).orElse(-1L),
+                change.text(),
+                bypasses,
+                submitter.nowMillis())));
   }
 
   /** As {@link Store#touch}. */

@@ -54,6 +54,7 @@ class ClockThatWasWrongTest {
                 this::checkedTime,
                 CompletableFuture.completedFuture(null),
                 System::nanoTime,
+                () -> now.get().toEpochMilli(),
                 Optional::empty,
                 new SystemScheduler()),
             new Random(1),

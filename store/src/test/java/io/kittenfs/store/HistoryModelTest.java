@@ -229,10 +229,15 @@ class HistoryModelTest {
           .remove(key, ChangeOptions.NONE, Removal.ofOldVersion(new VersionId(version.id())))
           .isPresent()) {
         history.remove(version::equals);
-      } else {
+      } else if (!isHeld(key, version)) {
         assertThat(history.first(Entry::isVersion)).contains(version);
       }
       assertThat(history.present().map(Entry::text)).isEqualTo(before);
+    }
+
+    private boolean isHeld(Key key, Entry version) {
+      return listed(ListScope.of(key.text()).as(ListScope.Kind.HISTORY), Optional.empty()).stream()
+          .anyMatch(entry -> entry.held() && VersionId.of(entry.version()).value() == version.id());
     }
 
     private void restore(

@@ -34,6 +34,7 @@ import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.IndexCommand;
 import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.KeepingCommand;
+import io.kittenfs.store.command.LockCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.PurgeCommand;
@@ -47,6 +48,7 @@ import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TagVersionCommand;
+import io.kittenfs.store.command.TimedCommand;
 import io.kittenfs.store.command.TouchCommand;
 import io.kittenfs.store.command.UndoCommand;
 import io.kittenfs.store.command.WriteRulesCommand;
@@ -194,6 +196,12 @@ public final class RandomCommands {
     add(
         TagVersionCommand.class,
         () -> new TagVersionCommand(anyInt(), key(), anyLong(), choices.bytes(32), anyLong()));
+    add(
+        LockCommand.class,
+        () -> new LockCommand(anyInt(), key(), anyLong(), choices.ascii(0, 80), flag(), anyLong()));
+    add(
+        TimedCommand.class,
+        () -> new TimedCommand<>(anyLong(), anyLong(), anyLong(), anyLong(), put()));
     add(JoinCommand.class, () -> new JoinCommand(key(), key(), put()));
     add(CheckpointCommand.class, () -> new CheckpointCommand(anyLong(), flag()));
   }
@@ -247,7 +255,7 @@ public final class RandomCommands {
         Removal.PRESENT,
         Removal.FOREVER.onlySince(time()),
         Removal.HELD.onlySince(time()),
-        Removal.ofVersion(version()));
+        Removal.ofVersion(version()).bypassing(flag()));
   }
 
   private SlotRange range() {

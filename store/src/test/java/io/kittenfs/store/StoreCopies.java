@@ -277,6 +277,11 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
+    public boolean isLost(BlobId id) {
+      return false;
+    }
+
+    @Override
     public boolean isDropped(BlobId id, LogPosition named) {
       throw new UnsupportedOperationException("these copies never lack rows");
     }

@@ -55,6 +55,7 @@ import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
 import io.kittenfs.worker.moves.SlotMover;
+import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.MasterChoice;
 import io.kittenfs.worker.registration.WorkerClock;
 import io.kittenfs.worker.registration.WorkerIdentity;
@@ -64,6 +65,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +85,8 @@ final class ClusterParts implements Closeable {
   private final InstantSource clock;
   private final Optional<MasterChoice> masters;
   private final MapCache maps;
+  private final CautiousClock cautious;
+  private final boolean isEncrypted;
   private final Replicas replicas;
   private final ReplicaManager manager;
   private final Scrubs scrubs;
@@ -159,6 +163,8 @@ final class ClusterParts implements Closeable {
             stores.data().toFile()::getTotalSpace,
             settings.minFree());
     this.fullGroups = new FullGroups(scheduler::nanoTime);
+    this.cautious = stores.cautious();
+    this.isEncrypted = settings.http().s3().encryptedDisk();
     this.maps = new MapCache(identity::view);
     this.replicas = new Replicas(identity, maps::group);
 
@@ -375,7 +381,8 @@ final class ClusterParts implements Closeable {
   /** How many values on the disk are damaged and have no other copy. */
   long corrupt(OpenableStore own) {
     return own.ask(Store::damagedValues).orElse(0L)
-        + replicas.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L);
+        + replicas.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L)
+        + replicas.all().stream().mapToLong(copy -> copy.ask(Store::lostValues).orElse(0L)).sum();
   }
 
   WorkerReport report(OpenableStore own) {
@@ -394,7 +401,10 @@ final class ClusterParts implements Closeable {
             .with(corrupt(own), hasFailed(own))
             .with(spaceUse(own))
             .with(cache.stats())
-            .withStalled(latency.hasStalled()),
+            .withStalled(latency.hasStalled())
+            .withProtection(
+                isEncrypted,
+                cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis()),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
         zone.orElse(null),

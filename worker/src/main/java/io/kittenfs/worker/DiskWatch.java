@@ -45,6 +45,17 @@ final class DiskWatch {
     nearlyFull =
         isTight || (now / factor < minFree && (now + reserve.getAsLong()) / factor < minFree);
     return new DiskSpace(
-        now, total.getAsLong(), nearlyFull, 0, room < 0, false, null, minFree, false, null);
+        now,
+        total.getAsLong(),
+        nearlyFull,
+        0,
+        room < 0,
+        false,
+        null,
+        minFree,
+        false,
+        null,
+        false,
+        0);
   }
 }

@@ -30,6 +30,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import okio.Source;
 import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
@@ -206,6 +207,22 @@ final class HttpBlobPeers implements BlobPeers {
         throw e;
       }
       LOGGER.warn("Blob {} from {} cannot be used: {}", id.hex(), member, e.getMessage());
+      return false;
+    }
+  }
+
+  @Override
+  public boolean isLost(BlobId id) {
+    // One member may be down: then the others can still replace it.
+    List<NodeAddress> members = others.get().members();
+    return members.stream().filter(member -> lacks(member, id)).count()
+        >= Math.max(1, members.size() - 1);
+  }
+
+  private boolean lacks(NodeAddress member, BlobId id) {
+    try (NodeStream response = ask(member, target(id))) {
+      return response.status() == ErrorCode.NOT_FOUND.status();
+    } catch (IOException e) {
       return false;
     }
   }

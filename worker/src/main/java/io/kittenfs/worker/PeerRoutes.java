@@ -101,6 +101,8 @@ final class PeerRoutes {
             "ttl",
             KvProtocol.UNDO,
             KvProtocol.TAGS,
+            KvProtocol.LOCK,
+            KvProtocol.BYPASS,
             KvProtocol.VERSION)
         .deleteKey(
             "/local/kv",
@@ -238,6 +240,8 @@ final class PeerRoutes {
       values(key).undo(exchange, key);
     } else if (exchange.query().flag(KvProtocol.TAGS)) {
       values(key).tag(exchange, key);
+    } else if (exchange.query().get(KvProtocol.LOCK).isPresent()) {
+      values(key).lock(exchange, key);
     } else {
       values(key).touch(exchange, key);
     }

@@ -22,6 +22,7 @@ import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.LogMetrics;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
+import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.RegistrationHooks;
 import io.kittenfs.worker.registration.WorkerClock;
@@ -132,6 +133,9 @@ public final class WorkerServer implements Closeable {
                 scheduler));
     // Stores and the client need each other. This is set before a store of cluster keys opens.
     AtomicReference<ClusterClient> keys = new AtomicReference<>();
+    CautiousClock cautious =
+        parts.register(new CautiousClock(data, () -> clock.checked(true).forDating(), scheduler));
+    cautious.start();
     StoreOpener stores =
         new StoreOpener(
             data,
@@ -139,10 +143,14 @@ public final class WorkerServer implements Closeable {
             settings.fsync(),
             settings.verifyRate(),
             clock,
+            cautious,
             new SpaceGuard(() -> machine.usableBytes().applyAsLong(data), settings.minFree()),
             identity::keepDeleted,
             identity::commonFormat,
-            new ClusterBuckets(identity::rules, bucket -> keys.get().usage(bucket, 1)),
+            new ClusterBuckets(
+                identity::rules,
+                bucket -> keys.get().usage(bucket, 1),
+                settings.http().s3().maxRetention()),
             new LogMetrics(),
             scheduler,
             machine.base().random());

@@ -20,7 +20,8 @@ class DiskWatchTest {
     DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 200)).isFalse();
     assertThat(disk.poll())
-        .isEqualTo(new DiskSpace(200, 9000, false, 0, false, false, null, 100, false, null));
+        .isEqualTo(
+            new DiskSpace(200, 9000, false, 0, false, false, null, 100, false, null, false, 0));
     assertThat(isNearlyFull(disk, 199)).isTrue();
     assertThat(isNearlyFull(disk, 299)).isTrue();
     assertThat(isNearlyFull(disk, 300)).isFalse();

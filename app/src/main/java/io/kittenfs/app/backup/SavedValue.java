@@ -1,5 +1,6 @@
 package io.kittenfs.app.backup;
 
+import com.google.common.collect.Maps;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
@@ -15,6 +16,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -119,7 +121,7 @@ record SavedValue(
   boolean isShownBy(Value present) {
     Map<String, String> shown = StoredFields.of(present);
     shown.put(DIGEST, present.header(DIGEST).orElse(null));
-    return shown.equals(fields)
+    return shown.equals(Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)))
         && present
             .expiresAt()
             .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));

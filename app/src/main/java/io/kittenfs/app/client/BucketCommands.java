@@ -130,7 +130,8 @@ public final class BucketCommands {
 
   @Command(
       name = "set",
-      description = "Changes the quota or the versions of a bucket. A lower quota deletes nothing.")
+      description =
+          "Changes the quota, the versions or the lock of a bucket. A lower quota deletes nothing.")
   private static final class Change extends ForOne {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
@@ -142,7 +143,7 @@ public final class BucketCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       if (quota.isEmpty() && versions.isEmpty()) {
-        throw wrong("Give --quota, --quota-objects, --versions or --keep-versions.");
+        throw wrong("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
       }
       if (!quota.isEmpty()) {
         keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.Multimap;
 import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Usage;
@@ -55,6 +56,9 @@ final class BucketText {
                               + " of the objects are old versions or deletions")
                   .orElse(""));
     }
+    if (settings.lock().enabled()) {
+      lines.put("lock", lock(settings.lock()));
+    }
     settings.open().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
     settings.open().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
     settings.expiries().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
@@ -71,6 +75,17 @@ final class BucketText {
     return lines.entries().stream()
         .map(line -> "%-9s  %s".formatted(line.getKey(), ClientCommand.printable(line.getValue())))
         .toList();
+  }
+
+  private static String lock(LockRule rule) {
+    if (rule.mode() == null) {
+      return "for the values that ask for one";
+    }
+    return "%s, for %,d days after a value is %s"
+        .formatted(
+            rule.mode().wireName(),
+            rule.length().toDays(),
+            rule.renews() ? "deleted or replaced" : "stored");
   }
 
   private static String size(Usage usage) {

@@ -4,6 +4,7 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Instant;
@@ -142,7 +143,7 @@ public final class Ls extends ClientCommand {
               entry.version(),
               state(entry),
               printable(entry.key()),
-              tokens(entry));
+              lock(entry) + tokens(entry));
     }
   }
 
@@ -152,6 +153,12 @@ public final class Ls extends ClientCommand {
       case UNDO -> entry.held() ? "held" : "kept";
       default -> entry.latest() ? "present" : "old";
     };
+  }
+
+  private static String lock(VersionEntry entry) {
+    return entry.lock() == null
+        ? ""
+        : "  locked " + ListedKey.lockOf(entry).describe(entry.latest());
   }
 
   private static String tokens(VersionEntry entry) {

@@ -4,6 +4,7 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.client.Value;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import java.io.IOException;
 import java.util.Optional;
@@ -53,8 +54,16 @@ public final class Stat extends ClientCommand {
     print("ETag", value.etag());
     print("SHA-256", Metadata.parseReprDigest(digest).toString());
     for (String name : RepresentationFields.NAMES) {
-      value.header(name).ifPresent(text -> print(name, text));
+      value
+          .header(name)
+          .filter(any -> !name.equals(RepresentationFields.LOCK))
+          .ifPresent(text -> print(name, text));
     }
+    value
+        .header(RepresentationFields.LOCK)
+        .map(text -> ObjectLock.parse(text).describe(true))
+        .filter(text -> !text.isEmpty())
+        .ifPresent(text -> print("Locked", text));
   }
 
   private void print(String name, String value) {

@@ -24,9 +24,11 @@ public final class StoredFields {
 
   private StoredFields() {}
 
-  /** Those of a value in a cluster. */
+  /** Those that a copy of a value in a cluster gets. */
   public static Map<String, String> of(Value value) {
-    return read(name -> value.header(name).orElse(null));
+    Map<String, String> fields = read(name -> value.header(name).orElse(null));
+    fields.remove(RepresentationFields.LOCK);
+    return fields;
   }
 
   /** Reads them from a source that returns null for a missing one. */

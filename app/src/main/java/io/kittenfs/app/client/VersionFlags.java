@@ -24,6 +24,14 @@ final class VersionFlags {
           "Remove an old version after so many days, such as 30d; or forever, the default.")
   private String days;
 
+  @Option(
+      names = "--lock",
+      paramLabel = "DAYS",
+      converter = Days.class,
+      description =
+          "Lock each value that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin.")
+  private String lockDays;
+
   /** Turns a number of days into a parameter. */
   static final class Days implements ITypeConverter<String> {
     @Override
@@ -37,7 +45,7 @@ final class VersionFlags {
   }
 
   boolean isEmpty() {
-    return isEnabled == null && days == null;
+    return isEnabled == null && days == null && lockDays == null;
   }
 
   /** A time to keep versions asks for versions, unless a flag says otherwise. */
@@ -46,6 +54,7 @@ final class VersionFlags {
         isEmpty()
             ? call
             : call.with("versioning", isEnabled == null || isEnabled ? "enabled" : "suspended");
-    return days == null ? withState : withState.with("keep_versions", days);
+    Call withDays = days == null ? withState : withState.with("keep_versions", days);
+    return lockDays == null ? withDays : withDays.with("lock_days", lockDays);
   }
 }

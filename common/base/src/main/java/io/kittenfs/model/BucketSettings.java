@@ -24,9 +24,11 @@ public record BucketSettings(
     Quota quota,
     List<CorsRule> cors,
     Map<String, String> tags,
-    Versioning versioning) {
+    Versioning versioning,
+    LockRule lock) {
   /** Those of a new bucket. */
-  public static final BucketSettings NONE = new BucketSettings(null, null, null, null, null, null);
+  public static final BucketSettings NONE =
+      new BucketSettings(null, null, null, null, null, null, null);
 
   private static final int DEFAULT_UPLOAD_DAYS = 7;
   private static final String VERSIONS_RULE = "kittenfs-keep-versions";
@@ -39,6 +41,7 @@ public record BucketSettings(
     cors = cors == null ? List.of() : List.copyOf(cors);
     tags = tags == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(tags));
     versioning = Objects.requireNonNullElse(versioning, Versioning.OFF);
+    lock = Objects.requireNonNullElse(lock, LockRule.OFF);
   }
 
   /** Has only what is set. */
@@ -49,7 +52,8 @@ public record BucketSettings(
       Quota quota,
       List<CorsRule> cors,
       Map<String, String> tags,
-      Versioning versioning) {}
+      Versioning versioning,
+      LockRule objectLock) {}
 
   @JsonValue
   Json json() {
@@ -59,7 +63,8 @@ public record BucketSettings(
         quota.equals(Quota.NONE) ? null : quota,
         cors,
         tags,
-        versioning == Versioning.OFF ? null : versioning);
+        versioning == Versioning.OFF ? null : versioning,
+        lock.enabled() ? lock : null);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -70,7 +75,8 @@ public record BucketSettings(
         json.quota(),
         json.cors(),
         json.tags(),
-        json.versioning());
+        json.versioning(),
+        json.objectLock());
   }
 
   /**
@@ -92,22 +98,27 @@ public record BucketSettings(
 
   /** These with other public folders and lifecycle rules. */
   public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
-    return new BucketSettings(folders, rules, quota, cors, tags, versioning);
+    return new BucketSettings(folders, rules, quota, cors, tags, versioning, lock);
   }
 
   /** These with another quota. */
   public BucketSettings with(Quota other) {
-    return new BucketSettings(open, expiries, other, cors, tags, versioning);
+    return new BucketSettings(open, expiries, other, cors, tags, versioning, lock);
   }
 
   /** These with other rules for CORS and other tags. */
   public BucketSettings with(List<CorsRule> rules, Map<String, String> others) {
-    return new BucketSettings(open, expiries, quota, rules, others, versioning);
+    return new BucketSettings(open, expiries, quota, rules, others, versioning, lock);
   }
 
   /** These with another state of versioning. */
   public BucketSettings with(Versioning other) {
-    return new BucketSettings(open, expiries, quota, cors, tags, other);
+    return new BucketSettings(open, expiries, quota, cors, tags, other, lock);
+  }
+
+  /** These with another rule for locks. */
+  public BucketSettings with(LockRule other) {
+    return new BucketSettings(open, expiries, quota, cors, tags, versioning, other);
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.UUID;
  *     reused
  * @param draining whether its slots move to the others
  * @param vote how it takes part in replicated groups; null while it takes part in none
+ * @param encrypted whether its operator states that its disk is encrypted; not written when false
  */
 public record Member(
     int index,
@@ -27,7 +28,9 @@ public record Member(
     Instant createdAt,
     boolean removed,
     @JsonSetter(nulls = Nulls.AS_EMPTY) boolean draining,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Vote vote) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Vote vote,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean encrypted) {
   /** The largest index that a worker may have. */
   public static final int MAX_INDEX = 65_535;
 
@@ -54,6 +57,18 @@ public record Member(
     Objects.requireNonNull(uuid, "uuid");
     Objects.requireNonNull(createdAt, "created_at");
     url = NodeUrl.parse(url).toString();
+  }
+
+  /** One whose disk is not said to be encrypted. */
+  public Member(
+      int index,
+      UUID uuid,
+      String url,
+      Instant createdAt,
+      boolean removed,
+      boolean draining,
+      Vote vote) {
+    this(index, uuid, url, createdAt, removed, draining, vote, false);
   }
 
   /** How it takes part in replicated groups; empty while it takes part in none. */

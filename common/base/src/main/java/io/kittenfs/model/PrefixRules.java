@@ -190,7 +190,8 @@ public record PrefixRules(
       List<CorsRule> cors,
       Map<String, String> tags,
       Versioning versioning,
-      Integer versionDays) {
+      Integer versionDays,
+      LockRule lock) {
     /** Checks what arrives from other nodes. */
     public Change {
       Objects.requireNonNull(scope, "scope");
@@ -198,12 +199,12 @@ public record PrefixRules(
 
     /** A change of public folders, lifecycle rules, or both. */
     public Change(String scope, PublicPrefixes open, List<Expiry> expiries) {
-      this(scope, open, expiries, null, null, null, null, null, null);
+      this(scope, open, expiries, null, null, null, null, null, null, null);
     }
 
     /** A change of one limit of a bucket, or both. */
     public static Change ofQuota(String bucket, Long bytes, Long objects) {
-      return new Change(bucket + "/", null, null, bytes, objects, null, null, null, null);
+      return new Change(bucket + "/", null, null, bytes, objects, null, null, null, null, null);
     }
 
     /** A change of the versioning of a bucket. */
@@ -211,19 +212,40 @@ public record PrefixRules(
       return ofQuota(bucket, null, null).with(state, null);
     }
 
+    /** A change of the object lock of a bucket. */
+    public static Change ofLock(String bucket, LockRule rule) {
+      return ofQuota(bucket, null, null).with(rule);
+    }
+
     /** This change, and one of the versions of its bucket. */
     public Change with(Versioning state, Integer days) {
-      return new Change(scope, open, expiries, quotaBytes, quotaObjects, cors, tags, state, days);
+      return new Change(
+          scope, open, expiries, quotaBytes, quotaObjects, cors, tags, state, days, lock);
+    }
+
+    /** This change, and object lock for its bucket, which needs versions. */
+    public Change with(LockRule rule) {
+      return new Change(
+          scope,
+          open,
+          expiries,
+          quotaBytes,
+          quotaObjects,
+          cors,
+          tags,
+          Objects.requireNonNullElse(versioning, Versioning.ENABLED),
+          versionDays,
+          rule);
     }
 
     /** Replaces the rules for CORS of a bucket. */
     public static Change ofCors(String bucket, List<CorsRule> cors) {
-      return new Change(bucket + "/", null, null, null, null, cors, null, null, null);
+      return new Change(bucket + "/", null, null, null, null, cors, null, null, null, null);
     }
 
     /** Replaces the tags of a bucket. */
     public static Change ofTags(String bucket, Map<String, String> tags) {
-      return new Change(bucket + "/", null, null, null, null, null, tags, null, null);
+      return new Change(bucket + "/", null, null, null, null, null, tags, null, null, null);
     }
 
     /**
@@ -241,12 +263,13 @@ public record PrefixRules(
           now.cors().isEmpty() ? null : List.of(),
           now.tags().isEmpty() ? null : Map.of(),
           now.versioning() == Versioning.OFF ? null : Versioning.OFF,
-          null);
+          null,
+          now.lock().enabled() ? LockRule.OFF : null);
     }
 
     /** Whether it is about the {@link WriteRules}. */
     public boolean concernsWrites() {
-      return concernsQuota() || versioning != null;
+      return concernsQuota() || versioning != null || lock != null;
     }
 
     /** Whether it is about a quota. */
@@ -271,7 +294,8 @@ public record PrefixRules(
           .with(
               Objects.requireNonNullElse(cors, now.cors()),
               Objects.requireNonNullElse(tags, now.tags()))
-          .with(Objects.requireNonNullElse(versioning, now.versioning()));
+          .with(Objects.requireNonNullElse(versioning, now.versioning()))
+          .with(Objects.requireNonNullElse(lock, now.lock()));
     }
   }
 
@@ -323,7 +347,13 @@ public record PrefixRules(
         Maps.filterValues(
             Maps.transformValues(buckets, BucketSettings::quota), it -> !it.equals(Quota.NONE)),
         Maps.filterValues(
-            Maps.transformValues(buckets, BucketSettings::versioning), it -> it != Versioning.OFF));
+            Maps.transformValues(buckets, BucketSettings::versioning), it -> it != Versioning.OFF),
+        Maps.filterValues(Maps.transformValues(buckets, BucketSettings::lock), LockRule::enabled));
+  }
+
+  /** Whether any bucket has object lock. */
+  public boolean haveLocks() {
+    return buckets.values().stream().anyMatch(it -> it.lock().enabled());
   }
 
   /** The rules after a change; these if it changes nothing. */

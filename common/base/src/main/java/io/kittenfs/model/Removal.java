@@ -13,8 +13,11 @@ import java.util.List;
  * @param version for the two kinds that remove one
  * @param since for {@link Kind#FOREVER} and {@link Kind#HELD}: values that were stored before this
  *     stay
+ * @param bypassesGovernance whether a lock in that mode does not hold
  */
-public record Removal(Kind kind, VersionId version, Instant since) {
+public record Removal(Kind kind, VersionId version, Instant since, boolean bypassesGovernance) {
+  private static final String BYPASS = " bypass";
+
   /** An ordinary deletion. */
   public static final Removal PRESENT = of(Kind.PRESENT);
 
@@ -44,22 +47,27 @@ public record Removal(Kind kind, VersionId version, Instant since) {
   }
 
   private static Removal of(Kind kind) {
-    return new Removal(kind, VersionId.NULL, Instant.EPOCH);
+    return new Removal(kind, VersionId.NULL, Instant.EPOCH, false);
   }
 
   /** Of one version. Without versions, that of {@code null} is an ordinary deletion. */
   public static Removal ofVersion(VersionId id) {
-    return new Removal(Kind.VERSION, id, Instant.EPOCH);
+    return new Removal(Kind.VERSION, id, Instant.EPOCH, false);
   }
 
   /** Of a version that is not needed for the present value. */
   public static Removal ofOldVersion(VersionId id) {
-    return new Removal(Kind.OLD_VERSION, id, Instant.EPOCH);
+    return new Removal(Kind.OLD_VERSION, id, Instant.EPOCH, false);
   }
 
   /** The same, but only of values that were stored from this time on. */
   public Removal onlySince(Instant time) {
-    return new Removal(kind, version, time);
+    return new Removal(kind, version, time, bypassesGovernance);
+  }
+
+  /** The same, with or without a bypass of governance. */
+  public Removal bypassing(boolean bypasses) {
+    return new Removal(kind, version, since, bypasses);
   }
 
   /**
@@ -71,7 +79,7 @@ public record Removal(Kind kind, VersionId version, Instant since) {
 
   /** Its form between nodes. */
   public String text() {
-    return kind + " " + version + " " + since;
+    return kind + " " + version + " " + since + (bypassesGovernance ? BYPASS : "");
   }
 
   /** Reads {@link #text}, and refuses anything else with INVALID_REQUEST. */
@@ -79,7 +87,10 @@ public record Removal(Kind kind, VersionId version, Instant since) {
     List<String> parts = Splitter.on(' ').splitToList(text);
     try {
       return new Removal(
-          Kind.valueOf(parts.get(0)), VersionId.of(parts.get(1)), Instant.parse(parts.get(2)));
+          Kind.valueOf(parts.get(0)),
+          VersionId.of(parts.get(1)),
+          Instant.parse(parts.get(2)),
+          text.endsWith(BYPASS));
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException e) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST, "This kind of deletion is unknown. Nothing was changed.", e);

@@ -56,6 +56,9 @@ public record RepresentationFields(Map<String, String> values) {
    */
   public static final String S3_CHECKSUM = "Kitten-S3-Checksum";
 
+  /** The {@link ObjectLock} of a version. A copy of the value does not inherit it. */
+  public static final String LOCK = "Kitten-Object-Lock";
+
   /** The only field that may have bytes of UTF-8, each as one character. */
   public static final String DISPOSITION = "Content-Disposition";
 
@@ -75,7 +78,8 @@ public record RepresentationFields(Map<String, String> values) {
           PARTS_MD5,
           TAGS,
           S3_EXPIRES,
-          S3_CHECKSUM);
+          S3_CHECKSUM,
+          LOCK);
 
   /** The fields must fit into a record, and into the headers of a response to GET. */
   public static final int MAX_TOTAL_BYTES = 4096;
@@ -113,7 +117,8 @@ public record RepresentationFields(Map<String, String> values) {
   public static RepresentationFields checked(Map<String, String> sent) {
     RepresentationFields fields = new RepresentationFields(sent);
     fields.values.forEach(RepresentationFields::check);
-    if (fields.size() > MAX_TOTAL_BYTES) {
+    // The owner of a key may add a lock.
+    if (fields.withoutLock().size() > MAX_TOTAL_BYTES) {
       throw invalid(
           String.join(", ", fields.values.keySet())
               + " together are longer than "
@@ -141,6 +146,9 @@ public record RepresentationFields(Map<String, String> values) {
   }
 
   private static void check(String name, String value) {
+    if (name.equals(LOCK)) {
+      ObjectLock unused = ObjectLock.parse(value);
+    }
     if (name.equals(PARTS_MD5) && !value.matches("[0-9a-f]{32}-[0-9]{1,5}")) {
       throw invalid(
           "The " + name + " must be 32 hex digits, a hyphen and a number; nothing was stored.");
@@ -182,6 +190,11 @@ public record RepresentationFields(Map<String, String> values) {
   /** These fields without those that 1.0.0 does not know. */
   public RepresentationFields ofFormat4() {
     return without(S3_EXPIRES).without(S3_CHECKSUM);
+  }
+
+  /** These fields for a copy of their value. */
+  public RepresentationFields withoutLock() {
+    return without(LOCK);
   }
 
   /** These fields with other tags, or without any if the text is empty. */

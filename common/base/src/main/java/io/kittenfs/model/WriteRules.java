@@ -14,13 +14,24 @@ import java.util.TreeSet;
  * @param version rises with each change of them; 0 if there never were any
  * @param quotas by bucket
  * @param versioning by bucket, unless it is off
+ * @param locks likewise; these buckets have versions
  */
 public record WriteRules(
-    long version, SortedMap<String, Quota> quotas, SortedMap<String, Versioning> versioning) {
+    long version,
+    SortedMap<String, Quota> quotas,
+    SortedMap<String, Versioning> versioning,
+    SortedMap<String, LockRule> locks) {
   /** Copies the maps. */
   public WriteRules {
     quotas = Collections.unmodifiableSortedMap(new TreeMap<>(quotas));
     versioning = Collections.unmodifiableSortedMap(new TreeMap<>(versioning));
+    locks = Collections.unmodifiableSortedMap(new TreeMap<>(locks));
+  }
+
+  /** Without locks. */
+  public WriteRules(
+      long version, SortedMap<String, Quota> quotas, SortedMap<String, Versioning> versioning) {
+    this(version, quotas, versioning, new TreeMap<>());
   }
 
   /** Only quotas. */

@@ -20,6 +20,9 @@ import io.kittenfs.model.SpaceUse;
  * @param minFree the free bytes that values never get; not written when it is 0
  * @param stalled whether a write has recently waited for five seconds; not written when false
  * @param cache null, and not written, if the worker does not report it
+ * @param encrypted the operator's statement; not written when false
+ * @param cautiousLagMs how far the cautious clock, which the disk keeps, is behind the wall clock;
+ *     not written when it is 0
  */
 public record DiskSpace(
     long free,
@@ -34,33 +37,98 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long minFree,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean stalled,
-    @JsonInclude(JsonInclude.Include.NON_NULL) CacheStats cache) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) CacheStats cache,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean encrypted,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long cautiousLagMs) {
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false, null, 0, false, null);
+    this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0);
   }
 
   /** This state with these faults. */
   public DiskSpace with(long damagedValues, boolean hasFailed) {
     return new DiskSpace(
-        free, total, nearlyFull, damagedValues, full, hasFailed, use, minFree, stalled, cache);
+        free,
+        total,
+        nearlyFull,
+        damagedValues,
+        full,
+        hasFailed,
+        use,
+        minFree,
+        stalled,
+        cache,
+        encrypted,
+        cautiousLagMs);
   }
 
   /** This state with these figures. */
   public DiskSpace with(SpaceUse figures) {
     return new DiskSpace(
-        free, total, nearlyFull, corrupt, full, failed, figures, minFree, stalled, cache);
+        free,
+        total,
+        nearlyFull,
+        corrupt,
+        full,
+        failed,
+        figures,
+        minFree,
+        stalled,
+        cache,
+        encrypted,
+        cautiousLagMs);
   }
 
   /** This state with the counts of the cache. */
   public DiskSpace with(CacheStats counts) {
     return new DiskSpace(
-        free, total, nearlyFull, corrupt, full, failed, use, minFree, stalled, counts);
+        free,
+        total,
+        nearlyFull,
+        corrupt,
+        full,
+        failed,
+        use,
+        minFree,
+        stalled,
+        counts,
+        encrypted,
+        cautiousLagMs);
   }
 
   /** This state with or without a recent stall. */
   public DiskSpace withStalled(boolean hasStalled) {
     return new DiskSpace(
-        free, total, nearlyFull, corrupt, full, failed, use, minFree, hasStalled, cache);
+        free,
+        total,
+        nearlyFull,
+        corrupt,
+        full,
+        failed,
+        use,
+        minFree,
+        hasStalled,
+        cache,
+        encrypted,
+        cautiousLagMs);
+  }
+
+  /** This state with what protects the data. */
+  public DiskSpace withProtection(boolean isEncrypted, long lagMillis) {
+    return new DiskSpace(
+        free,
+        total,
+        nearlyFull,
+        corrupt,
+        full,
+        failed,
+        use,
+        minFree,
+        stalled,
+        cache,
+        isEncrypted,
+        lagMillis);
   }
 }

@@ -122,5 +122,11 @@ public final class KvProtocol {
    */
   public static final String REMOVAL = "Kitten-Removal";
 
+  /** Parameter between nodes with the change of a lock. */
+  public static final String LOCK = "lock";
+
+  /** Beside it: whether a period in the mode governance does not hold. */
+  public static final String BYPASS = "bypass";
+
   private KvProtocol() {}
 }

@@ -2,10 +2,13 @@ package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.base.Ascii;
 import io.kittenfs.api.Change;
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
 import java.io.IOException;
@@ -58,6 +61,33 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
   /** Describes a value, without its place in the history. */
   public static ListingEntry entryOf(Metadata metadata) {
     return entryOf(metadata, null, false);
+  }
+
+  /** Describes the lock of a value; null if it has none. */
+  public static VersionEntry.Lock lockOf(Metadata metadata) {
+    ObjectLock lock = ObjectLock.of(metadata);
+    return lock.period().isEmpty() && !lock.isHeld()
+        ? null
+        : new VersionEntry.Lock(
+            lock.period().map(period -> period.mode().wireName()).orElse(null),
+            lock.period().map(ObjectLock.Period::until).orElse(null),
+            lock.isHeld(),
+            lock.daysAfter());
+  }
+
+  /** The inverse of {@link #lockOf(Metadata)}. */
+  public static ObjectLock lockOf(VersionEntry entry) {
+    VersionEntry.Lock lock = entry.lock();
+    return lock == null
+        ? ObjectLock.NONE
+        : new ObjectLock(
+            Optional.ofNullable(lock.mode())
+                .map(
+                    mode ->
+                        new ObjectLock.Period(
+                            ObjectLock.Mode.valueOf(Ascii.toUpperCase(mode)), lock.until())),
+            Optional.of(lock.legalHold()),
+            lock.daysAfter());
   }
 
   /**

@@ -5,8 +5,11 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.model.LockRule;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -45,6 +48,23 @@ public final class S3Options {
       description = "Buckets that exist without being created. [KITTEN_BUCKETS]")
   private List<String> buckets;
 
+  @Option(
+      names = "--max-retention",
+      paramLabel = "TIME",
+      converter = TimeSpan.class,
+      description =
+          "The longest time for which a version can be locked; 400d by default. Give all nodes the same. [KITTEN_MAX_RETENTION]")
+  private Duration maxRetention;
+
+  @Option(
+      names = "--encrypted-disk",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "true|false",
+      description =
+          "States that the data directory is on an encrypted file system. If all workers say so, S3 accepts and returns AES256. [KITTEN_ENCRYPTED_DISK]")
+  private Boolean encryptedDisk;
+
   private static List<String> stripped(List<String> names) {
     return names == null ? List.of() : names.stream().map(String::strip).toList();
   }
@@ -70,7 +90,9 @@ public final class S3Options {
         Boolean.TRUE.equals(strictBuckets),
         stripped(buckets),
         root(environment),
-        EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent());
+        EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent(),
+        Objects.requireNonNullElse(maxRetention, LockRule.DEFAULT_MAX),
+        Boolean.TRUE.equals(encryptedDisk));
   }
 
   /**

@@ -12,6 +12,7 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -132,6 +133,13 @@ final class KvRequests {
   static KvRequest tag(Key key, Optional<VersionId> id, String tags) {
     return request(
         "PATCH", key, flag(KvProtocol.TAGS, id), Map.of(RepresentationFields.TAGS, tags));
+  }
+
+  static KvRequest lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
+    Map<String, String> parameters = new HashMap<>(parameters(id));
+    parameters.put(KvProtocol.LOCK, change.text());
+    parameters.put(KvProtocol.BYPASS, Boolean.toString(bypasses));
+    return request("PATCH", key, parameters, Map.of());
   }
 
   static KvRequest touch(Key key, ChangeOptions options, Optional<Duration> ttl) {

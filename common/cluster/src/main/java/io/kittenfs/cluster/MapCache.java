@@ -1,6 +1,7 @@
 package io.kittenfs.cluster;
 
 import io.kittenfs.model.Group;
+import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterMap;
@@ -76,6 +77,13 @@ public final class MapCache {
    */
   public MapCache(Supplier<ClusterView> source) {
     this.source = source;
+  }
+
+  /** As {@link io.kittenfs.keys.ClusterKeys#areDisksEncrypted}. */
+  boolean areDisksEncrypted() {
+    List<Member> members = source.get().members();
+    return members.stream().allMatch(member -> member.removed() || member.encrypted())
+        && members.stream().anyMatch(Member::encrypted);
   }
 
   // A new object means news, the same one never does.

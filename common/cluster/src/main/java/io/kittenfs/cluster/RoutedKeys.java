@@ -23,6 +23,7 @@ import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
@@ -145,6 +146,20 @@ public final class RoutedKeys implements ClusterKeys {
   public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
     return write(
         store -> store.tag(key, id, tags), KvRequests.tag(key, id, tags), OwnerResponse::tagged);
+  }
+
+  @Override
+  public Optional<VersionTag> lock(
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
+    return write(
+        store -> store.lock(key, id, change, bypassesGovernance),
+        KvRequests.lock(key, id, change, bypassesGovernance),
+        OwnerResponse::tagged);
+  }
+
+  @Override
+  public boolean areDisksEncrypted() {
+    return client.maps().areDisksEncrypted();
   }
 
   @Override

@@ -43,6 +43,9 @@ public interface ClusterKeys extends KeyOperations {
    */
   UsagePage usage(String from, int limit);
 
+  /** Whether the operator has stated for each worker that its disk is encrypted. */
+  boolean areDisksEncrypted();
+
   /**
    * The same keys for one request of a client, whose id then appears in the logs of other nodes.
    */

@@ -5,6 +5,7 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
@@ -105,6 +106,15 @@ public interface KeyOperations {
    * @param tags as {@link io.kittenfs.model.RepresentationFields#TAGS}; empty for none
    */
   Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags);
+
+  /**
+   * Changes the period or the legal hold of a version. Returns it as {@link #tag} does.
+   *
+   * @param change as {@link ObjectLock#changedBy} takes it
+   * @throws KittenException FORBIDDEN if that would weaken its lock
+   */
+  Optional<VersionTag> lock(
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance);
 
   /**
    * Runs many calls, which share syncs and requests to other nodes. It is no transaction: each call

@@ -13,6 +13,7 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
@@ -252,6 +253,17 @@ public final class InMemoryKeys implements ClusterKeys {
                       return store(
                           entry.metadata().withVersion(nextVersion()), entry.bytes(), false);
                     }));
+  }
+
+  @Override
+  public Optional<VersionTag> lock(
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
+    throw KittenException.invalid("This bucket has no object lock.");
+  }
+
+  @Override
+  public boolean areDisksEncrypted() {
+    return false;
   }
 
   @Override

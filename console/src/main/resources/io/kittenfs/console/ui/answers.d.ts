@@ -2,7 +2,9 @@
 
 interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string; held?: boolean }
 interface KeyPage { keys: Value[]; prefixes?: string[]; next: string | null }
-interface Version { key: string; version: string; kind: 'version' | 'marker' | 'undo'; latest: boolean; stored_at: string; stored_by?: string; value?: Value }
+interface Version { key: string; version: string; kind: 'version' | 'marker' | 'undo'; latest: boolean; stored_at: string; stored_by?: string; value?: Value; lock?: VersionLock }
+interface VersionLock { mode?: string; until?: string; legal_hold: boolean; days_after: number }
+interface LockRule { mode?: string; days?: number; years?: number; renews?: boolean }
 interface VersionPage { versions: Version[]; next_version: string | null }
 interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; buckets: string[]; version: string }
 interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string }
@@ -20,6 +22,6 @@ interface LifecycleRule { prefix: string; days: number; enabled: boolean; noncur
 interface Quota { bytes?: number; objects?: number }
 interface CorsRule { origins: string[]; methods: string[]; headers?: string[]; exposed?: string[]; max_age_seconds?: number }
 interface BucketUsage { objects: number; bytes: number; held_bytes: number; upload_bytes: number; versions: number; version_bytes: number }
-interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string>; versioning?: 'enabled' | 'suspended' }
+interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string>; versioning?: 'enabled' | 'suspended'; object_lock?: LockRule }
 interface Bucket { name: string; created_at?: string; usage?: BucketUsage; counting: boolean; settings?: BucketSettings }
 interface BucketPage { buckets: Bucket[]; next?: string | null }

@@ -92,7 +92,7 @@ export const showBucket = async (caller, name) => {
     notice(`The bucket ${name} no longer exists.`);
     return changed();
   }
-  const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}, versioning} = {}} = bucket;
+  const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}, versioning, object_lock: lock} = {}} = bucket;
   /** @type {(label: string, action: (bucket: Bucket) => void) => HTMLElement} */
   const next = (label, action) => button(label, () => {
     box.close();
@@ -105,6 +105,7 @@ export const showBucket = async (caller, name) => {
       Size: usage ? describeSize(usage) : 'counting',
       Quota: quotaOf(bucket),
       ...(versioning && {Versions: versioning === 'enabled' ? 'Kept' : 'Suspended'}),
+      ...(lock && {Lock: lock.mode ? `${number(lock.days ?? lock.years ?? 0)} ${lock.days ? 'days' : 'years'} after a file is ${lock.renews ? 'deleted or replaced' : 'stored'}` : 'For files that ask for one'}),
       Public: lines(open && [...[...open.read, ...open.patterns ?? []].map(prefix => `Read ${prefix}`), ...open.list.map(prefix => `List ${prefix}`)]),
       Lifecycle: lines(rules?.map(describeLifecycle)),
       CORS: lines(cors?.map(describeCors)),

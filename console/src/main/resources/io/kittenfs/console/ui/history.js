@@ -31,8 +31,15 @@ const describe = ({kind, latest, value}) => {
   return kind === 'undo' ? `${size(value.size)}, kept for undo` : size(value.size);
 };
 
+/** @param {Version} entry */
+const locked = ({latest, lock}) => {
+  if (!lock) return '';
+  const period = latest && lock.days_after ? `until ${lock.days_after} days after it is deleted or replaced` : lock.until && `until ${time(lock.until)}`;
+  return `, locked ${[period, lock.legal_hold && 'by a legal hold'].filter(Boolean).join(' and ')}`;
+};
+
 /**
- * Shows nothing for a file that has only its present value.
+ * Shows nothing for a file that has only its present value, without a lock.
  * @type {(value: Value, caller: Caller, close: () => void) => HTMLElement}
  */
 export const history = ({key, etag}, caller, close) => {
@@ -50,7 +57,7 @@ export const history = ({key, etag}, caller, close) => {
   /** @param {Version} entry */
   const row = entry => {
     const isFormer = Boolean(entry.value) && !entry.latest;
-    return [time(entry.stored_at), describe(entry), visible(entry.stored_by ?? ''), h('div.row', {},
+    return [time(entry.stored_at), describe(entry) + locked(entry), visible(entry.stored_by ?? ''), h('div.row', {},
       isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => download(entry)),
       isFormer && may(caller, 'write') && mayDestroy(caller) && button('Restore that version', () => bringBack(entry)))];
   };
@@ -60,7 +67,7 @@ export const history = ({key, etag}, caller, close) => {
     const page = await ask('GET', url('/kv:versions', {key, after_version: after, limit: PAGE}));
     entries.push(...page.versions);
     const older = page.next_version;
-    show(element, entries.length > 1 && [h('h3', {}, 'History'), table([['Stored'], ['Version'], [isAdmin ? 'By' : ''], ['Actions', 'actions']], entries.map(row)),
+    show(element, (entries.length > 1 || Boolean(entries[0]?.lock)) && [h('h3', {}, 'History'), table([['Stored'], ['Version'], [isAdmin ? 'By' : ''], ['Actions', 'actions']], entries.map(row)),
       older && button('Show older ones', () => load(older))]);
   };
   load().catch(failure => show(element, h('small', {}, `Former versions are unknown: ${reason(failure)}`)));

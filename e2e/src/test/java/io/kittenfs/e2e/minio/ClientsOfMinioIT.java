@@ -169,6 +169,41 @@ class ClientsOfMinioIT {
   }
 
   @Test
+  void openTofuEncryptsItsState() throws Exception {
+    try (ServerProcess encrypted =
+        ServerProcess.kittenfs(
+            directory.resolve("data"), Map.of("KITTEN_ENCRYPTED_DISK", "true"))) {
+      encrypted.run(
+          directory,
+          "tofu mc",
+          MC
+              + """
+              mc mb new/states
+              cat >main.tf <<END
+              terraform {
+                backend "s3" {
+                  bucket = "states"
+                  key = "state"
+                  encrypt = true
+                  region = "us-east-1"
+                  endpoints = { s3 = "$URL" }
+                  use_path_style = true
+                  skip_credentials_validation = true
+                  skip_requesting_account_id = true
+                  skip_metadata_api_check = true
+                }
+              }
+              resource "terraform_data" "cat" {}
+              END
+              export CHECKPOINT_DISABLE=1
+              tofu init
+              tofu apply -auto-approve
+              mc stat new/states/state | grep -i 'encrypt'
+              """);
+    }
+  }
+
+  @Test
   void rcloneComparesTheEtagOfParts() throws Exception {
     server.run(
         directory,

@@ -218,6 +218,10 @@ class NoBytesWithoutReadTest {
       case CORS -> List.of("GET /hidden?cors");
       case BUCKET_TAGS -> List.of("GET /hidden?tagging");
       case LIST_OBJECTS -> List.of("GET /hidden?prefix=", "GET /hidden?list-type=2&metadata=true");
+      case BUCKET_LOCK -> List.of("GET /hidden?object-lock");
+      case ENCRYPTION -> List.of("GET /hidden?encryption");
+      case RETENTION -> List.of("GET " + object + "?retention");
+      case LEGAL_HOLD -> List.of("GET " + object + "?legal-hold");
       case LIST_VERSIONS -> List.of("GET /hidden?versions&metadata=true");
       case LIST_UPLOADS -> List.of("GET /hidden?uploads");
       case DELETE_OBJECTS -> List.of("POST /hidden?delete");

@@ -6,12 +6,17 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
+import io.kittenfs.files.SyncedFile;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.kv.DescribedRoutes;
+import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,6 +74,7 @@ class SafeWriteCannotDestroyTest {
   private final InstantSource clock = () -> Instant.now().plus(ahead.get());
   @AutoClose private DevCluster cluster;
   private DevNode admin;
+  private Path directory;
 
   /** A value from before the theft. */
   private record Value(String key, String digest, Instant expires) {
@@ -85,7 +91,8 @@ class SafeWriteCannotDestroyTest {
   }
 
   @BeforeAll
-  void start(@TempDir Path directory) {
+  void start(@TempDir Path data) {
+    directory = data;
     cluster = DevCluster.startGuarded(directory, 1, clock, KEEP);
     admin = cluster.worker(0);
     Map.of("job", "safe_write", "owner", "write")
@@ -151,6 +158,7 @@ class SafeWriteCannotDestroyTest {
         .json()
         .path("versions")
         .valueStream()
+        .filter(entry -> !entry.path("latest").asBoolean())
         .toList();
   }
 
@@ -159,10 +167,24 @@ class SafeWriteCannotDestroyTest {
     assertThat(reply.status()).as(reply::text).isBetween(200, 204);
   }
 
+  /** Otherwise held values do not notice a jump. */
+  private void confirmTime() {
+    Path file = directory.resolve("worker-0").resolve(CautiousClock.CONFIRMED);
+    try {
+      SyncedFile.replace(file, clock.instant().toString().getBytes(StandardCharsets.US_ASCII));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    await().pollInterval(Duration.ofMillis(5)).until(() -> Files.notExists(file));
+    // The janitor looks once a minute.
+    ahead.updateAndGet(before -> before.plusSeconds(61));
+  }
+
   /** Lets time pass, until the values whose time is over are removed. */
   private void jump(Duration time) {
     ahead.updateAndGet(time::plus);
     Instant cutoff = clock.instant().minus(KEEP);
+    confirmTime();
     // Removing a held value starts the cleanup, which saves a second.
     client(admin, "job").basic("PUT", "/kv/cleanup/now", "");
     client(admin, "job").basic("DELETE", "/kv/cleanup/now", "");

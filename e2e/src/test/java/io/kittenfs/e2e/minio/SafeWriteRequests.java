@@ -146,6 +146,11 @@ final class SafeWriteRequests {
                 "/vault?lifecycle",
                 "<LifecycleConfiguration><Rule><Status>Enabled</Status><Prefix/><Expiration>"
                     + "<Days>1</Days></Expiration></Rule></LifecycleConfiguration>"));
+    all.put(
+        "BUCKET_LOCK", () -> client.s3("PUT", "/vault?object-lock", "<ObjectLockConfiguration/>"));
+    all.put("ENCRYPTION", () -> client.s3("PUT", "/vault?encryption", ""));
+    all.put("RETENTION", () -> client.s3("PUT", path + "?retention", "<Retention/>"));
+    all.put("LEGAL_HOLD", () -> client.s3("PUT", path + "?legal-hold", "<LegalHold/>"));
     all.put("UNSUPPORTED", () -> client.s3("POST", path + "?restore", ""));
   }
 

@@ -7,14 +7,17 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.tls.CertificateDates;
 import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ import java.util.function.Predicate;
 
 /** The current problems of a cluster and their remedies: the answer to {@code GET /problems}. */
 public final class ClusterProblems {
+  private static final Duration MAX_LAG = Duration.ofDays(1);
   private static final long MEBIBYTE = 1 << 20;
   private static final String REDIRECT =
       "If the master has a new address, restart the workers with that in --join or --master."
@@ -346,6 +350,16 @@ public final class ClusterProblems {
               + index
               + "`.");
     }
+    if (Math.abs(disk.cautiousLagMs()) > MAX_LAG.toMillis() && needsCautiousClock()) {
+      add(
+          "time-unconfirmed",
+          "The clock of worker %d is %,d hours %s the time for which the worker has run, so locks and held values end later than they say."
+              .formatted(
+                  index,
+                  Duration.ofMillis(Math.abs(disk.cautiousLagMs())).toHours(),
+                  disk.cautiousLagMs() > 0 ? "ahead of" : "behind"),
+          "If its clock is wrong, set it. If it is right, as after the machine was off, run `kittenfs confirm-time` there, with today's date.");
+    }
     if (disk.corrupt() > 0) {
       add(
           "values-damaged",
@@ -354,8 +368,17 @@ public final class ClusterProblems {
               + index
               + " are damaged, and have no other copy.",
           "Its log names their keys. Delete them and store them again, or restore a backup. If"
-              + " that fails, replace the disk.");
+              + " that fails, replace the disk. A locked version stays until its lock ends.");
     }
+  }
+
+  private boolean needsCautiousClock() {
+    ClusterView view = facts.snapshot().view();
+    return view.prefixRules().haveLocks()
+        || view.tokens().stream()
+            .anyMatch(
+                token ->
+                    !token.wasDeleted() && token.rights().contains(AccessToken.Right.SAFE_WRITE));
   }
 
   private void compare(Group group) {

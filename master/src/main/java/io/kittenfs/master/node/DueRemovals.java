@@ -112,6 +112,9 @@ record DueRemovals(ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Durat
       Instant ended = old.kind() == VersionEntry.Kind.MARKER ? successor.storedAt() : old.endedAt();
       return rule.noncurrentDays() > 0
           && !now.isBefore(rule.dueForOld(ended))
+          // The owner of the key decides, by a more cautious clock. This only saves the calls.
+          && !ListedKey.lockOf(old).isHeld()
+          && ListedKey.lockOf(old).periodAt(now).isEmpty()
           && !(old.held() && now.isBefore(ended.plus(keepDeleted)));
     }
 

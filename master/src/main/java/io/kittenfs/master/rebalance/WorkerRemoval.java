@@ -41,6 +41,15 @@ final class WorkerRemoval {
     return orders.whileNoneAreGiven(
         () -> {
           WorkerStatus worker = directory.facts().status(index);
+          if (discard
+              && worker.state() != MemberState.DOWN
+              && worker.slots() > 0
+              && registry.snapshot().view().prefixRules().haveLocks()) {
+            throw new KittenException(
+                ErrorCode.CONFLICT,
+                "Worker %d runs, and may have locked versions. Drain it instead. Nothing was changed."
+                    .formatted(index));
+          }
           if (!discard || worker.state() != MemberState.DOWN) {
             requireNoSenders(index);
           }

@@ -3,6 +3,7 @@ package io.kittenfs.master.registry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.WireJson;
 import java.time.Instant;
 
@@ -23,7 +24,7 @@ public record ChangeRules(PrefixRules.Change change, Instant time)
     return now.with(checked(now.rules().with(change, time))).answer(null);
   }
 
-  /** Returns these rules, unless they are beyond a limit. */
+  /** Returns these rules, unless they are beyond a limit, or contradict each other. */
   static PrefixRules checked(PrefixRules rules) {
     if (rules.buckets().values().stream()
         .anyMatch(it -> WireJson.write(it).length > MAX_BYTES_OF_ONE)) {
@@ -31,6 +32,12 @@ public record ChangeRules(PrefixRules.Change change, Instant time)
     }
     if (WireJson.write(rules).length > MAX_BYTES) {
       throw tooMany("The settings of all buckets take at most 1 MB together.");
+    }
+    if (rules.buckets().values().stream()
+        .anyMatch(it -> it.lock().enabled() && it.versioning() != Versioning.ENABLED)) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "A bucket with object lock always keeps versions. Nothing was changed.");
     }
     if (rules.writeRules().buckets().size() > MAX_WITH_WRITE_RULES) {
       throw tooMany("At most 2,000 buckets can have a quota or versions.");

@@ -26,6 +26,7 @@ import java.util.UUID;
  * @param zone the zone that the worker reported; omitted when it is its host
  * @param replaced whether a new worker has taken its address since it last registered; omitted if
  *     not
+ * @param encrypted as {@link Member#encrypted}
  */
 public record MemberRecord(
     int index,
@@ -39,10 +40,13 @@ public record MemberRecord(
     @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
     @JsonInclude(JsonInclude.Include.NON_NULL) String zone,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean replaced) {
+        boolean replaced,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean encrypted) {
 
   static MemberRecord reserved(int index, String url) {
-    return new MemberRecord(index, url, null, null, 0, null, false, false, null, null, false);
+    return new MemberRecord(
+        index, url, null, null, 0, null, false, false, null, null, false, false);
   }
 
   static MemberRecord told(Member member) {
@@ -57,7 +61,8 @@ public record MemberRecord(
         member.draining(),
         member.vote(),
         null,
-        false);
+        false,
+        member.encrypted());
   }
 
   /**
@@ -77,7 +82,8 @@ public record MemberRecord(
         before != null && before.draining,
         voteOf(index, by, before),
         by.zone(),
-        false);
+        false,
+        by.disk() == null ? before != null && before.encrypted : by.disk().encrypted());
   }
 
   /**
@@ -94,13 +100,35 @@ public record MemberRecord(
   /** The same record with another state of draining. */
   MemberRecord withDraining(boolean drains) {
     return new MemberRecord(
-        index, url, uuid, process, incarnation, createdAt, removed, drains, vote, zone, replaced);
+        index,
+        url,
+        uuid,
+        process,
+        incarnation,
+        createdAt,
+        removed,
+        drains,
+        vote,
+        zone,
+        replaced,
+        encrypted);
   }
 
   /** The same record after a new worker has taken its address. */
   MemberRecord asReplaced() {
     return new MemberRecord(
-        index, url, uuid, process, incarnation, createdAt, removed, draining, vote, zone, true);
+        index,
+        url,
+        uuid,
+        process,
+        incarnation,
+        createdAt,
+        removed,
+        draining,
+        vote,
+        zone,
+        true,
+        encrypted);
   }
 
   /** The record corrected by a newer view. */
@@ -116,12 +144,13 @@ public record MemberRecord(
         member.draining(),
         member.vote() == null && member.uuid().equals(uuid) ? vote : member.vote(),
         zone,
-        replaced);
+        replaced,
+        member.encrypted());
   }
 
   MemberRecord tombstone() {
     return new MemberRecord(
-        index, url, uuid, process, incarnation, createdAt, true, false, null, null, false);
+        index, url, uuid, process, incarnation, createdAt, true, false, null, null, false, false);
   }
 
   boolean isReservation() {
@@ -132,6 +161,6 @@ public record MemberRecord(
   public Optional<Member> member() {
     return isReservation()
         ? Optional.empty()
-        : Optional.of(new Member(index, uuid, url, createdAt, removed, draining, vote));
+        : Optional.of(new Member(index, uuid, url, createdAt, removed, draining, vote, encrypted));
   }
 }

@@ -3,8 +3,10 @@ package io.kittenfs.master.registry;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Versioning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,8 +180,11 @@ public record RestoreSettings(
       List<String> changed,
       List<String> leftOut) {
     Merge merge = new Merge(bucket, own, saved, changed, leftOut);
+    LockRule lock = merge.of("object lock", BucketSettings::lock);
+    Versioning versioning = merge.of("versioning", BucketSettings::versioning);
     return own.with(merge.of("quota", BucketSettings::quota))
-        .with(merge.of("versioning", BucketSettings::versioning))
+        .with(lock.enabled() ? Versioning.ENABLED : versioning)
+        .with(lock)
         .with(merge.of("CORS rules", BucketSettings::cors), merge.of("tags", BucketSettings::tags));
   }
 

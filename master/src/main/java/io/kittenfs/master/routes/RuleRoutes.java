@@ -1,6 +1,7 @@
 package io.kittenfs.master.routes;
 
 import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
@@ -9,10 +10,12 @@ import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.registry.ChangeRules;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
+import java.time.Duration;
 
 /**
  * Changes the settings of buckets, for other nodes and for this master's own clients. Thread-safe.
@@ -24,6 +27,7 @@ public final class RuleRoutes implements RuleChanges {
   private final MasterProxy proxy;
   private final ViewPropagation nodes;
   private final RuleConfirmation confirmation;
+  private final Duration maxRetention;
   private final Runnable changed;
 
   /**
@@ -34,7 +38,9 @@ public final class RuleRoutes implements RuleChanges {
       MasterProxy proxy,
       ViewPropagation nodes,
       RuleConfirmation confirmation,
+      Duration maxRetention,
       Runnable changed) {
+    this.maxRetention = maxRetention;
     this.confirmation = confirmation;
     this.node = node;
     this.proxy = proxy;
@@ -72,6 +78,9 @@ public final class RuleRoutes implements RuleChanges {
   private void decide(PrefixRules.Change change) {
     if (change.open() != null && !change.open().equals(PublicPrefixes.NONE)) {
       node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
+    }
+    if (change.lock() != null && change.lock().length().compareTo(maxRetention) > 0) {
+      throw KittenException.invalid(LockRule.tooLong(maxRetention));
     }
     if (change.concernsFurther()) {
       node.requireBuckets(change.concernsWrites());

@@ -92,7 +92,18 @@ class RowsBeforeGroupsTest {
             + "'process':'p','incarnation':4,'created_at':'1970-01-01T00:00:00Z',"
             + "'removed':false,'draining':true}",
         new MemberRecord(
-            1, "http://b:1", new UUID(0, 2), "p", 4, Instant.EPOCH, false, true, null, null, false),
+            1,
+            "http://b:1",
+            new UUID(0, 2),
+            "p",
+            4,
+            Instant.EPOCH,
+            false,
+            true,
+            null,
+            null,
+            false,
+            false),
         MemberRecord.class);
   }
 
@@ -135,6 +146,7 @@ class RowsBeforeGroupsTest {
             true,
             new Member.Vote(new PeerId(1, "0000000a"), 5001, 4),
             null,
+            false,
             false),
         MemberRecord.class);
     isWrittenAs(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
@@ -49,7 +50,8 @@ class SettingsOfBucketsTest {
                 600)),
         Map.of("team", name),
         Versioning.ENABLED,
-        30);
+        30,
+        LockRule.renewing(30));
   }
 
   private static RegistrySnapshot with(RegistrySnapshot now, PrefixRules.Change change) {

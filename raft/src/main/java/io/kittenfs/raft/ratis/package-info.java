@@ -45,5 +45,24 @@
  *   <li><b>Clients of Ratis are refused</b>: otherwise any client could append entries.
  *   <li><b>Reads do not go through Ratis</b>, neither its linearizable reads nor its lease.
  * </ul>
+ *
+ * <h2>What to check at an upgrade</h2>
+ *
+ * <p>These classes rely on more than a library promises:
+ *
+ * <ul>
+ *   <li>Ratis, in {@code GuardedAppends}, {@code LateConfigurations}, {@code StartingGroups}: its
+ *       gRPC messages, which they change or delay to correct faults of 3.3.0. Check {@code
+ *       LateEntriesIT}, {@code LateConfigurationsIT}, {@code CallsWhileStartingIT}; delete a class
+ *       once its test passes without it.
+ *   <li>Ratis, in {@code LogCache}: a private field of {@code SegmentedRaftLog}. Check {@code
+ *       CloseWithAFullCacheIT}.
+ *   <li>Ratis, in {@code SegmentFiles}, {@code SegmentScan}, {@code TornTail}, {@code VoteFile}:
+ *       names and formats of its files. Check {@code TornTailIT}, {@code LogCompactionTest}, {@code
+ *       VoteAfterPowerLossIT}.
+ *   <li>Ratis, in {@code MembersOnly}, {@code PeerNames}, {@code SilentPeers}, {@code
+ *       EndedLeaders}: its shaded gRPC: interceptors, resolvers of names, reconnects. Check {@code
+ *       MembersOnlyIT}, {@code MemberThatWasAwayIT}, {@code EndedLeadersIT}.
+ * </ul>
  */
 package io.kittenfs.raft.ratis;

@@ -8,11 +8,13 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
@@ -26,6 +28,8 @@ import java.util.Set;
 public final class Buckets {
   private static final ImmutableBiMap<Versioning, String> STATES =
       ImmutableBiMap.of(Versioning.ENABLED, "Enabled", Versioning.SUSPENDED, "Suspended");
+
+  private static final String WITH_LOCK = "x-amz-bucket-object-lock-enabled";
 
   private final BucketDirectory directory;
   private final S3Settings settings;
@@ -65,9 +69,17 @@ public final class Buckets {
   }
 
   /** Creates a bucket, or leaves it as it is. */
-  public void create(Exchange exchange, Signer signer, Target bucket) throws IOException {
+  public void create(Exchange exchange, Signer signer, Target bucket, AccessControl control)
+      throws IOException {
     bucket.requireNewBucket();
     refuseObject(exchange, signer);
+    if (new RequestFields(exchange).header(WITH_LOCK).filter("true"::equalsIgnoreCase).isPresent()
+        && !directory.settings(bucket.bucket()).lock().enabled()) {
+      signer.token().ifPresent(token -> control.require(token, Right.ADMIN));
+      // First, so that the bucket is never there without it.
+      directory.changes().apply(PrefixRules.Change.ofLock(bucket.bucket(), LockRule.ON));
+      signer.token().ifPresent(token -> control.log(exchange, token, 200));
+    }
     if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
       directory.forRequest(exchange.requestId()).create(bucket.bucket());
     } else if (mustExist(exchange)
@@ -130,6 +142,10 @@ public final class Buckets {
     Versioning wanted = STATES.inverse().get(document.text("Status").orElse("").strip());
     if (wanted == null) {
       throw new S3Error(400, "MalformedXML", "The Status of versioning is Enabled or Suspended.");
+    }
+    if (wanted != Versioning.ENABLED && directory.settings(bucket.bucket()).lock().enabled()) {
+      throw new S3Error(
+          409, "InvalidBucketState", "A bucket with object lock always keeps versions.");
     }
     // Programs ask for what they need at each start, also with a token that only writes.
     Optional<AccessToken> lesser = signer.token().filter(token -> !token.has(Right.ADMIN));

@@ -58,11 +58,17 @@ public final class Deletions {
   private record Wanted(
       Key key,
       Optional<VersionId> version,
+      boolean bypassesGovernance,
       ChangeOptions change,
       Optional<String> size,
       Optional<String> modified) {
     KeyCall call(ChangeOptions options) {
-      return new KeyCall.Delete(key, options, version.map(Removal::ofVersion).orElse(Removal.MARK));
+      return new KeyCall.Delete(
+          key,
+          options,
+          version
+              .map(id -> Removal.ofVersion(id).bypassing(bypassesGovernance))
+              .orElse(Removal.MARK));
     }
 
     Optional<ValueInfo> read(KeyOperations keys) {
@@ -91,6 +97,7 @@ public final class Deletions {
         new Wanted(
             target.key(),
             version,
+            bypasses(exchange, signer, target),
             change(exchange, signer, version, ObjectFields.conditions(exchange)),
             exchange.header("x-amz-if-match-size"),
             exchange.header("x-amz-if-match-last-modified-time"));
@@ -99,6 +106,12 @@ public final class Deletions {
         call.flatMap(it -> requireGone(KeyOutcome.attempt(() -> it.runOn(cluster))));
     Versions.announce(exchange, removed.or(() -> version.map(id -> new VersionTag(id, false))));
     exchange.status(204);
+  }
+
+  /** Some programs always ask for that. Without locks it changes nothing. */
+  private boolean bypasses(Exchange exchange, Signer signer, Target target) {
+    return control.rules().ofBucket(target.bucket()).lock().enabled()
+        && LockFields.bypassesGovernance(exchange, signer);
   }
 
   /** A list may name several versions of one key. Removing one by its id can be repeated anyway. */
@@ -257,6 +270,7 @@ public final class Deletions {
     return new Wanted(
         target.key(),
         version,
+        bypasses(exchange, signer, target),
         change(
             exchange,
             signer,

@@ -22,6 +22,7 @@ import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.RequestFields;
@@ -82,7 +83,8 @@ public final class ObjectFields {
           RepresentationFields.METADATA,
           RepresentationFields.TAGS,
           RepresentationFields.S3_EXPIRES,
-          RepresentationFields.S3_CHECKSUM);
+          RepresentationFields.S3_CHECKSUM,
+          RepresentationFields.LOCK);
 
   private ObjectFields() {}
 
@@ -191,13 +193,13 @@ public final class ObjectFields {
     fields.remove(RepresentationFields.MD5);
     fields.putIfAbsent(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES);
     RepresentationFields all = new RepresentationFields(fields);
-    if (all.without(RepresentationFields.TAGS).size() > MAX_FIELD_BYTES) {
+    if (all.withoutLock().without(RepresentationFields.TAGS).size() > MAX_FIELD_BYTES) {
       throw new S3Error(
           400,
           "MetadataTooLarge",
           "The metadata and headers of an object have at most 4,000 bytes together, percent-encoded.");
     }
-    if (all.size() > MAX_FIELD_BYTES) {
+    if (all.withoutLock().size() > MAX_FIELD_BYTES) {
       throw Tags.tooLarge();
     }
     return PutOptions.of(all).withMd5(true);
@@ -216,6 +218,7 @@ public final class ObjectFields {
         ENCODING, (name, encodings) -> Strings.emptyToNull(withoutChunks(encodings)));
     put(fields, RepresentationFields.METADATA, metadata(request));
     put(fields, RepresentationFields.TAGS, Tags.of(exchange).text());
+    put(fields, RepresentationFields.LOCK, LockFields.of(request).text());
     fields.remove(RepresentationFields.PARTS_MD5);
     fields.remove(RepresentationFields.S3_EXPIRES);
     fields.remove(RepresentationFields.S3_CHECKSUM);
@@ -288,6 +291,7 @@ public final class ObjectFields {
         && asked.isEmpty()) {
       StoredChecksum.allOf(value).forEach(sum -> exchange.header(sum.header(), sum.text()));
     }
+    LockFields.write(ObjectLock.of(value.fields()), exchange::header);
     writeMetadata(value, exchange::header);
   }
 

@@ -189,7 +189,8 @@ public final class ObjectRoutes {
     PutOptions options =
         isReplaced.test("metadata") ? ObjectFields.stored(exchange) : PutOptions.of(source);
     String tags = isReplaced.test("tagging") ? Tags.of(exchange).text() : source.tags().orElse("");
-    RepresentationFields fields = options.fields().withTags(tags);
+    RepresentationFields fields =
+        LockFields.of(new RequestFields(exchange)).addTo(options.fields().withTags(tags));
     return PutOptions.of(StoredChecksum.of(source).map(sum -> sum.addTo(fields)).orElse(fields))
         .withMd5(options.wantsMd5());
   }

@@ -18,6 +18,8 @@ public enum Operation {
   LIFECYCLE,
   CORS,
   BUCKET_TAGS,
+  BUCKET_LOCK,
+  ENCRYPTION,
   LIST_OBJECTS,
   LIST_VERSIONS,
   LIST_UPLOADS,
@@ -25,6 +27,8 @@ public enum Operation {
   ACL,
   GET_ATTRIBUTES,
   TAGS,
+  RETENTION,
+  LEGAL_HOLD,
   GET_OBJECT,
   PUT_OBJECT,
   COPY_OBJECT,
@@ -46,15 +50,24 @@ public enum Operation {
       return method.equals("GET") || method.equals("HEAD") ? LIST_BUCKETS : UNSUPPORTED;
     }
     if (parameters.has("acl")) {
-      return method.equals("GET") || method.equals("PUT") ? ACL : UNSUPPORTED;
+      return isGetOrPut(method) ? ACL : UNSUPPORTED;
     }
     return target.isObject() ? ofObject(exchange, parameters) : ofBucket(method, parameters);
+  }
+
+  private static boolean isGetOrPut(String method) {
+    return method.equals("GET") || method.equals("PUT");
   }
 
   private static Operation ofObject(Exchange exchange, Parameters parameters) {
     String method = exchange.method();
     if (parameters.has("tagging")) {
       return OF_SETTINGS.contains(method) ? TAGS : UNSUPPORTED;
+    }
+    if (parameters.has("retention") || parameters.has("legal-hold")) {
+      return !isGetOrPut(method)
+          ? UNSUPPORTED
+          : parameters.has("retention") ? RETENTION : LEGAL_HOLD;
     }
     if (parameters.has("uploadId")) {
       return switch (method) {
@@ -89,7 +102,13 @@ public enum Operation {
       return BUCKET_TAGS;
     }
     if (parameters.has("versioning")) {
-      return method.equals("GET") || method.equals("PUT") ? VERSIONING : UNSUPPORTED;
+      return isGetOrPut(method) ? VERSIONING : UNSUPPORTED;
+    }
+    if (parameters.has("object-lock") && isGetOrPut(method)) {
+      return BUCKET_LOCK;
+    }
+    if (parameters.has("encryption") && isGetOrPut(method)) {
+      return ENCRYPTION;
     }
     if (FixedSettings.of(method, parameters).isPresent()) {
       return FIXED_SETTING;
@@ -122,10 +141,19 @@ public enum Operation {
       case LIFECYCLE -> parameter.equals("lifecycle");
       case VERSIONING -> parameter.equals("versioning");
       case FIXED_SETTING -> FixedSettings.isName(parameter);
+      case BUCKET_LOCK -> parameter.equals("object-lock");
+      case ENCRYPTION -> parameter.equals("encryption");
+      case RETENTION -> parameter.equals("retention");
+      case LEGAL_HOLD -> parameter.equals("legal-hold");
       case CORS -> parameter.equals("cors");
       case TAGS, BUCKET_TAGS -> parameter.equals("tagging");
       default -> false;
     };
+  }
+
+  /** Whether its fields describe a new object. */
+  public boolean describesObject() {
+    return this == PUT_OBJECT || this == COPY_OBJECT || this == BEGIN_UPLOAD;
   }
 
   /** Whether it lists keys of all workers. */

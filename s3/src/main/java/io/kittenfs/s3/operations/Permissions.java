@@ -90,7 +90,7 @@ public final class Permissions {
           throw S3Error.denied("The token is for other buckets.");
         }
       }
-      case POLICY, LIFECYCLE -> {
+      case POLICY, LIFECYCLE, BUCKET_LOCK -> {
         if (method.equals("GET")) {
           control.require(token, method, target.text());
         } else {
@@ -100,7 +100,8 @@ public final class Permissions {
       case CREATE_BUCKET, DELETE_OBJECTS, UNSUPPORTED -> {
         // The first two check for themselves.
       }
-      case DELETE_BUCKET, CORS, BUCKET_TAGS -> control.require(token, method, target.text());
+      case DELETE_BUCKET, CORS, BUCKET_TAGS, ENCRYPTION ->
+          control.require(token, method, target.text());
       default -> control.require(token, method, start);
     }
   }

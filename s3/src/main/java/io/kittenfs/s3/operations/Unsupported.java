@@ -60,9 +60,9 @@ public final class Unsupported {
   /** How the names of header fields begin that a client relies on. */
   private static final List<String> DEMANDS =
       List.of(
-          "x-amz-server-side-encryption",
+          Encryption.HEADER + "-",
           "x-amz-copy-source-server-side-encryption",
-          "x-amz-object-lock-",
+          "x-amz-object-lock-event-",
           "x-amz-write-offset-bytes",
           "x-amz-meta-snowball-auto-extract",
           "x-minio-extract",
@@ -81,6 +81,8 @@ public final class Unsupported {
           Operation.GET_OBJECT,
           Operation.DELETE_OBJECT,
           Operation.TAGS,
+          Operation.RETENTION,
+          Operation.LEGAL_HOLD,
           Operation.ACL,
           Operation.GET_ATTRIBUTES);
 
@@ -104,12 +106,6 @@ public final class Unsupported {
     if (operation == Operation.DELETE_OBJECT
         && fields.header(FORCE).filter("true"::equalsIgnoreCase).isPresent()) {
       throw S3Error.notImplemented(FORCE + ". Delete the objects one by one");
-    }
-    if (fields
-        .header("x-amz-bucket-object-lock-enabled")
-        .filter("true"::equalsIgnoreCase)
-        .isPresent()) {
-      throw S3Error.notImplemented("object lock");
     }
     String method = exchange.method();
     boolean isChange = !method.equals("GET") && !method.equals("HEAD");

@@ -177,7 +177,8 @@ public record VersionList(ClusterKeys keys) {
                           null,
                           null,
                           null,
-                          listed.get().entry()))));
+                          listed.get().entry(),
+                          null))));
     }
     return items;
   }

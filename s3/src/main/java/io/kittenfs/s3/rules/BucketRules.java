@@ -6,8 +6,10 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
@@ -90,6 +92,24 @@ public final class BucketRules {
     Map<String, String> tags =
         isPut ? Tags.ofBucket(CheckedBody.document(exchange, signer)).values() : Map.of();
     change(exchange, signer, PrefixRules.Change.ofTags(bucket.bucket(), tags), isPut ? 200 : 204);
+  }
+
+  public void lock(Exchange exchange, Signer signer, Target bucket) throws IOException {
+    BucketSettings now = settings(bucket);
+    if (exchange.method().equals("GET")) {
+      if (!now.lock().enabled()) {
+        throw new S3Error(
+            404, "ObjectLockConfigurationNotFoundError", "This bucket has no object lock.");
+      }
+      LockConfiguration.xml(now.lock()).write(exchange, 200);
+      return;
+    }
+    LockRule rule = LockConfiguration.parse(CheckedBody.document(exchange, signer), now.lock());
+    if (now.versioning() != Versioning.ENABLED) {
+      throw new S3Error(
+          409, "InvalidBucketState", "Object lock needs versioning. Enable that first.");
+    }
+    change(exchange, signer, PrefixRules.Change.ofLock(bucket.bucket(), rule), 200);
   }
 
   private BucketSettings settings(Target bucket) {

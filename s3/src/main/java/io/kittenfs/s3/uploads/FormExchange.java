@@ -24,7 +24,7 @@ final class FormExchange extends InternalExchange {
   private static final Pattern OBJECT_FIELDS =
       Pattern.compile(
           String.join("|", RepresentationFields.NAMES)
-              + "|Expires|Content-MD5|x-amz-meta-.+|x-amz-checksum-.+",
+              + "|Expires|Content-MD5|x-amz-meta-.+|x-amz-checksum-.+|x-amz-object-lock-.+",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
   /** RFC 9110, section 5.6.2. */

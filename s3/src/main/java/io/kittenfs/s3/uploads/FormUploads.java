@@ -8,6 +8,8 @@ import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.operations.Buckets;
+import io.kittenfs.s3.operations.Encryption;
+import io.kittenfs.s3.operations.ObjectLocks;
 import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
@@ -27,6 +29,8 @@ public final class FormUploads {
 
   private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
   private final ObjectRoutes objects;
+  private final ObjectLocks locks;
+  private final Encryption encryption;
   private final ObjectNames names;
   private final Buckets buckets;
   private final Signatures signatures;
@@ -35,12 +39,16 @@ public final class FormUploads {
 
   public FormUploads(
       ObjectRoutes objects,
+      ObjectLocks locks,
+      Encryption encryption,
       ObjectNames names,
       Buckets buckets,
       Signatures signatures,
       AccessControl control,
       InstantSource clock) {
     this.objects = objects;
+    this.locks = locks;
+    this.encryption = encryption;
     this.names = names;
     this.buckets = buckets;
     this.signatures = signatures;
@@ -70,6 +78,8 @@ public final class FormUploads {
         name -> form.field(name).filter(it -> !it.isBlank()).isPresent());
     buckets.require(exchange, bucket);
     FormExchange put = new FormExchange(exchange, form, allowedLengths(form, named));
+    locks.requirePossible(put, target);
+    encryption.admit(exchange, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
     objects.put(put, signer, target.key());
     put.answered().forEach(field -> exchange.header(field.getName(), field.getValue()));
     answer(exchange, form, target, put.answered().get("ETag"));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.error.KittenException;
 import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Set;
@@ -20,8 +22,14 @@ import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
  * Sends requests of S3, which the AWS SDK signs.
  *
  * @param token the answer that created it
+ * @param clockError how far the clock of the signer is ahead
  */
-public record S3Requests(TestedCluster cluster, JsonNode token) {
+public record S3Requests(TestedCluster cluster, JsonNode token, Duration clockError) {
+  /** With a clock that is right. */
+  public S3Requests(TestedCluster cluster, JsonNode token) {
+    this(cluster, token, Duration.ZERO);
+  }
+
   /** Refusals that a fault explains. A node may lack a token, have a wrong clock, or be frozen. */
   private static final Set<String> TRANSIENT =
       Set.of(
@@ -114,7 +122,8 @@ public record S3Requests(TestedCluster cluster, JsonNode token) {
                     .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1")
                     .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
                     .putProperty(
-                        AwsV4HttpSigner.SIGNING_CLOCK, cluster.clock().withZone(ZoneOffset.UTC)))
+                        AwsV4HttpSigner.SIGNING_CLOCK,
+                        InstantSource.offset(cluster.clock(), clockError).withZone(ZoneOffset.UTC)))
         .request();
   }
 }

@@ -3,20 +3,25 @@ package io.kittenfs.store.blob;
 import com.google.common.collect.Comparators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.store.database.Damage;
+import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -53,6 +58,12 @@ public final class BlobKeeper implements AutoCloseable {
   private final MissingBlobs missing = new MissingBlobs(MAX_MISSING);
 
   private final Job task;
+
+  /**
+   * The files of locked versions that no copy has. They do not count as missing: their records
+   * cannot be deleted, so they would hold up each change of members for as long as they are locked.
+   */
+  private final Set<BlobId> lost = ConcurrentHashMap.newKeySet();
 
   /** The waiting readers, in the order of their arrival. */
   private final Queue<Reader> awaiting = new ConcurrentLinkedQueue<>();
@@ -113,7 +124,13 @@ public final class BlobKeeper implements AutoCloseable {
    * the value is committed; does not block.
    */
   public void committed(BlobContent blob) {
-    if (!peers.hasOthers() || files.has(blob.id(), blob.size()) || !reaper.isLive(blob.id())) {
+    if (!peers.hasOthers()) {
+      if (reaper.isLocked(blob.id()) && !files.has(blob.id())) {
+        noteLost(blob.id());
+      }
+      return;
+    }
+    if (files.has(blob.id(), blob.size()) || !reaper.isLive(blob.id())) {
       return;
     }
     if (missing.add(blob)) {
@@ -121,6 +138,35 @@ public final class BlobKeeper implements AutoCloseable {
     } else {
       scanAgain = true;
     }
+  }
+
+  private void noteLost(BlobId id) {
+    if (lost.add(id)) {
+      LOGGER.error(
+          "Blob {} belongs to a locked version, and no copy has it. Only a backup has its value",
+          id.hex());
+    }
+  }
+
+  /** The number of locked versions whose file no copy has. */
+  public long lost() {
+    lost.removeIf(id -> !reaper.isLive(id) || files.has(id));
+    return lost.size();
+  }
+
+  /** Whether a record is a locked version that must move without its value. */
+  public boolean isLost(StoredRecord record) throws IOException {
+    Optional<BlobContent> blob =
+        BlobContent.of(record).filter(any -> !ObjectLock.of(record.metadata()).isNone());
+    if (blob.isEmpty()) {
+      return false;
+    }
+    BlobId id = blob.get().id();
+    if (!peers.hasOthers() && damage.has(record) && files.has(id)) {
+      // What is intact of it stays on this disk.
+      files.setAside(id);
+    }
+    return !files.has(id, blob.get().size()) && (!peers.hasOthers() || lost.contains(id));
   }
 
   /** Searches for missing files again after the records were replaced. Does not block. */
@@ -155,6 +201,9 @@ public final class BlobKeeper implements AutoCloseable {
       }
     }
     if (!await(blob)) {
+      if (lost.contains(blob.id())) {
+        throw new NoSuchFileException("no copy has blob " + blob.id().hex());
+      }
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "This worker is still fetching this value's file from another copy. Try"
@@ -208,6 +257,7 @@ public final class BlobKeeper implements AutoCloseable {
       return;
     }
     if (!peers.hasOthers()) {
+      lost.remove(blob.id());
       damage.value(record);
       return;
     }
@@ -321,6 +371,9 @@ public final class BlobKeeper implements AutoCloseable {
       if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
         missing.remove(blob.id());
         fetched++;
+      } else if (reaper.isLocked(blob.id()) && peers.isLost(blob.id())) {
+        noteLost(blob.id());
+        missing.remove(blob.id());
       } else {
         missing.postpone(blob);
         failed++;

@@ -58,6 +58,12 @@ public interface BlobPeers {
   boolean isDropped(BlobId id, LogPosition named);
 
   /**
+   * Whether so many other members say that they lack a file that it cannot be on a majority. Called
+   * after {@link #fetch} has failed.
+   */
+  boolean isLost(BlobId id);
+
+  /**
    * Fetches all rows of the leader's copy, as of one moment, in the format that {@link
    * SnapshotInstall#receiveRows} reads.
    *

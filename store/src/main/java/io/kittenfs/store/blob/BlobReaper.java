@@ -94,6 +94,17 @@ public final class BlobReaper implements AutoCloseable {
     return database.get(RowKeys.liveBlob(id)) != null;
   }
 
+  /** Whether that record has a lock, so that nobody can delete it if the file is lost. */
+  boolean isLocked(BlobId id) {
+    return isLocked(database, id);
+  }
+
+  /** The same in other rows. */
+  public static boolean isLocked(Database rows, BlobId id) {
+    byte[] row = rows.get(RowKeys.liveBlob(id));
+    return row != null && row.length > 0;
+  }
+
   /** Whether this file must stay: a record names it, or it may still be read. */
   public boolean isNamed(BlobId id) {
     return isLive(id) || database.get(RowKeys.deadBlob(id)) != null;

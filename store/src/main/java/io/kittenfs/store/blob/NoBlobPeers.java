@@ -33,6 +33,11 @@ final class NoBlobPeers implements BlobPeers {
   }
 
   @Override
+  public boolean isLost(BlobId id) {
+    return false;
+  }
+
+  @Override
   public boolean isDropped(BlobId id, LogPosition named) {
     return false;
   }

@@ -76,6 +76,11 @@ public final class StagedValues {
     return new ValueWriter(inlineMax, files, () -> BlobId.random(random), clock, room);
   }
 
+  /** Names a large value whose file is lost. */
+  public StagedValue withoutFile(long size, byte[] digest) {
+    return new BlobValue(BlobId.random(random), size, digest, clock.millis());
+  }
+
   /** Starts a value that gets a file even if it is small. */
   public ValueWriter newBlob() {
     return new ValueWriter(0, files, () -> BlobId.random(random), clock, room);

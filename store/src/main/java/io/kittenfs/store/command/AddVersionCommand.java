@@ -51,8 +51,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     PutCommand value = (PutCommand) put;
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
-    StoredRecord saved = saved(value, transaction.retention().author());
     requirePossible(transaction.view(), value);
+    StoredRecord saved = history.newLocks().ofSaved(saved(value, transaction.retention().author()));
     Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
     if (known.isPresent()) {
       return new Stored(known.get().readable().metadata(), false, true);

@@ -22,7 +22,7 @@ public record ClearCommand(int slot) implements StoreCommand<Long> {
     }
     long keys = transaction.view().counters(slot).keys();
     if (keys > 0 || transaction.view().keysAside(slot) > 0) {
-      transaction.drop(slot, state.generation());
+      transaction.dropOwned(slot, state.generation());
       transaction.putSlot(
           slot, transaction.withNewGeneration(slot, state, GenerationState.Status.VISIBLE));
     }

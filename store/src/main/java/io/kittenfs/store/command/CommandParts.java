@@ -55,6 +55,7 @@ final class CommandParts {
   private static final ImmutableList<GivenVersion.Kind> SAVED_VERSIONS =
       ImmutableList.of(GivenVersion.Kind.VERSION, GivenVersion.Kind.MARKER, GivenVersion.Kind.HELD);
 
+  private static final int BYPASS = 0x40;
   private static final long FOREVER = 0;
   private static final long NO_TIME = -1;
 
@@ -227,14 +228,18 @@ final class CommandParts {
   }
 
   private static void putRemoval(ByteBuffer out, Removal removal) {
-    out.put((byte) REMOVALS.indexOf(removal.kind()))
+    out.put((byte) (REMOVALS.indexOf(removal.kind()) | (removal.bypassesGovernance() ? BYPASS : 0)))
         .putLong(removal.version().value())
         .putLong(removal.since().toEpochMilli());
   }
 
   private static Removal removal(ByteBuffer in) {
+    int kind = in.get();
     return new Removal(
-        REMOVALS.get(in.get()), new VersionId(in.getLong()), Instant.ofEpochMilli(in.getLong()));
+        REMOVALS.get(kind & ~BYPASS),
+        new VersionId(in.getLong()),
+        Instant.ofEpochMilli(in.getLong()),
+        (kind & BYPASS) != 0);
   }
 
   /** Only times with a version are a part. */

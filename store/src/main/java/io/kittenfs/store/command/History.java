@@ -3,6 +3,7 @@ package io.kittenfs.store.command;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Origin.Trait;
 import io.kittenfs.model.Versioning;
@@ -60,7 +61,11 @@ final class History {
         setting != Versioning.OFF
             || row.filter(record -> record.metadata().hasId()).isPresent()
             || has(Layer.VERSIONS);
-    this.versioning = hasVersions && setting == Versioning.OFF ? Versioning.SUSPENDED : setting;
+    boolean isLocked = row.filter(record -> !ObjectLock.of(record.metadata()).isNone()).isPresent();
+    this.versioning =
+        isLocked
+            ? Versioning.ENABLED
+            : hasVersions && setting == Versioning.OFF ? Versioning.SUSPENDED : setting;
   }
 
   /** That of a key in a slot that can be written. A version that has expired is deleted first. */
@@ -109,15 +114,33 @@ final class History {
   StoredRecord store(StoredRecord value, boolean isRestored) {
     long version = value.metadata().version();
     StoredRecord stored =
-        value.withOrigin(
-            newOrigin(version)
-                .with(Trait.RESTORED, isRestored && versioning == Versioning.ENABLED));
+        newLocks()
+            .ofNew(isRestored ? value.with(ObjectLock.NONE) : value)
+            .withOrigin(
+                newOrigin(version)
+                    .with(Trait.RESTORED, isRestored && versioning == Versioning.ENABLED));
     displaceNullVersion(version);
     show(stored);
     if (isRestored) {
       stored.blob().ifPresent(transaction::forgetDeadBlob);
     }
     return stored;
+  }
+
+  NewLocks newLocks() {
+    return new NewLocks(view.lockRule(key), transaction.locks().times(), time.millis());
+  }
+
+  /** Gives a version other fields. Its value and its id stay. */
+  void rewrite(HistoryEntry entry, StoredRecord changed) {
+    transaction.writeKeepingValue(
+        slot, entry.layer().in(generation), entry.address(), entry.record(), changed);
+    if (entry.layer() == Layer.VALUES) {
+      row = Optional.of(changed);
+      transaction.changed(slot, state, key.hash(), key, Mark.TOUCHED, time.millis());
+    } else {
+      transaction.logChange(slot, state, entry.address());
+    }
   }
 
   private Origin newOrigin(long version) {
@@ -191,7 +214,7 @@ final class History {
    */
   private void retire(StoredRecord value, long version) {
     if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
-      add(Layer.VERSIONS, ended(value, version).withExpiry(Optional.empty()));
+      add(Layer.VERSIONS, ended(newLocks().ofRetired(value), version).withExpiry(Optional.empty()));
     } else if (retention.keeps() && retention.isOfFormat4()) {
       keepAsInFormat4(value.withOrigin(Origin.NONE).withVersion(version));
     } else if (retention.keeps()) {

@@ -26,6 +26,9 @@ public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<
 
   /** The command itself, whether it keeps, holds or drops a value. */
   static StoreCommand<?> unwrap(StoreCommand<?> command) {
+    if (command instanceof TimedCommand<?> timed) {
+      return unwrap(timed.change());
+    }
     if (command instanceof RetiringCommand<?> retiring) {
       return retiring.change();
     }

@@ -90,7 +90,7 @@ public final class ImportCommand {
       if (state.role() != SlotRole.OWNED) {
         throw state.conflict(slot, "be replaced");
       }
-      transaction.drop(slot, state.generation());
+      transaction.dropOwned(slot, state.generation());
       transaction.show(slot, generation);
       transaction.putSlot(slot, state.showing(generation));
       return imported.counters();

@@ -4,6 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.store.record.HistoryEntry;
@@ -27,6 +28,9 @@ public record RemoveCommand(
   @Override
   public Optional<Metadata> apply(StoreTransaction transaction) {
     History history = History.of(transaction, slot, key, nowMillis);
+    if (removal.bypassesGovernance()) {
+      transaction.locks().bypassGovernance();
+    }
     Optional<StoredRecord> result;
     if (removal.isOrdinaryWithoutVersions()
         && !(removal.kind() == Removal.Kind.VERSION && history.hasVersions())) {
@@ -43,7 +47,7 @@ public record RemoveCommand(
                 new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis)
                     .purge(history)
                     .first();
-            default -> removeVersion(history);
+            default -> removeVersion(transaction.locks(), history);
           };
     }
     assert history.isConsistent() : key;
@@ -94,15 +98,26 @@ public record RemoveCommand(
     return step.next() > 0 ? marker : present.or(step::first);
   }
 
-  private Optional<StoredRecord> removeVersion(History history) {
+  private Optional<StoredRecord> removeVersion(LockGuard locks, History history) {
     Optional<HistoryEntry> entry =
         history
             .entries()
             .find(removal.version(), KeyHistory.VERSIONS)
-            .filter(found -> removal.kind() == Removal.Kind.VERSION || !history.isNeeded(found));
+            .filter(
+                found ->
+                    removal.kind() == Removal.Kind.VERSION || isUnneeded(locks, history, found));
     condition.require(
         entry.filter(found -> !found.isMarker()).map(found -> found.readable().metadata()));
     entry.ifPresent(history::removeVersion);
     return entry.map(HistoryEntry::readable);
+  }
+
+  /** A lifecycle rule passes over what must stay, and comes back the next day. */
+  private static boolean isUnneeded(LockGuard locks, History history, HistoryEntry entry) {
+    Metadata old = entry.metadata();
+    return !history.isNeeded(entry)
+        && !locks.protects(entry.layer(), old)
+        && !(old.origin().is(Origin.Trait.HELD)
+            && old.written().toEpochMilli() > locks.times().heldUpTo());
   }
 }

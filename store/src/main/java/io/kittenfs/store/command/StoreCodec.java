@@ -117,7 +117,9 @@ public final class StoreCodec implements CommandCodec {
           format(NEWEST_VERSION, 65, PurgeCommand.class),
           format(NEWEST_VERSION, 66, RestoreCommand.class),
           format(NEWEST_VERSION, 67, AddVersionCommand.class),
-          format(NEWEST_VERSION, 68, TagVersionCommand.class));
+          format(NEWEST_VERSION, 68, TagVersionCommand.class),
+          format(NEWEST_VERSION, 69, LockCommand.class),
+          format(NEWEST_VERSION, 70, TimedCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

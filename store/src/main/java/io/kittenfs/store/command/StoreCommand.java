@@ -21,6 +21,8 @@ public sealed interface StoreCommand<R> extends Command<R>
         RestoreCommand,
         AddVersionCommand,
         TagVersionCommand,
+        LockCommand,
+        TimedCommand,
         IdempotentPut,
         IdempotentChange,
         UndoCommand,

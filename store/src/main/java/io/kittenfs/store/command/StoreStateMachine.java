@@ -59,6 +59,7 @@ public final class StoreStateMachine implements StateMachine {
         throw new Refusal(ErrorCode.CONFLICT, "This group was dissolved and accepts no slots.");
       }
       R result = change.apply(transaction);
+      transaction.locks().check();
       transaction.usage().write();
       return result;
     }

@@ -7,6 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BucketRows;
@@ -30,6 +31,7 @@ import io.kittenfs.store.record.StoredRecord;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 
@@ -43,14 +45,25 @@ final class StoreTransaction {
   private final ChangeListener listener;
   private final UsageChanges usage;
 
+  private final LockGuard locks;
   private final Retention retention;
 
   StoreTransaction(Transaction txn, ChangeListener listener) {
-    this(txn, listener, new UsageChanges(txn), Retention.NONE);
+    this(
+        txn,
+        listener,
+        new UsageChanges(txn),
+        new LockGuard(new StoreView(txn::get)),
+        Retention.NONE);
   }
 
   private StoreTransaction(
-      Transaction txn, ChangeListener listener, UsageChanges usage, Retention retention) {
+      Transaction txn,
+      ChangeListener listener,
+      UsageChanges usage,
+      LockGuard locks,
+      Retention retention) {
+    this.locks = locks;
     this.usage = usage;
     this.listener = listener;
     this.txn = txn;
@@ -60,7 +73,7 @@ final class StoreTransaction {
 
   /** This transaction for a command that treats the value that it displaces in this way. */
   StoreTransaction with(Retention other) {
-    return new StoreTransaction(txn, listener, usage, other);
+    return new StoreTransaction(txn, listener, usage, locks, other);
   }
 
   Retention retention() {
@@ -95,6 +108,10 @@ final class StoreTransaction {
 
   UsageChanges usage() {
     return usage;
+  }
+
+  LockGuard locks() {
+    return locks;
   }
 
   void putCounted(CountProgress progress) {
@@ -225,7 +242,10 @@ final class StoreTransaction {
     } else {
       addName(after.metadata().key(), slot, generation);
     }
-    after.blob().ifPresent(this::own);
+    assert after.blob().map(id -> txn.get(RowKeys.liveBlob(id))).isEmpty()
+        : "a blob has two owners";
+    own(after);
+    locks.changed(slot, generation, before, Optional.of(after));
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(counters.plus(after)));
@@ -237,6 +257,10 @@ final class StoreTransaction {
   void writeKeepingValue(
       int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
     GenerationState state = view.generation(slot, generation);
+    if (ObjectLock.of(before.metadata()).isNone() != ObjectLock.of(after.metadata()).isNone()) {
+      own(after);
+    }
+    locks.changed(slot, generation, Optional.of(before), Optional.of(after));
     forgetTime(slot, generation, hash, before);
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
@@ -247,6 +271,7 @@ final class StoreTransaction {
   /** Removes a record that the generation holds. */
   void remove(int slot, int generation, KeyHash hash, StoredRecord record) {
     GenerationState state = view.generation(slot, generation);
+    locks.changed(slot, generation, Optional.of(record), Optional.empty());
     txn.delete(RowKeys.record(slot, generation, hash));
     removeName(record.metadata().key(), generation);
     forget(slot, generation, hash, record);
@@ -278,6 +303,26 @@ final class StoreTransaction {
     return found;
   }
 
+  /** Drops the visible generation of an owned slot, which removes all its versions. */
+  void dropOwned(int slot, int generation) {
+    // A store that never had rules has no locks.
+    for (Layer layer : view.writeVersion() == 0 ? Set.<Layer>of() : KeyHistory.VERSIONS) {
+      byte[] rows = RowKeys.records(slot, layer.in(generation));
+      txn.scan(
+          rows,
+          rows,
+          (key, row) -> {
+            locks.changed(
+                slot,
+                layer.in(generation),
+                Optional.of(Formats.decode(row, StoredRecord::decode)),
+                Optional.empty());
+            return true;
+          });
+    }
+    drop(slot, generation);
+  }
+
   /**
    * Marks a generation as no longer needed, with all its layers; a sweep removes its records later.
    */
@@ -291,9 +336,15 @@ final class StoreTransaction {
     }
   }
 
-  private void own(BlobId id) {
-    assert txn.get(RowKeys.liveBlob(id)) == null : "a blob has two owners";
-    txn.put(RowKeys.liveBlob(id), new byte[0]);
+  /** The row of a blob has a byte if its record has a lock. */
+  private void own(StoredRecord record) {
+    record
+        .blob()
+        .ifPresent(
+            id ->
+                txn.put(
+                    RowKeys.liveBlob(id),
+                    new byte[ObjectLock.of(record.metadata()).isNone() ? 0 : 1]));
   }
 
   void forgetDeadBlob(BlobId id) {

@@ -35,7 +35,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
     if (present.isEmpty()) {
       return Optional.empty();
     }
-    Metadata tagged = tagged(present.get().metadata());
+    Metadata tagged = tagged(present.get().metadata(), tags);
     transaction.writeKeepingValue(
         slot,
         state.generation(),
@@ -46,7 +46,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
     return Optional.of(tagged);
   }
 
-  Metadata tagged(Metadata before) {
+  static Metadata tagged(Metadata before, byte[] tags) {
     try {
       RepresentationFields after =
           before.fields().withTags(new String(tags, StandardCharsets.US_ASCII));

@@ -7,6 +7,7 @@ import io.kittenfs.files.SyncedFile;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
@@ -130,12 +131,21 @@ public final class Damage {
           visible(record),
           hasOthers
               ? MENDED
-              : damaged.origin().born() == 0
-                  ? "Store it again, or delete the key"
-                  : "Remove its version "
-                      + damaged.versionId()
-                      + " with S3, or all with kittenfs rm --forever");
+              : !ObjectLock.of(damaged).isNone()
+                  ? "It is locked, so it stays listed. Only a backup has its value"
+                  : damaged.origin().born() == 0
+                      ? "Store it again, or delete the key"
+                      : "Remove its version "
+                          + damaged.versionId()
+                          + " with S3, or all with kittenfs rm --forever");
     }
+  }
+
+  /** Whether the value of a record is known to be damaged. */
+  public boolean has(StoredRecord record) {
+    Metadata value = record.metadata();
+    return Long.valueOf(value.id())
+        .equals(values.get(new Place(value.key().hash(), Layer.VERSIONS.addressOf(value))));
   }
 
   /** The key of a record, encoded for log lines. */

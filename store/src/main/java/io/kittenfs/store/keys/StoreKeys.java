@@ -20,6 +20,7 @@ import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -341,6 +342,13 @@ public final class StoreKeys implements KeyOperations {
   public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
     return change(store -> store.tag(key, id, tags))
         .map(tagged -> new VersionTag(tagged.versionId(), tagged.isMarker()));
+  }
+
+  @Override
+  public Optional<VersionTag> lock(
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
+    return change(store -> store.lock(key, id, change, bypassesGovernance))
+        .map(locked -> new VersionTag(locked.versionId(), locked.isMarker()));
   }
 
   /**

@@ -258,7 +258,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private void forgetOld(SlotSweep sweep, Duration keep, long now) {
     if (Math.abs(now - forgotAt) >= FORGET_MILLIS) {
       forgotten += sweep.forget(Layer.KEPT, now - keep.toMillis());
-      forgotten += sweep.forget(Layer.HELD, now - keep.toMillis());
+      forgotten += sweep.forget(Layer.HELD, clock.millisForReleasing().orElse(0) - keep.toMillis());
       sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
       sweep.forgetMarks(now);
       expired += sweep.expireByVersion(now);

@@ -3,6 +3,8 @@ package io.kittenfs.store.record;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Bytes;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Usage;
 import io.kittenfs.model.Versioning;
@@ -18,9 +20,14 @@ public final class BucketRows {
   private static final byte FORMAT = 1;
   private static final int QUOTA_BYTES = 1 + 2 * Long.BYTES;
 
+  private static final int LOCK_BYTES = 2 + 2 * Integer.BYTES;
+
   /** A setting is written as its index in its list, so add new ones at the end. */
   private static final ImmutableList<Versioning> VERSIONING =
       ImmutableList.of(Versioning.OFF, Versioning.ENABLED, Versioning.SUSPENDED);
+
+  private static final ImmutableList<ObjectLock.Mode> MODES =
+      ImmutableList.of(ObjectLock.Mode.GOVERNANCE, ObjectLock.Mode.COMPLIANCE);
 
   private BucketRows() {}
 
@@ -37,15 +44,38 @@ public final class BucketRows {
         .array();
   }
 
-  /** The row with the rules of a bucket: its quota, then its versioning(1). */
+  /**
+   * The row with the rules of a bucket: its quota, its versioning(1), and with object lock the
+   * mode(1) of its default, which is 0 for none, days(4), years(4) and whether it renews(1).
+   */
   public static byte[] encode(WriteRules rules, String bucket) {
     Quota quota = rules.quotas().getOrDefault(bucket, Quota.NONE);
-    return ByteBuffer.allocate(QUOTA_BYTES + 1)
-        .put(FORMAT)
-        .putLong(quota.maxBytes())
-        .putLong(quota.maxObjects())
-        .put((byte) VERSIONING.indexOf(rules.versioning().getOrDefault(bucket, Versioning.OFF)))
-        .array();
+    LockRule lock = rules.locks().getOrDefault(bucket, LockRule.OFF);
+    ByteBuffer row =
+        ByteBuffer.allocate(QUOTA_BYTES + 1 + (lock.enabled() ? LOCK_BYTES : 0))
+            .put(FORMAT)
+            .putLong(quota.maxBytes())
+            .putLong(quota.maxObjects())
+            .put(
+                (byte) VERSIONING.indexOf(rules.versioning().getOrDefault(bucket, Versioning.OFF)));
+    if (lock.enabled()) {
+      row.put((byte) (lock.mode() == null ? 0 : MODES.indexOf(lock.mode()) + 1))
+          .putInt(lock.days())
+          .putInt(lock.years())
+          .put((byte) (lock.renews() ? 1 : 0));
+    }
+    return row.array();
+  }
+
+  /** Reads the rule for locks in that row. */
+  public static LockRule lock(byte[] row) {
+    if (row == null || row.length <= QUOTA_BYTES + 1) {
+      return LockRule.OFF;
+    }
+    ByteBuffer in = ByteBuffer.wrap(row, QUOTA_BYTES + 1, LOCK_BYTES);
+    int mode = in.get();
+    return new LockRule(
+        true, mode == 0 ? null : MODES.get(mode - 1), in.getInt(), in.getInt(), in.get() != 0);
   }
 
   /** Reads counters; null stands for a bucket that holds nothing. */
@@ -94,7 +124,10 @@ public final class BucketRows {
             quota -> !quota.equals(Quota.NONE)),
         Maps.filterValues(
             Maps.transformValues(rows, row -> Formats.decode(row, BucketRows::versioning)),
-            state -> state != Versioning.OFF));
+            state -> state != Versioning.OFF),
+        Maps.filterValues(
+            Maps.transformValues(rows, row -> Formats.decode(row, BucketRows::lock)),
+            LockRule::enabled));
   }
 
   private static ByteBuffer open(byte[] row) {

@@ -7,6 +7,7 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.Usage;
@@ -136,6 +137,13 @@ public final class StoreView {
         : BucketName.of(key)
             .map(bucket -> read(RowKeys.quota(bucket), BucketRows::versioning))
             .orElse(Versioning.OFF);
+  }
+
+  /** The same for locks. */
+  public LockRule lockRule(Key key) {
+    return versioning(key) == Versioning.OFF
+        ? LockRule.OFF
+        : read(RowKeys.quota(BucketName.of(key).orElseThrow()), BucketRows::lock);
   }
 
   /** The entry of a key in the index of former values. */

@@ -7,6 +7,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.RepresentationFields;
 import java.nio.ByteBuffer;
@@ -59,6 +60,11 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   /** This record with another origin. */
   public StoredRecord withOrigin(Origin origin) {
     return new StoredRecord(metadata.withOrigin(origin), value);
+  }
+
+  /** This record with another lock. */
+  public StoredRecord with(ObjectLock lock) {
+    return new StoredRecord(metadata.withFields(lock.addTo(metadata.fields())), value);
   }
 
   /** A delete marker. */

@@ -29,6 +29,7 @@ import java.util.Optional;
  *   or per removal: 2(1) hash(32)
  *   or per record of another {@link Layer}: the same with its code(1)
  *   before a record that has one: 127(1) origin(2+n)
+ *   before a locked version whose value is lost, and does not follow: 126(1)
  * then: 0(1) records(8) bytes(8)
  * </pre>
  *
@@ -39,6 +40,7 @@ public final class TransferFormat {
   private static final long MAGIC_ONLY_TYPE = 0x4b495454454e3032L;
   private static final byte END = 0;
   private static final byte REMOVAL = 2;
+  private static final byte LOST = 126;
   private static final byte ORIGIN = 127;
   private static final int DIGEST_BYTES = 32;
   private static final long NEVER = 0;
@@ -46,7 +48,7 @@ public final class TransferFormat {
   private TransferFormat() {}
 
   /** An element of a stream. */
-  public sealed interface Item permits Header, Removal, End {}
+  public sealed interface Item permits Header, Lost, Removal, End {}
 
   /**
    * The metadata of a record, which precedes its value.
@@ -55,6 +57,9 @@ public final class TransferFormat {
    * @param layer that of the record
    */
   public record Header(Metadata metadata, Layer layer) implements Item {}
+
+  /** A record without its value. */
+  public record Lost(Header header) implements Item {}
 
   /**
    * The removal of a key.
@@ -103,6 +108,13 @@ public final class TransferFormat {
     out.writeLong(metadata.size());
     out.write(record.value().digest());
     writeBytes(out, FurtherFields.encode(metadata.fields()));
+  }
+
+  /** Writes a record whose value is lost. */
+  public static void writeLost(DataOutputStream out, StoredRecord record, Layer layer)
+      throws IOException {
+    out.writeByte(LOST);
+    writeHeader(out, record, layer);
   }
 
   /**
@@ -156,6 +168,16 @@ public final class TransferFormat {
    */
   public static Item read(DataInputStream in, boolean further) throws IOException {
     byte code = in.readByte();
+    if (code != LOST) {
+      return read(in, further, code);
+    }
+    if (read(in, further, in.readByte()) instanceof Header header) {
+      return new Lost(header);
+    }
+    throw damaged();
+  }
+
+  private static Item read(DataInputStream in, boolean further, byte code) throws IOException {
     return switch (code) {
       case REMOVAL -> new Removal(KeyHash.ofBytes(readFully(in, KeyHash.BYTES)));
       case END -> new End(in.readLong(), in.readLong());

@@ -1,7 +1,9 @@
 package io.kittenfs.store.runtime;
 
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.UsagePage;
+import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -10,9 +12,12 @@ import java.util.function.Supplier;
  *
  * @param rules the settings as its worker last received them
  * @param usage asks all groups for a page that begins with the bucket of this name
+ * @param maxRetention the longest time for which a version can be locked
  */
-public record ClusterBuckets(Supplier<PrefixRules> rules, Function<String, UsagePage> usage) {
+public record ClusterBuckets(
+    Supplier<PrefixRules> rules, Function<String, UsagePage> usage, Duration maxRetention) {
   /** For a store of no cluster. */
   public static final ClusterBuckets NONE =
-      new ClusterBuckets(() -> PrefixRules.NONE, bucket -> UsagePage.UNCOUNTED);
+      new ClusterBuckets(
+          () -> PrefixRules.NONE, bucket -> UsagePage.UNCOUNTED, LockRule.DEFAULT_MAX);
 }

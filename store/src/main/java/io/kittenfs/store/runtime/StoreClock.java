@@ -20,6 +20,8 @@ import java.util.function.Supplier;
  * @param checked its time for commands and sweeps
  * @param firstComparison completes when commands and reads need not wait for that check any longer
  * @param steady as {@link System#nanoTime}, a clock that is never set
+ * @param cautious the time in milliseconds since 1970 by a clock that runs only while its worker
+ *     does, and that no wall clock sets
  * @param objection why commands must not use this time, and what to do about it, as a message;
  *     empty while they may
  * @param scheduler runs the background work of the store
@@ -29,6 +31,7 @@ public record StoreClock(
     Supplier<CheckedTime> checked,
     CompletableFuture<?> firstComparison,
     LongSupplier steady,
+    LongSupplier cautious,
     Supplier<Optional<String>> objection,
     Scheduler scheduler) {
   /** Enough for three heartbeats, and less than a request waits for a worker. */
@@ -45,6 +48,7 @@ public record StoreClock(
         () -> CheckedTime.trusted(source.millis()),
         CompletableFuture.completedFuture(null),
         steady,
+        source::millis,
         objection,
         scheduler);
   }
@@ -89,5 +93,13 @@ public record StoreClock(
   /** The time by which sweeps delete; empty while they must wait. */
   public OptionalLong millisForDeleting() {
     return objection.get().isPresent() ? OptionalLong.empty() : checked.get().forDeleting();
+  }
+
+  /** The time by which locks and held values end: the one that both clocks have reached. */
+  public OptionalLong millisForReleasing() {
+    OptionalLong wall = millisForDeleting();
+    return wall.isEmpty()
+        ? wall
+        : OptionalLong.of(Math.min(wall.getAsLong(), cautious.getAsLong()));
   }
 }

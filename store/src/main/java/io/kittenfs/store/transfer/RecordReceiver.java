@@ -2,6 +2,7 @@ package io.kittenfs.store.transfer;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.IncomingRecord;
@@ -66,6 +67,15 @@ public final class RecordReceiver implements Closeable {
         take(IncomingRecord.of(header.layer(), record));
         records++;
         bytes += header.metadata().size();
+      } else if (item instanceof TransferFormat.Lost lost) {
+        Metadata metadata = lost.header().metadata();
+        StagedValue missing = values.withoutFile(metadata.size(), metadata.digest().asBytes());
+        // By itself, since it has nothing to stage.
+        write();
+        writer.accept(
+            List.of(IncomingRecord.of(lost.header().layer(), new StoredRecord(metadata, missing))));
+        records++;
+        bytes += metadata.size();
       } else if (item instanceof TransferFormat.Removal removal) {
         take(IncomingRecord.removal(removal.hash()));
       }

@@ -11,6 +11,7 @@ import io.kittenfs.log.BatchApplier;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
+import io.kittenfs.store.blob.BlobReaper;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.record.BlobId;
@@ -147,11 +148,16 @@ public final class SnapshotInstall implements Closeable {
 
   /**
    * Continues without the file of a large value that the received rows name, because a later entry
-   * of the log drops the value. Until that entry is applied, reads of the value are refused with
-   * UNAVAILABLE.
+   * of the log drops the value, or because no copy has the file of a locked version. Until that
+   * entry is applied, reads of the value are refused with UNAVAILABLE.
    */
   public void doWithout(BlobContent blob) {
     dropped.add(blob.id());
+  }
+
+  /** Whether the received rows name a file for a locked version. */
+  public boolean isLocked(BlobContent blob) {
+    return BlobReaper.isLocked(received().database(), blob.id());
   }
 
   /** Passes on each large value that the received rows name and whose file is still needed. */

@@ -156,6 +156,12 @@ public final class StoreExport implements Closeable {
   }
 
   private void write(DataOutputStream out, StoredRecord record, Layer layer) throws IOException {
+    if (blobs.isLost(record)) {
+      LOGGER.error(
+          "A locked version of the key {} moves without its lost value", Damage.visible(record));
+      TransferFormat.writeLost(out, record, layer);
+      return;
+    }
     TransferFormat.writeHeader(out, record, layer);
     try (OpenValue value = open(record)) {
       value.writeTo(out, 0, record.metadata().size());

@@ -7,6 +7,7 @@ import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Precondition;
@@ -224,6 +225,28 @@ final class SampleCommands {
                                 Set.of(Origin.Trait.HAS_ID, Origin.Trait.HELD),
                                 "cat",
                                 "dog"))))));
+    all.put("LockCommand", new LockCommand(513, key, move, "legal-hold=on", true, now));
+    all.put(
+        "TimedCommand",
+        new TimedCommand<>(
+            1,
+            2,
+            3,
+            4,
+            new RemoveCommand(
+                513,
+                key,
+                Removal.ofVersion(new VersionId(move)).bypassing(true),
+                new Precondition.None(),
+                now)));
+    all.put(
+        "WriteRulesCommand.lock",
+        WriteRulesCommand.of(
+            new WriteRules(
+                epoch,
+                ImmutableSortedMap.of(),
+                ImmutableSortedMap.of("box", Versioning.ENABLED),
+                ImmutableSortedMap.of("box", LockRule.renewing(30)))));
     return all;
   }
 

@@ -141,6 +141,18 @@ public final class AccessControl {
         : SafeWriteExchange.ofChange(exchange);
   }
 
+  /**
+   * Refuses a token while any bucket has object lock. A lock must hold against a stolen admin
+   * token, so what could give up data needs the secret, which only the machines have.
+   */
+  public void requireSecretBesideLocks(Exchange exchange) {
+    if (callers != null && identified(exchange).token().isPresent() && rules().haveLocks()) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "This could give up locked versions, so no token may do it. Send the cluster's secret, from the file cluster-secret, as the token. Nothing was changed.");
+    }
+  }
+
   /** The current rules for prefixes. */
   public PrefixRules rules() {
     return rules.get();

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -45,6 +46,9 @@ public final class Routes {
 
   /** The path below which health checks for MinIO arrive. */
   public static final String MINIO_HEALTH = "/minio/health/";
+
+  /** The parameters with which a request gives up data. */
+  private static final List<String> GIVING_UP = List.of("accept_loss", "discard");
 
   private final OtherRoutes others;
   private final KeyRouter keys;
@@ -472,10 +476,25 @@ public final class Routes {
         path,
         (exchange, status) -> {
           Optional<String> admin = control.admin(exchange);
-          answer(exchange, route);
+          answer(exchange, besideLocks(path, route));
           admin.ifPresent(name -> control.log(exchange, name, status.getAsInt()));
         });
     return this;
+  }
+
+  /** With these routes, a sender could pose as a node, or make the master forget where data is. */
+  private static boolean isOfNodes(String path) {
+    return path.startsWith("/local/") || Set.of("/heartbeat", "/clear", "/close").contains(path);
+  }
+
+  /** Wraps a route for admins that changes something. */
+  private Route besideLocks(String path, Route route) {
+    return exchange -> {
+      if (isOfNodes(path) || GIVING_UP.stream().anyMatch(exchange.query()::flag)) {
+        control.requireSecretBesideLocks(exchange);
+      }
+      route.handle(exchange);
+    };
   }
 
   private void answer(Exchange exchange, Route route) {

@@ -1,6 +1,8 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.model.LockRule;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,16 +14,21 @@ import java.util.Optional;
  * @param buckets exist without being created
  * @param root keys with all rights that this node accepts, besides those of tokens
  * @param likeMinio whether to answer as MinIO does where KittenFS is otherwise more careful
+ * @param maxRetention the longest time for which a version can be locked
+ * @param encryptedDisk the operator's statement that the disk of this node is encrypted
  */
 public record S3Settings(
     List<String> domains,
     boolean strictBuckets,
     List<String> buckets,
     Optional<ChosenKeys> root,
-    boolean likeMinio) {
+    boolean likeMinio,
+    Duration maxRetention,
+    boolean encryptedDisk) {
   /** Those without any flag. */
   public static final S3Settings DEFAULT =
-      new S3Settings(List.of(), false, List.of(), Optional.empty(), false);
+      new S3Settings(
+          List.of(), false, List.of(), Optional.empty(), false, LockRule.DEFAULT_MAX, false);
 
   /** Copies the lists. */
   public S3Settings {

@@ -86,5 +86,37 @@
  * its requests (16 MiB); with a smaller one, bodies that wait for a thread would block those that
  * have one. Nodes use HTTP/1.1 among themselves: only there can a closed connection be noticed
  * before a write is sent.
+ *
+ * <h2>What to check at an upgrade</h2>
+ *
+ * <p>These classes rely on more than a library promises:
+ *
+ * <ul>
+ *   <li>Jetty, in {@code Http1Connections}, {@code GetFastPath}: the internal {@code
+ *       HttpConnection}: it calls {@code isRequestBufferEmpty} before it reads, and takes bytes
+ *       through {@code onUpgradeTo}. Check the source of {@code onFillable}; {@code
+ *       GetFastPathTest}, {@code FastPathChangesNoAnswerTest}, {@code
+ *       OneThreadReadsAConnectionTest}, {@code LastRequestTest}.
+ *   <li>Jetty, in {@code InputWatch}, {@code WaitingClient}: that a pending read can be failed
+ *       without harm to its connection, and that a longer idle timeout replaces a running one.
+ *       Check {@code ClientsThatWaitIT}.
+ *   <li>Jetty, in {@code Http2Connections}: the order in which its session listener and {@code
+ *       HttpStream} are called. Check {@code Http2RequestsIT}.
+ *   <li>Jetty, in {@code SocketLimit}: that {@code NetworkConnectionLimit} counts a socket until
+ *       {@code onClosed}. Check {@code TooManyConnectionsIT}.
+ *   <li>Jetty, in {@code GracefulStop}: that a shutdown idle timeout of -1 leaves connections
+ *       alone. Check {@code ServiceLifeTest}.
+ *   <li>Jetty, in {@code LiveConnections}, {@code WaitingRequests}: when the client's pool hands
+ *       out a connection, and which requests a failed connect aborts. Check {@code NodeClientTest},
+ *       {@code FailedConnectTest}.
+ *   <li>Jetty, in {@code NodeHttp.sent}, {@code AwaitedResponse}: that a request without a
+ *       connection has sent nothing, and that an early response can be read. Check {@code
+ *       ClusterClientTest}, {@code BodiesOnTheWayTest}.
+ *   <li>Javalin, in {@code HttpService}, {@code JettySetup}: {@code unsafe}: our own Jetty server
+ *       and servlet, and the list of routes. Check {@code GuardsTest}, {@code
+ *       RoutesOfAMasterAreGuardedTest}.
+ *   <li>OkHttp, in {@code OwnCertificate}: the internal {@code OkHostnameVerifier}. Check {@code
+ *       NamesOfACertificateTest}.
+ * </ul>
  */
 package io.kittenfs.http.server;

@@ -123,7 +123,8 @@ final class SnapshotDownload implements SnapshotSource {
           if (fetch(install, blob, isCancelled)) {
             return;
           }
-          if (peers.isDropped(blob.id(), install.position())) {
+          if (peers.isDropped(blob.id(), install.position())
+              || (install.isLocked(blob) && peers.isLost(blob.id()))) {
             install.doWithout(blob);
           } else {
             missing.incrementAndGet();

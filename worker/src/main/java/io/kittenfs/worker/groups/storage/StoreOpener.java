@@ -15,6 +15,7 @@ import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.WorkerFormat;
+import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.WorkerClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ public record StoreOpener(
     Fsync fsync,
     long verifyRate,
     WorkerClock clock,
+    CautiousClock cautious,
     SpaceGuard space,
     Supplier<Optional<Duration>> keepDeleted,
     IntSupplier commonFormat,
@@ -113,7 +115,13 @@ public record StoreOpener(
       throws IOException {
     StoreClock time =
         new StoreClock(
-            clock, this::time, clock.firstComparison(), scheduler::nanoTime, objection, scheduler);
+            clock,
+            this::time,
+            clock.firstComparison(),
+            scheduler::nanoTime,
+            cautious::millis,
+            objection,
+            scheduler);
     return Store.open(
         directory, engine, options.verifying(verifyRate), logs, space, time, random, peers);
   }

@@ -186,6 +186,11 @@ class SnapshotDownloadTest {
     }
 
     @Override
+    public boolean isLost(BlobId id) {
+      return false;
+    }
+
+    @Override
     public boolean isDropped(BlobId id, LogPosition named) {
       return leader.blobs().hasDropped(id, named);
     }

@@ -1,0 +1,92 @@
+package io.kittenfs.app.home;
+
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.worker.registration.CautiousClock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Sets the {@link CautiousClock} of the workers in a directory, which no request can do. */
+@Command(
+    name = "confirm-time",
+    description = {
+      "Confirms that the clock of this machine is right, so that locks and held values end on time again after it was off.",
+      "Run it on the machine, as a user who may write its data directory."
+    },
+    mixinStandardHelpOptions = true)
+public final class ConfirmTime implements Callable<Integer> {
+  @Parameters(
+      index = "0",
+      paramLabel = "TODAY",
+      description = "The date, such as 2027-01-31. Take it from a calendar, not from this machine.")
+  private LocalDate today;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "DIR",
+      defaultValue = "kittenfs-data",
+      description = "The directory of serve, or of a worker; kittenfs-data by default.")
+  private Path directory;
+
+  @Spec private CommandSpec command;
+
+  private final InstantSource clock;
+
+  public ConfirmTime(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    List<Path> workers =
+        Stream.concat(
+                Stream.of(directory), new Home(directory).workers(0).stream().map(Home.Node::data))
+            .filter(data -> Files.exists(data.resolve("identity.json")))
+            .toList();
+    if (workers.isEmpty()) {
+      throw new ParameterException(
+          command.commandLine(),
+          directory
+              + " has no worker, or this user may not read it. Name the directory of kittenfs serve.");
+    }
+    Instant now = clock.instant();
+    // It is that day in some time zone.
+    if (now.isBefore(today.atStartOfDay().toInstant(ZoneOffset.ofHours(14)))
+        || now.isAfter(today.plusDays(1).atStartOfDay().toInstant(ZoneOffset.ofHours(-12)))) {
+      command
+          .commandLine()
+          .getErr()
+          .printf(
+              "The clock of this machine says %s, which is not %s. Set it first; nothing was changed.%n",
+              now.truncatedTo(ChronoUnit.SECONDS), today);
+      return ExitCode.SOFTWARE;
+    }
+    for (Path data : workers) {
+      SyncedFile.replace(
+          data.resolve(CautiousClock.CONFIRMED), (now + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+    command
+        .commandLine()
+        .getOut()
+        .printf(
+            "Confirmed %s. A running worker takes it within seconds, any other at its start.%n",
+            now.truncatedTo(ChronoUnit.SECONDS));
+    return ExitCode.OK;
+  }
+}

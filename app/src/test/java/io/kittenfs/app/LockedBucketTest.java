@@ -1,0 +1,163 @@
+package io.kittenfs.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.app.home.ConfirmTime;
+import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.worker.registration.CautiousClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What the commands and the routes of an operator do with a locked bucket. */
+class LockedBucketTest {
+  private static final String S3 = "Authorization: AWS4-HMAC-SHA256 Credential=any";
+
+  @TempDir private Path data;
+
+  private static String run(OneMachine machine, String... arguments) {
+    assertThat(machine.run(arguments)).as(machine::messages).isZero();
+    return machine.out();
+  }
+
+  @Test
+  void locksSurviveABackupAndARestoreIntoAnEmptyStore() throws IOException {
+    String backup = data.resolve("backup.tar").toString();
+    String before;
+    try (OneMachine machine = new OneMachine(data.resolve("first"))) {
+      run(machine, "bucket", "create", "vault", "--lock", "30d");
+      machine.put("vault/a", "first");
+      machine.put("vault/a", "second", "Kitten-Object-Lock: legal-hold=on");
+      run(machine, "cp", "kv:vault/a", "kv:open/a");
+      run(machine, "rm", "--forever", "kv:open/a");
+      assertThat(run(machine, "stat", "kv:vault/a")).contains("30 days after, and by a legal hold");
+      before = run(machine, "ls", "--versions", "kv:vault/");
+      assertThat(before).contains("locked until", "(compliance)");
+      run(machine, "backup", backup);
+    }
+    try (OneMachine machine = new OneMachine(data.resolve("second"))) {
+      run(machine, "restore", backup);
+      run(machine, "restore", backup);
+
+      assertThat(machine.run("rm", "--forever", "--yes", "kv:vault/")).isEqualTo(1);
+      assertThat(machine.messages()).contains("is locked");
+      assertThat(machine.run("bucket", "set", "vault", "--no-versions")).isEqualTo(1);
+      assertThat(run(machine, "ls", "--versions", "kv:vault/")).isEqualTo(before);
+      assertThat(run(machine, "bucket", "info", "vault")).contains("compliance, for 30 days");
+    }
+  }
+
+  @Test
+  void aRepeatedRequestAddsOneVersion() throws IOException {
+    try (OneMachine machine = new OneMachine(data)) {
+      run(machine, "bucket", "create", "vault", "--lock", "30d");
+      for (int sent = 0; sent < 2; sent++) {
+        machine.put("vault/a", "first", "Idempotency-Key: put");
+        assertThat(machine.client().send("DELETE", "/kv/vault/a", "Idempotency-Key: rm").status())
+            .isEqualTo(204);
+      }
+
+      assertThat(run(machine, "ls", "--versions", "kv:vault/")).hasLineCount(2);
+    }
+  }
+
+  @Test
+  void onlyTheOperatorRaisesTheLimit() throws IOException {
+    String lock = "Kitten-Object-Lock: compliance=" + Instant.now().plus(Duration.ofDays(500));
+    try (OneMachine machine = new OneMachine(data)) {
+      assertThat(machine.run("bucket", "create", "vault", "--lock", "401d")).isNotZero();
+      assertThat(machine.messages()).contains("400 days", "--max-retention");
+      run(machine, "bucket", "create", "vault", "--lock", "400d");
+      assertThat(machine.client().sendText("PUT", "/kv/vault/a", "x", lock).status())
+          .isEqualTo(400);
+    }
+    try (OneMachine machine =
+        new OneMachine(data, Optional.empty(), Map.of("KITTEN_MAX_RETENTION", "600d"))) {
+      machine.put("vault/a", "x", lock);
+      assertThat(machine.client().sendText("PUT", "/kv/open/a", "x", lock).status()).isEqualTo(400);
+    }
+  }
+
+  @Test
+  void noTokenGivesUpDataOrPosesAsANode() throws IOException {
+    try (OneMachine machine = new OneMachine(data, Optional.of(GuardedRoutes.SECRET))) {
+      String admin =
+          GuardedRoutes.bearer(
+              machine
+                  .send("POST", "/tokens", "{\"name\": \"a\", \"rights\": [\"admin\"]}")
+                  .json()
+                  .path("token")
+                  .asText());
+      machine.send("POST", "/kv:buckets/vault?lock_days=1", "");
+
+      for (String request :
+          List.of(
+              "POST /heartbeat",
+              "POST " + RemoteRules.PATH_FOR_BUCKETS,
+              "POST /close",
+              "GET /close",
+              "DELETE /clear",
+              "DELETE /workers/0?discard",
+              "POST /rebalance?accept_loss=true",
+              "POST /groups/65536/recover?worker=0&accept_loss=true")) {
+        String[] parts = request.split(" ", -1);
+        assertThat(machine.client().send(parts[0], parts[1], admin).status())
+            .as(request)
+            .isEqualTo(403);
+      }
+      assertThat(machine.send("DELETE", "/workers/0?discard", "").text())
+          .contains("may have locked versions");
+    }
+  }
+
+  @Test
+  void aWrongDateConfirmsNothing() throws IOException {
+    new OneMachine(data).close();
+    ConfirmTime command = new ConfirmTime(() -> Instant.parse("2031-05-01T12:00:00Z"));
+
+    assertThat(new CommandLine(command).execute("2027-01-31", data.toString())).isEqualTo(1);
+    assertThat(data.resolve("worker").resolve(CautiousClock.CONFIRMED)).doesNotExist();
+    assertThat(new CommandLine(command).execute("2031-05-01", data.toString())).isZero();
+    assertThat(data.resolve("worker").resolve(CautiousClock.CONFIRMED))
+        .hasContent("2031-05-01T12:00:00Z");
+  }
+
+  @Test
+  void encryptionIsConfirmedOnlyWithTheOperatorsStatement() throws IOException {
+    String header = "x-amz-server-side-encryption";
+    try (OneMachine machine =
+        new OneMachine(data, Optional.empty(), Map.of("KITTEN_ENCRYPTED_DISK", "true"))) {
+      assertThat(
+              machine
+                  .client()
+                  .sendText("PUT", "/box/a", "x", S3, header + ": AES256")
+                  .header(header))
+          .isEqualTo("AES256");
+      assertThat(machine.client().send("GET", "/box/a", S3).header(header)).isEqualTo("AES256");
+      String setting = machine.client().send("GET", "/box?encryption", S3).text();
+      assertThat(machine.client().sendText("PUT", "/box?encryption", setting, S3).status())
+          .isEqualTo(200);
+      assertThat(
+              machine
+                  .client()
+                  .sendText("PUT", "/box?encryption", setting.replace("AES256", "aws:kms"), S3)
+                  .status())
+          .isEqualTo(501);
+      assertThat(machine.client().sendText("PUT", "/box/a", "x", S3, header + ": aws:kms").status())
+          .isEqualTo(501);
+    }
+    try (OneMachine machine = new OneMachine(data)) {
+      assertThat(machine.client().sendText("PUT", "/box/a", "x", S3, header + ": AES256").text())
+          .contains("--encrypted-disk");
+      assertThat(machine.client().send("GET", "/box/a", S3).header(header)).isNull();
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.RequestFields;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.s3.protocol.XmlBody.Element;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Server-side encryption, which is that of the file system. KittenFS only passes on the operator's
+ * statement that all disks have it. Safe for use by many threads.
+ */
+public record Encryption(ClusterKeys keys) {
+  /** The header field that asks for it, and confirms it. */
+  public static final String HEADER = "x-amz-server-side-encryption";
+
+  private static final String ALGORITHM = "AES256";
+  private static final String ROOT = "ServerSideEncryptionConfiguration";
+  private static final String DEFAULT = "ApplyServerSideEncryptionByDefault";
+
+  /** Refuses a request for any other, and confirms this one in the response. */
+  public void admit(Exchange exchange, Optional<String> asked) {
+    asked.ifPresent(this::require);
+    if (keys.areDisksEncrypted()) {
+      exchange.header(HEADER, ALGORITHM);
+    }
+  }
+
+  /** The same for the fields of a request. */
+  public void admit(Exchange exchange) {
+    admit(exchange, new RequestFields(exchange).nonEmpty(HEADER));
+  }
+
+  private void require(String algorithm) {
+    if (!algorithm.strip().equals(ALGORITHM)) {
+      throw S3Error.notImplemented("any server-side encryption but " + ALGORITHM);
+    }
+    if (!keys.areDisksEncrypted()) {
+      throw new S3Error(
+          501,
+          "NotImplemented",
+          "KittenFS leaves encryption to the file system. If the data of each machine is on an encrypted one, start all with --encrypted-disk.");
+    }
+  }
+
+  /** Reads the setting of a bucket, or accepts the one that all have. */
+  public void ofBucket(Exchange exchange, Signer signer) throws IOException {
+    if (exchange.method().equals("GET")) {
+      if (!keys.areDisksEncrypted()) {
+        throw new S3Error(404, ROOT + "NotFoundError", "There is none.");
+      }
+      Xml.of(ROOT)
+          .begin("Rule")
+          .begin(DEFAULT)
+          .add("SSEAlgorithm", ALGORITHM)
+          .end(DEFAULT)
+          .end("Rule")
+          .write(exchange, 200);
+      return;
+    }
+    require(ALGORITHM);
+    List<Element> rules = XmlBody.tree(CheckedBody.document(exchange, signer), ROOT).children();
+    if (rules.isEmpty()) {
+      throw XmlBody.malformed();
+    }
+    for (Element rule : rules) {
+      Element wanted = rule.child(DEFAULT).orElseThrow(XmlBody::malformed);
+      require(wanted.text("SSEAlgorithm").orElseThrow(XmlBody::malformed));
+      if (wanted.text("KMSMasterKeyID").filter(id -> !id.isBlank()).isPresent()) {
+        throw S3Error.notImplemented("keys of a KMS");
+      }
+    }
+    exchange.status(200);
+  }
+}

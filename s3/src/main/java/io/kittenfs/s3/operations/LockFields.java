@@ -1,0 +1,92 @@
+package io.kittenfs.s3.operations;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableBiMap;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.s3.protocol.RequestFields;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Translates the lock of an object between S3's fields and the cluster. */
+final class LockFields {
+  /** By their names in S3. */
+  static final ImmutableBiMap<String, ObjectLock.Mode> MODES =
+      ImmutableBiMap.of(
+          "GOVERNANCE", ObjectLock.Mode.GOVERNANCE, "COMPLIANCE", ObjectLock.Mode.COMPLIANCE);
+
+  /** Likewise, whether a legal hold is on. */
+  static final ImmutableBiMap<String, Boolean> HOLDS = ImmutableBiMap.of("ON", true, "OFF", false);
+
+  private static final String MODE = "x-amz-object-lock-mode";
+  private static final String UNTIL = "x-amz-object-lock-retain-until-date";
+  private static final String HOLD = "x-amz-object-lock-legal-hold";
+  private static final DateTimeFormatter DATE =
+      new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
+  /** Any later date is beyond every limit, and must not overflow a number. */
+  private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
+
+  private LockFields() {}
+
+  /** The lock that an upload asks for. */
+  static ObjectLock of(RequestFields request) {
+    Optional<String> mode = request.nonEmpty(MODE);
+    Optional<String> until = request.nonEmpty(UNTIL);
+    Optional<String> hold = request.nonEmpty(HOLD);
+    if (mode.isPresent() != until.isPresent()) {
+      throw S3Error.invalid("Send both " + MODE + " and " + UNTIL + ", or neither.");
+    }
+    if (mode.filter(it -> !MODES.containsKey(it)).isPresent()
+        || hold.filter(it -> !HOLDS.containsKey(it)).isPresent()) {
+      throw S3Error.invalid(
+          "The mode of a lock is GOVERNANCE or COMPLIANCE, and a legal hold ON or OFF.");
+    }
+    return new ObjectLock(
+        mode.map(it -> new ObjectLock.Period(MODES.get(it), date(until.orElseThrow()))),
+        hold.map(HOLDS::get),
+        0);
+  }
+
+  static Instant date(String text) {
+    try {
+      Instant date = OffsetDateTime.parse(text.strip()).toInstant();
+      return Comparators.max(Instant.EPOCH, Comparators.min(date, LAST));
+    } catch (DateTimeParseException e) {
+      throw S3Error.invalid("Write the end of a lock as in 2027-01-01T00:00:00Z.");
+    }
+  }
+
+  static String text(Instant date) {
+    return DATE.format(date);
+  }
+
+  /** Describes a lock to a reader. */
+  static void write(ObjectLock lock, BiConsumer<String, String> header) {
+    lock.period()
+        .ifPresent(
+            period -> {
+              header.accept(MODE, MODES.inverse().get(period.mode()));
+              header.accept(UNTIL, text(period.until()));
+            });
+    lock.legalHold().ifPresent(isOn -> header.accept(HOLD, HOLDS.inverse().get(isOn)));
+  }
+
+  /** Whether a request asks to bypass governance, and may. */
+  static boolean bypassesGovernance(Exchange exchange, Signer signer) {
+    return new RequestFields(exchange)
+            .header("x-amz-bypass-governance-retention")
+            .filter("true"::equalsIgnoreCase)
+            .isPresent()
+        && signer.token().map(token -> token.has(Right.ADMIN)).orElse(true);
+  }
+}

@@ -1,0 +1,142 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.RequestFields;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.s3.protocol.XmlBody.Element;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads and changes the locks of versions. The owner of a key decides what a lock allows. Safe for
+ * use by many threads.
+ */
+public record ObjectLocks(
+    ClusterKeys keys, AccessControl control, S3Settings settings, InstantSource clock) {
+  /** Refuses an upload whose lock is impossible, before its bytes are sent. */
+  public void requirePossible(Exchange exchange, Target target) {
+    ObjectLock lock = LockFields.of(new RequestFields(exchange));
+    if (!lock.isNone()) {
+      requireEnabled(target);
+      lock.period().ifPresent(this::requirePossible);
+    }
+  }
+
+  private void requirePossible(ObjectLock.Period period) {
+    Instant now = clock.instant();
+    if (!period.until().isAfter(now)) {
+      throw S3Error.invalid("The end of a lock must be in the future.");
+    }
+    if (period.until().isAfter(now.plus(settings.maxRetention()))) {
+      throw S3Error.invalid(LockRule.tooLong(settings.maxRetention()));
+    }
+  }
+
+  private void requireEnabled(Target target) {
+    if (!control.rules().ofBucket(target.bucket()).lock().enabled()) {
+      throw new S3Error(
+          400,
+          "InvalidRequest",
+          "This bucket has no object lock. An admin turns it on with kittenfs bucket set --lock, or PutObjectLockConfiguration.");
+    }
+  }
+
+  /** Reads or sets the retention period of a version. */
+  public void retention(Exchange exchange, Signer signer, Target target) throws IOException {
+    String root = "Retention";
+    requireEnabled(target);
+    if (exchange.method().equals("GET")) {
+      ObjectLock.Period period = read(exchange, target).period().orElseThrow(ObjectLocks::none);
+      Xml.of(root)
+          .add("Mode", LockFields.MODES.inverse().get(period.mode()))
+          .add("RetainUntilDate", LockFields.text(period.until()))
+          .write(exchange, 200);
+      return;
+    }
+    Element document = document(exchange, signer, root, Set.of("Mode", "RetainUntilDate"));
+    Optional<String> mode = document.text("Mode").map(String::strip).filter(it -> !it.isEmpty());
+    Optional<String> until = document.text("RetainUntilDate").filter(it -> !it.isBlank());
+    if (mode.isPresent() != until.isPresent()
+        || mode.filter(it -> !LockFields.MODES.containsKey(it)).isPresent()) {
+      throw XmlBody.malformed();
+    }
+    Optional<ObjectLock.Period> period =
+        mode.map(
+            it ->
+                new ObjectLock.Period(
+                    LockFields.MODES.get(it), LockFields.date(until.orElseThrow())));
+    period.ifPresent(this::requirePossible);
+    change(exchange, signer, target, ObjectLock.NONE.with(period));
+  }
+
+  /** Reads or sets the legal hold of a version. Only an admin releases one. */
+  public void legalHold(Exchange exchange, Signer signer, Target target) throws IOException {
+    String root = "LegalHold";
+    requireEnabled(target);
+    if (exchange.method().equals("GET")) {
+      boolean isOn = read(exchange, target).legalHold().orElseThrow(ObjectLocks::none);
+      Xml.of(root).add("Status", LockFields.HOLDS.inverse().get(isOn)).write(exchange, 200);
+      return;
+    }
+    Optional<Boolean> hold =
+        document(exchange, signer, root, Set.of("Status"))
+            .text("Status")
+            .map(status -> LockFields.HOLDS.get(status.strip()));
+    if (!hold.orElseThrow(XmlBody::malformed)) {
+      signer.token().ifPresent(token -> control.require(token, Right.ADMIN));
+    }
+    change(exchange, signer, target, new ObjectLock(Optional.empty(), hold, 0));
+  }
+
+  private static Element document(Exchange exchange, Signer signer, String root, Set<String> known)
+      throws IOException {
+    Element document = XmlBody.tree(CheckedBody.document(exchange, signer), root);
+    for (Element element : document.children()) {
+      if (!known.contains(element.name())) {
+        throw S3Error.notImplemented("a lock with " + element.name());
+      }
+    }
+    return document;
+  }
+
+  private static S3Error none() {
+    return new S3Error(404, "NoSuchObjectLockConfiguration", "This version has no such lock.");
+  }
+
+  private ObjectLock read(Exchange exchange, Target target) {
+    Optional<VersionId> id = Versions.named(exchange);
+    ReadOptions options = ReadOptions.NONE.from(Versions.source(id));
+    return ObjectLock.of(
+        Versions.require(keys.forRequest(exchange.requestId()).head(target.key(), options), id)
+            .fields());
+  }
+
+  private void change(Exchange exchange, Signer signer, Target target, ObjectLock change) {
+    Optional<VersionId> id = Versions.named(exchange);
+    VersionTag locked =
+        keys.forRequest(exchange.requestId())
+            .lock(target.key(), id, change, LockFields.bypassesGovernance(exchange, signer))
+            .orElseThrow(() -> Versions.missing(id));
+    if (locked.isMarker()) {
+      throw Versions.ofMarker(locked, id);
+    }
+    exchange.status(200);
+  }
+}

@@ -1,0 +1,77 @@
+package io.kittenfs.s3.rules;
+
+import com.google.common.base.Enums;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.s3.protocol.XmlBody.Element;
+import java.util.Optional;
+import java.util.Set;
+
+/** The document with the {@link LockRule} of a bucket. */
+final class LockConfiguration {
+  private static final String ROOT = "ObjectLockConfiguration";
+  private static final String ENABLED = "ObjectLockEnabled";
+  private static final String DEFAULT = "DefaultRetention";
+
+  private LockConfiguration() {}
+
+  static Xml xml(LockRule rule) {
+    Xml answer = Xml.of(ROOT).add(ENABLED, "Enabled");
+    if (rule.mode() != null) {
+      answer
+          .begin("Rule")
+          .begin(DEFAULT)
+          .add("Mode", rule.mode().name())
+          .add(rule.days() > 0 ? "Days" : "Years", rule.days() + rule.years())
+          .end(DEFAULT)
+          .end("Rule");
+    }
+    return answer;
+  }
+
+  /**
+   * @param before S3 cannot say that a rule renews, so one of days in compliance goes on doing so
+   */
+  static LockRule parse(byte[] document, LockRule before) {
+    Element root = XmlBody.tree(document, ROOT);
+    if (!root.text(ENABLED).orElse("").strip().equals("Enabled")) {
+      throw XmlBody.malformed();
+    }
+    Optional<Element> retention =
+        root.child("Rule").map(rule -> rule.child(DEFAULT).orElseThrow(XmlBody::malformed));
+    if (retention.isEmpty()) {
+      return LockRule.ON;
+    }
+    for (Element element : retention.get().children()) {
+      if (!Set.of("Mode", "Days", "Years").contains(element.name())) {
+        throw S3Error.notImplemented("a default retention with " + element.name());
+      }
+    }
+    ObjectLock.Mode mode =
+        Enums.getIfPresent(ObjectLock.Mode.class, retention.get().text("Mode").orElse("").strip())
+            .toJavaUtil()
+            .orElseThrow(XmlBody::malformed);
+    Optional<String> days = retention.get().text("Days");
+    Optional<String> years = retention.get().text("Years");
+    if (days.isPresent() == years.isPresent()) {
+      throw XmlBody.malformed();
+    }
+    return new LockRule(
+        true,
+        mode,
+        days.map(LockConfiguration::number).orElse(0),
+        years.map(LockConfiguration::number).orElse(0),
+        before.renews() && mode == ObjectLock.Mode.COMPLIANCE && days.isPresent());
+  }
+
+  private static int number(String text) {
+    if (!text.strip().matches("[1-9][0-9]{0,5}")) {
+      throw new S3Error(
+          400, "InvalidRetentionPeriod", "The Days or Years of a retention are a positive number.");
+    }
+    return Integer.parseInt(text.strip());
+  }
+}

@@ -1,0 +1,47 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.Optional;
+
+/**
+ * Changes the period or the legal hold of a version. Returns its new metadata; empty if there is no
+ * such version. A delete marker stays as it is.
+ *
+ * @param id the value of its {@link VersionId}; negative for the newest one
+ * @param change the text of what {@link ObjectLock#changedBy} takes
+ * @param nowMillis the leader's clock, in milliseconds since 1970
+ */
+public record LockCommand(
+    int slot, Key key, long id, String change, boolean bypassesGovernance, long nowMillis)
+    implements StoreCommand<Optional<Metadata>> {
+  @Override
+  public Optional<Metadata> apply(StoreTransaction transaction) {
+    History history = History.of(transaction, slot, key, nowMillis);
+    Optional<HistoryEntry> found =
+        id < 0
+            ? history.entries().newest(KeyHistory.VERSIONS)
+            : history.entries().find(new VersionId(id), KeyHistory.VERSIONS);
+    if (found.isEmpty() || found.get().isMarker()) {
+      return found.map(HistoryEntry::metadata);
+    }
+    ObjectLock wanted = ObjectLock.parse(change);
+    if (wanted.legalHold().equals(Optional.of(false))) {
+      transaction.locks().releaseHolds();
+    } else {
+      history.newLocks().requirePossible(wanted);
+    }
+    if (bypassesGovernance) {
+      transaction.locks().bypassGovernance();
+    }
+    StoredRecord locked =
+        found.get().record().with(ObjectLock.of(found.get().metadata()).changedBy(wanted));
+    history.rewrite(found.get(), locked);
+    return Optional.of(locked.metadata());
+  }
+}

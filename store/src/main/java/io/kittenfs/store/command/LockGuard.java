@@ -1,0 +1,155 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Refuses each command that would remove a locked version, change its value, or weaken its lock. It
+ * sees every record that a command writes or removes, and compares at the end, so it needs to know
+ * nothing of the commands. A version may change its layer and its tags.
+ *
+ * <p>Only the copy of a slot that is owned counts. The one that a move has left behind is swept.
+ */
+final class LockGuard {
+  private final StoreView view;
+
+  /** The locked versions that the command has touched, as they were before it. */
+  private final Map<Version, Place> before = new LinkedHashMap<>();
+
+  /** Those that it has written, and not removed again. */
+  private final Map<Version, Place> after = new HashMap<>();
+
+  private LockTimes times = LockTimes.UNKNOWN;
+  private boolean bypassesGovernance;
+  private boolean releasesHolds;
+
+  private record Version(Key key, long id) {
+    Version(Metadata value) {
+      this(value.key(), value.id());
+    }
+  }
+
+  private record Place(Layer layer, Metadata value, ObjectLock lock) {
+    boolean isPresent() {
+      return layer == Layer.VALUES;
+    }
+  }
+
+  LockGuard(StoreView view) {
+    this.view = view;
+  }
+
+  void use(LockTimes ofCommand) {
+    times = ofCommand;
+  }
+
+  LockTimes times() {
+    return times;
+  }
+
+  /** Lets this command end periods in the mode governance. */
+  void bypassGovernance() {
+    bypassesGovernance = true;
+  }
+
+  /** Lets this command turn a legal hold off. */
+  void releaseHolds() {
+    releasesHolds = true;
+  }
+
+  /** Follows the change of a record. */
+  void changed(
+      int slot, int generation, Optional<StoredRecord> removed, Optional<StoredRecord> written) {
+    removed
+        .flatMap(record -> place(slot, generation, record))
+        .ifPresent(
+            place -> {
+              if (after.remove(new Version(place.value())) == null) {
+                before.putIfAbsent(new Version(place.value()), place);
+              }
+            });
+    written
+        .flatMap(record -> place(slot, generation, record))
+        .ifPresent(place -> after.put(new Version(place.value()), place));
+  }
+
+  /** Empty for a record without a lock, and for one that is no version of an owned slot. */
+  private Optional<Place> place(int slot, int generation, StoredRecord record) {
+    ObjectLock lock = ObjectLock.of(record.metadata());
+    if (lock.isNone() || !KeyHistory.VERSIONS.contains(Layer.of(generation))) {
+      return Optional.empty();
+    }
+    SlotState state = view.slot(slot);
+    return Optional.of(new Place(Layer.of(generation), record.metadata(), lock))
+        .filter(any -> state.role().isOwner() && state.generation() == Layer.valuesOf(generation));
+  }
+
+  /** Whether this command could not remove an entry. */
+  boolean protects(Layer layer, Metadata value) {
+    return protects(new Place(layer, value, ObjectLock.of(value)));
+  }
+
+  private boolean protects(Place place) {
+    return place.lock().isHeld()
+        || period(place).isPresent()
+        || (place.isPresent() && place.lock().daysAfter() > 0);
+  }
+
+  /** The period that binds this command. */
+  private Optional<ObjectLock.Period> period(Place place) {
+    return place
+        .lock()
+        .periodAt(Instant.ofEpochMilli(times.passed()))
+        .filter(period -> period.mode() == ObjectLock.Mode.COMPLIANCE || !bypassesGovernance);
+  }
+
+  /** Throws a {@link Refusal} with FORBIDDEN if the command has broken a lock. */
+  void check() {
+    before.forEach(
+        (version, was) -> {
+          if (protects(was) && !stays(was, after.get(version))) {
+            throw refusal(was.layer(), was.value());
+          }
+        });
+  }
+
+  private boolean stays(Place was, Place is) {
+    if (is == null) {
+      return false;
+    }
+    Optional<ObjectLock.Period> next = is.lock().period();
+    return is.value().digest().equals(was.value().digest())
+        && (is.lock().isHeld() || !was.lock().isHeld() || releasesHolds)
+        && is.lock().daysAfter() >= was.lock().daysAfter()
+        && (was.lock().daysAfter() == 0
+            || next.filter(it -> it.mode() == ObjectLock.Mode.COMPLIANCE).isPresent())
+        && period(was)
+            .map(
+                period ->
+                    next.filter(
+                            it ->
+                                it.mode() == period.mode() && !it.until().isBefore(period.until()))
+                        .isPresent())
+            .orElse(true);
+  }
+
+  static Refusal refusal(Layer layer, Metadata value) {
+    return new Refusal(
+        ErrorCode.FORBIDDEN,
+        "The version %s of this key is locked %s. Nothing was changed."
+            .formatted(value.versionId(), ObjectLock.of(value).describe(layer == Layer.VALUES)));
+  }
+}

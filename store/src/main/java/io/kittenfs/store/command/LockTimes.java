@@ -1,0 +1,56 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.LockRule;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The times by which a command judges locks, in milliseconds since 1970. They come from the
+ * cautious clock of the leader; see {@link io.kittenfs.store.runtime.StoreClock#cautious}.
+ *
+ * @param passed periods have ended up to this time
+ * @param cautious no period begins before this time
+ * @param maxRetention in milliseconds; no period ends more than this after that time
+ * @param heldUpTo versions that safe_write has deleted or replaced after this time are still held
+ */
+public record LockTimes(long passed, long cautious, long maxRetention, long heldUpTo) {
+  /** Those of a command without any: no lock has ended. */
+  static final LockTimes UNKNOWN = new LockTimes(0, 0, Long.MAX_VALUE, 0);
+
+  /** A clock that is set back by less only lengthens periods by as much. */
+  private static final long MAX_BEHIND_MILLIS = Duration.ofDays(1).toMillis();
+
+  /**
+   * The end of a period that begins now. Refused if a wrong clock would make it too short, or
+   * longer than the limit.
+   */
+  Instant after(Duration length, long nowMillis) {
+    if (cautious - nowMillis > MAX_BEHIND_MILLIS) {
+      throw clocksDiffer(nowMillis);
+    }
+    Instant end = Instant.ofEpochMilli(Math.max(nowMillis, cautious)).plus(length);
+    requireWithinLimit(end, nowMillis);
+    return end;
+  }
+
+  /** Refuses a period with this end if it is too long. */
+  void requireWithinLimit(Instant end, long nowMillis) {
+    if (end.toEpochMilli() - Math.max(nowMillis, cautious) > maxRetention) {
+      throw new Refusal(
+          ErrorCode.INVALID_REQUEST, LockRule.tooLong(Duration.ofMillis(maxRetention)));
+    }
+    // A day, so that the time for which a machine was off does not shorten the limit at once.
+    if (end.toEpochMilli() - cautious - MAX_BEHIND_MILLIS > maxRetention) {
+      throw clocksDiffer(nowMillis);
+    }
+  }
+
+  private Refusal clocksDiffer(long nowMillis) {
+    return new Refusal(
+        ErrorCode.CONFLICT,
+        "The clock of a worker says %s, but by the time for which it has run it is %s, so it sets no lock. Correct the clock, or if it is right, run kittenfs confirm-time on that machine. Nothing was changed."
+            .formatted(Instant.ofEpochMilli(nowMillis), Instant.ofEpochMilli(cautious)));
+  }
+}

@@ -1,0 +1,80 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.store.record.StoredRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Decides which lock a version gets.
+ *
+ * @param rule that of its bucket
+ * @param nowMillis the leader's clock, in milliseconds since 1970
+ */
+record NewLocks(LockRule rule, LockTimes times, long nowMillis) {
+  /** A new value has the period that it asks for, or else the default of its bucket. */
+  StoredRecord ofNew(StoredRecord value) {
+    StoredRecord asked = ofSaved(value);
+    ObjectLock lock = ObjectLock.of(asked.metadata());
+    if (rule.mode() == null || lock.periodAt(Instant.ofEpochMilli(nowMillis)).isPresent()) {
+      return asked;
+    }
+    return asked.with(
+        new ObjectLock(
+            Optional.of(new ObjectLock.Period(rule.mode(), times.after(rule.length(), nowMillis))),
+            lock.legalHold(),
+            rule.renews() ? rule.days() : 0));
+  }
+
+  /** A version from a backup keeps its lock. One that has ended needs no bucket with locks. */
+  StoredRecord ofSaved(StoredRecord value) {
+    ObjectLock lock = ObjectLock.of(value.metadata());
+    if (lock.isNone()) {
+      return value;
+    }
+    if (!rule.enabled()
+        && !lock.isHeld()
+        && lock.daysAfter() == 0
+        && lock.periodAt(Instant.ofEpochMilli(nowMillis)).isEmpty()) {
+      return value.with(ObjectLock.NONE);
+    }
+    requirePossible(lock);
+    return value;
+  }
+
+  /** Refuses a lock that its bucket cannot have, or that lasts too long. */
+  void requirePossible(ObjectLock lock) {
+    if (!rule.enabled()) {
+      throw new Refusal(
+          ErrorCode.INVALID_REQUEST,
+          "This value is to be locked, but its bucket has no object lock. Nothing was changed; kittenfs bucket set --lock turns it on.");
+    }
+    lock.period().ifPresent(period -> times.requireWithinLimit(period.until(), nowMillis));
+    if (lock.daysAfter() > 0) {
+      times.requireWithinLimit(
+          Instant.ofEpochMilli(nowMillis).plus(Duration.ofDays(lock.daysAfter())), nowMillis);
+      if (lock.period().filter(it -> it.mode() == ObjectLock.Mode.COMPLIANCE).isEmpty()) {
+        throw new Refusal(
+            ErrorCode.INVALID_REQUEST,
+            "A lock with days-after has a period of compliance. Nothing was changed.");
+      }
+    }
+  }
+
+  /** A value that is deleted or replaced begins its {@link ObjectLock#daysAfter}. */
+  StoredRecord ofRetired(StoredRecord value) {
+    ObjectLock lock = ObjectLock.of(value.metadata());
+    if (lock.daysAfter() == 0) {
+      return value;
+    }
+    Instant end = times.after(Duration.ofDays(lock.daysAfter()), nowMillis);
+    return lock.periodAt(end).isPresent()
+        ? value
+        : value.with(
+            lock.with(Optional.of(new ObjectLock.Period(ObjectLock.Mode.COMPLIANCE, end))));
+  }
+}

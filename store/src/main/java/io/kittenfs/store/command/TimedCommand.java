@@ -1,0 +1,28 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.store.record.BlobValue;
+import java.util.stream.Stream;
+
+/**
+ * Does what another command does, and judges locks by these times. The components are those of
+ * {@link LockTimes}.
+ */
+public record TimedCommand<R>(
+    long passed, long cautious, long maxRetention, long heldUpTo, StoreCommand<R> change)
+    implements StoreCommand<R> {
+  /** Wraps a command. */
+  public TimedCommand(LockTimes times, StoreCommand<R> change) {
+    this(times.passed(), times.cautious(), times.maxRetention(), times.heldUpTo(), change);
+  }
+
+  @Override
+  public R apply(StoreTransaction transaction) {
+    transaction.locks().use(new LockTimes(passed, cautious, maxRetention, heldUpTo));
+    return change.apply(transaction);
+  }
+
+  @Override
+  public Stream<BlobValue> blobs() {
+    return change.blobs();
+  }
+}
