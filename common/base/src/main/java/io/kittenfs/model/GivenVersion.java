@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param ended when it was deleted or replaced; empty for the newest version
  */
 public record GivenVersion(VersionId id, Kind kind, boolean isNull, Optional<Instant> ended) {
-  /** What the value is. Logs have the order of these constants. */
+  /** What the value is. */
   public enum Kind implements WireName {
     VERSION,
     MARKER,

@@ -30,7 +30,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
       Pattern.compile(
           "(?:(governance|compliance)=([0-9T:.Z-]{20,30}); )?(?:legal-hold=(on|off); )?(?:days-after=([1-9][0-9]{0,5}); )?");
 
-  /** Who can end a period early. Rows on the disk have the order of these constants. */
+  /** Who can end a period early. */
   public enum Mode implements WireName {
     /** An admin who asks for it. */
     GOVERNANCE,

@@ -14,7 +14,7 @@ public record Origin(long born, Set<Trait> traits, String storedBy, String ended
   /** That of all values of earlier releases. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
 
-  /** What a value may be. Rows on the disk have the order of these constants. */
+  /** What a value may be. */
   public enum Trait {
     /** A version with an id of its own, unlike the version {@code null}. */
     HAS_ID,

@@ -30,7 +30,7 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
   /** Of all held values of a key. */
   public static final Removal HELD = of(Kind.HELD);
 
-  /** Logs have the order of these constants. */
+  /** Which entries of a history go. */
   public enum Kind {
     /** The present value, which goes into the history. */
     PRESENT,

@@ -1,6 +1,6 @@
 package io.kittenfs.model;
 
-/** Whether a bucket keeps versions. Rows on the disk have the order of these constants. */
+/** Whether a bucket keeps versions. */
 public enum Versioning implements WireName {
   /** It never did. */
   OFF,
