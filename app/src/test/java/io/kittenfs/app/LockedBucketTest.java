@@ -7,13 +7,18 @@ import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -128,6 +133,23 @@ class LockedBucketTest {
     assertThat(new CommandLine(command).execute("2031-05-01", data.toString())).isZero();
     assertThat(data.resolve("worker").resolve(CautiousClock.CONFIRMED))
         .hasContent("2031-05-01T12:00:00Z");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void aWorkerOfAnotherUserCanReadTheConfirmation() throws IOException {
+    new OneMachine(data).close();
+    Path confirmation = data.resolve("worker").resolve(CautiousClock.CONFIRMED);
+    // The mode that a strict umask would give it.
+    Files.createFile(
+        Path.of(confirmation + ".next"),
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+
+    new CommandLine(new ConfirmTime(() -> Instant.parse("2031-05-01T12:00:00Z")))
+        .execute("2031-05-01", data.toString());
+
+    assertThat(Files.getPosixFilePermissions(confirmation))
+        .contains(PosixFilePermission.OTHERS_READ);
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.kittenfs.app.home;
 
+import io.kittenfs.files.Directories;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -78,8 +78,11 @@ public final class ConfirmTime implements Callable<Integer> {
       return ExitCode.SOFTWARE;
     }
     for (Path data : workers) {
-      SyncedFile.replace(
-          data.resolve(CautiousClock.CONFIRMED), (now + "\n").getBytes(StandardCharsets.US_ASCII));
+      Path next = data.resolve(CautiousClock.CONFIRMED + ".next");
+      SyncedFile.write(next, now + "\n");
+      // With sudo, the worker is another user, whom the umask may exclude.
+      next.toFile().setReadable(true, /* ownerOnly= */ false);
+      Directories.moveInto(next, data.resolve(CautiousClock.CONFIRMED));
     }
     command
         .commandLine()
