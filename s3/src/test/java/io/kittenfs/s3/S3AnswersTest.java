@@ -227,7 +227,6 @@ class S3AnswersTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/vault, x-amz-bucket-object-lock-enabled: true",
     "/vault/x, x-amz-server-side-encryption: AES256",
     "/vault/x, x-amz-server-side-encryption: aws:kms"
   })

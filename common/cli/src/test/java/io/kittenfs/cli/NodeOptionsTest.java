@@ -136,7 +136,9 @@ class NodeOptionsTest {
             "KITTEN_TLS_CA",
             "KITTEN_S3_DOMAIN",
             "KITTEN_STRICT_BUCKETS",
-            "KITTEN_BUCKETS");
+            "KITTEN_BUCKETS",
+            "KITTEN_MAX_RETENTION",
+            "KITTEN_ENCRYPTED_DISK");
   }
 
   @Test
