@@ -1,9 +1,11 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,12 +45,26 @@ class RepeatedUndoTest {
     assertThat(shell.run("undo --replaced kv:un/" + flags)).as(shell::messages).isZero();
     // With a time, that key has the value that is wanted.
     assertThat(shell.messages())
-        .contains(flags.contains("--since") ? "Restored 3 keys" : "Left as they are: 1 ");
+        .contains(flags.contains("--since") ? "Restored 2 keys" : "Left as they are: 1 ");
     assertThat(shell.run("undo --replaced kv:un/" + flags)).isEqualTo(3);
     assertThat(List.of("un/1", "un/2", "un/3")).map(machine::get).containsOnly("good");
 
     assertThat(shell.run("undo kv:un/1")).isZero();
     assertThat(machine.get("un/1")).isEqualTo("BAD");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2000", "2001", "2002"})
+  void goingBackToATimeStaysWhateverDateTheDamageHas(String year) {
+    machine.send("PUT", "/kv/at/1?modified_at=2001-01-01T00:00:00Z", "good");
+    Instant before = Instant.now().plusMillis(1);
+    await().until(() -> Instant.now().isAfter(before.plusMillis(1)));
+    machine.send("PUT", "/kv/at/1?modified_at=" + year + "-01-01T00:00:00Z", "BAD");
+
+    for (int run = 0; run < 3; run++) {
+      assertThat(shell.run("undo kv:at/ --at=" + before)).as(shell::messages).isIn(0, 3);
+      assertThat(machine.get("at/1")).isEqualTo("good");
+    }
   }
 
   @Test

@@ -67,13 +67,15 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
   }
 
   /**
-   * Undo gives a value a later id, but leaves its time. Otherwise the oldest entry shows whether
-   * there was one.
+   * Undo gives a value a later id, but leaves its time. Among such values the time decides, and not
+   * their order, which each undo changes. A value may also have come with its time, as from a
+   * backup. Otherwise the oldest entry shows whether there was one.
    */
   private Optional<VersionEntry> fromLater(long end) {
     Instant moment = Metadata.timeOf(end);
     Optional<HistoryEntry> oldest = Optional.empty();
     Optional<HistoryEntry> restored = Optional.empty();
+    Optional<HistoryEntry> dated = Optional.empty();
     Iterator<HistoryEntry> later =
         history
             .below(Long.MAX_VALUE, KeyHistory.ALL)
@@ -83,14 +85,20 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
     while (later.hasNext()) {
       oldest = Optional.of(later.next());
       Metadata value = oldest.get().metadata();
-      if (!value.isMarker()
-          && value.modified().isBefore(moment)
-          && (!value.hasId() || value.origin().is(Origin.Trait.RESTORED))) {
-        restored = oldest;
+      if (value.isMarker() || !value.modified().isBefore(moment)) {
+        continue;
+      }
+      if (value.origin().is(Origin.Trait.RESTORED)) {
+        if (restored.isEmpty() || value.modified().isAfter(restored.get().metadata().modified())) {
+          restored = oldest;
+        }
+      } else if (!value.hasId()) {
+        dated = oldest;
       }
     }
-    if (restored.isPresent()) {
-      return restored.map(entry -> describe(entry, isLikePresent(entry)));
+    Optional<HistoryEntry> found = restored.isPresent() ? restored : dated;
+    if (found.isPresent()) {
+      return found.map(entry -> describe(entry, isLikePresent(entry)));
     }
     return oldest
         .map(HistoryEntry::metadata)

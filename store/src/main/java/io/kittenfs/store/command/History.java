@@ -117,8 +117,7 @@ final class History {
         newLocks()
             .ofNew(isRestored ? value.with(ObjectLock.NONE) : value)
             .withOrigin(
-                newOrigin(version)
-                    .with(Trait.RESTORED, isRestored && versioning == Versioning.ENABLED));
+                newOrigin(version).with(Trait.RESTORED, isRestored && !retention.isOfFormat4()));
     displaceNullVersion(version);
     show(stored);
     if (isRestored) {
