@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.app.home.ConfirmTime;
+import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.simulation.StolenAdminToken.Target;
 import io.kittenfs.simulation.checks.Reply;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -207,28 +207,50 @@ class LockedVersionsIT {
               .allowErrors("Only a backup has its value", "its lost value", "cannot be read");
           test.pause(Duration.ofSeconds(5));
           for (Host worker : test.cluster().workers()) {
-            try (Stream<Path> files = Files.walk(worker.disk().data())) {
-              for (Path file :
-                  files
-                      .filter(
-                          it ->
-                              it.toFile().length() >= Scenario.LARGE.length()
-                                  && it.toString().contains("blobs"))
-                      .toList()) {
-                Files.delete(file);
-              }
-            }
+            loseFiles(worker);
           }
           Target whole = put(test, "vault/whole", Scenario.LARGE);
 
           test.addWorker();
           test.order("POST", "/workers/0/drain");
           test.order("DELETE", "/workers/0");
+          test.kill(0);
           test.await("a report", () -> test.problems().contains("values-damaged"));
           assertThat(test.ask("GET", "/kv:versions/vault/lost").text()).contains(lost.id());
           // The simulation takes each 500 for a defect.
           assertThatThrownBy(() -> read(test, lost)).hasMessageContaining("file cannot be read");
           assertThat(read(test, whole).text().equals(Scenario.LARGE)).isTrue();
         });
+  }
+
+  @Test
+  void aFileThatComesBackWithItsMachineIsCopiedAgain() throws IOException {
+    Scenario.play(
+        directory,
+        3,
+        3,
+        test -> {
+          test.journal().allowErrors("Only a backup has its value");
+          createBucket(test, "vault");
+          put(test, "vault/a", Scenario.LARGE);
+          test.awaitRest();
+          test.kill(2);
+          test.stop(0);
+          loseFiles(test.worker(0));
+          loseFiles(test.worker(1));
+          test.start(0);
+          test.await("a report", () -> test.problems().contains("values-damaged"));
+
+          test.start(2);
+
+          test.await("its end", () -> !test.problems().contains("values-damaged"));
+          assertThat(FilesBelow.blobs(test.worker(0).disk().data())).hasSize(1);
+        });
+  }
+
+  private static void loseFiles(Host worker) throws IOException {
+    for (Path file : FilesBelow.blobs(worker.disk().data())) {
+      Files.delete(file);
+    }
   }
 }

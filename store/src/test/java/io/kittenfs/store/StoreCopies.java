@@ -277,7 +277,7 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
-    public boolean isLost(BlobId id) {
+    public boolean isLost(BlobId id, boolean exceptOne) {
       return false;
     }
 

@@ -212,18 +212,23 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   @Override
-  public boolean isLost(BlobId id) {
-    // One member may be down: then the others can still replace it.
-    List<NodeAddress> members = others.get().members();
-    return members.stream().filter(member -> lacks(member, id)).count()
-        >= Math.max(1, members.size() - 1);
+  public boolean isLost(BlobId id, boolean exceptOne) {
+    List<Optional<Boolean>> answers =
+        others.get().members().stream().map(member -> has(member, id)).toList();
+    return answers.contains(Optional.of(false))
+        && !answers.contains(Optional.of(true))
+        && answers.stream().filter(Optional::isEmpty).count() <= (exceptOne ? 1 : 0);
   }
 
-  private boolean lacks(NodeAddress member, BlobId id) {
+  /** Empty if the member does not say. */
+  private Optional<Boolean> has(NodeAddress member, BlobId id) {
     try (NodeStream response = ask(member, target(id))) {
-      return response.status() == ErrorCode.NOT_FOUND.status();
+      int status = response.status();
+      return status == 200 || status == ErrorCode.NOT_FOUND.status()
+          ? Optional.of(status == 200)
+          : Optional.empty();
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -56,7 +56,7 @@ class MembersNameWhomTheyAskTest {
     calls.put("discard", to -> to.discard(BLOB.id()));
     calls.put("fetch", to -> to.fetch(BLOB.id(), bytes -> {}));
     calls.put("isDropped", to -> to.isDropped(BLOB.id(), LogPosition.NONE));
-    calls.put("isLost", to -> to.isLost(BLOB.id()));
+    calls.put("isLost", to -> to.isLost(BLOB.id(), false));
     calls.put("forgetDeleted", to -> to.forgetDeleted(1));
     calls.put("fetchRows", MembersNameWhomTheyAskTest::fetchRows);
     calls.put(

@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -75,6 +76,7 @@ public final class BlobKeeper implements AutoCloseable {
 
   // Used only by the task.
   private final BlobScan scan;
+  private final Queue<BlobContent> lostToRetry = new ArrayDeque<>();
   private Duration pause = Duration.ZERO;
   private Instant pausedAt = Instant.MIN;
 
@@ -166,7 +168,9 @@ public final class BlobKeeper implements AutoCloseable {
       // What is intact of it stays on this disk.
       files.setAside(id);
     }
-    return !files.has(id, blob.get().size()) && (!peers.hasOthers() || lost.contains(id));
+    // After the move, a member that has not answered would delete what may be the last file.
+    return !files.has(id, blob.get().size())
+        && (!peers.hasOthers() || (lost.contains(id) && peers.isLost(id, /* exceptOne= */ false)));
   }
 
   /** Searches for missing files again after the records were replaced. Does not block. */
@@ -354,7 +358,25 @@ public final class BlobKeeper implements AutoCloseable {
               : scan.countRest(task::isClosed);
       scanned = scan.hasEnded();
     }
+    if (missing() > 0) {
+      return false;
+    }
+    retryLost();
     return missing() == 0;
+  }
+
+  /** A member that was down may have come back with a file that counts as lost. */
+  private void retryLost() {
+    int failed = 0;
+    while (failed < Math.min(MAX_FAILURES, lostToRetry.size()) && !task.isClosed()) {
+      BlobContent blob = lostToRetry.remove();
+      if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
+        lost.remove(blob.id());
+      } else {
+        lostToRetry.add(blob);
+        failed++;
+      }
+    }
   }
 
   private void fetchMissing() {
@@ -371,7 +393,10 @@ public final class BlobKeeper implements AutoCloseable {
       if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
         missing.remove(blob.id());
         fetched++;
-      } else if (reaper.isLocked(blob.id()) && peers.isLost(blob.id())) {
+      } else if (reaper.isLocked(blob.id()) && peers.isLost(blob.id(), /* exceptOne= */ true)) {
+        if (!lost.contains(blob.id())) {
+          lostToRetry.add(blob);
+        }
         noteLost(blob.id());
         missing.remove(blob.id());
       } else {

@@ -58,10 +58,11 @@ public interface BlobPeers {
   boolean isDropped(BlobId id, LogPosition named);
 
   /**
-   * Whether so many other members say that they lack a file that it cannot be on a majority. Called
-   * after {@link #fetch} has failed.
+   * Whether the other members say that they lack a file. Called after {@link #fetch} has failed.
+   *
+   * @param exceptOne whether one of them may give no answer, so that the others can replace it
    */
-  boolean isLost(BlobId id);
+  boolean isLost(BlobId id, boolean exceptOne);
 
   /**
    * Fetches all rows of the leader's copy, as of one moment, in the format that {@link

@@ -33,7 +33,7 @@ final class NoBlobPeers implements BlobPeers {
   }
 
   @Override
-  public boolean isLost(BlobId id) {
+  public boolean isLost(BlobId id, boolean exceptOne) {
     return false;
   }
 

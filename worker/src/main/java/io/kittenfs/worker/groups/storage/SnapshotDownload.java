@@ -124,7 +124,7 @@ final class SnapshotDownload implements SnapshotSource {
             return;
           }
           if (peers.isDropped(blob.id(), install.position())
-              || (install.isLocked(blob) && peers.isLost(blob.id()))) {
+              || (install.isLocked(blob) && peers.isLost(blob.id(), /* exceptOne= */ true))) {
             install.doWithout(blob);
           } else {
             missing.incrementAndGet();

@@ -186,7 +186,7 @@ class SnapshotDownloadTest {
     }
 
     @Override
-    public boolean isLost(BlobId id) {
+    public boolean isLost(BlobId id, boolean exceptOne) {
       return false;
     }
 
