@@ -404,6 +404,12 @@ final class CostedOperations {
     cases.put(
         "due store-janitor",
         folder -> {
+          // After the pass that it makes each minute, which has a row of its own.
+          CostMeter meter = test.cluster().simulator().costs();
+          Runnable second = () -> test.pause(Duration.ofSeconds(1));
+          test.await(
+              "that pass", () -> meter.measure("store-janitor"::equals, second).rows() > 300);
+          test.pause(Duration.ofSeconds(20));
           batch(elements, number -> Map.of("put", folder + number, "value", VALUE, "ttl", "5s"));
           return () -> test.pause(Duration.ofSeconds(10));
         });
