@@ -12,6 +12,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
@@ -133,7 +134,8 @@ class DeletedValuesTest {
     for (Metadata before : List.of(small, large)) {
       Metadata restored = undo(before.key().text()).orElseThrow();
       assertThat(restored.version()).isGreaterThan(before.version());
-      assertThat(restored.withVersion(before.version())).isEqualTo(before);
+      assertThat(restored.withVersion(before.version()))
+          .isEqualTo(before.withOrigin(before.origin().with(Origin.Trait.RESTORED, true)));
       assertThat(size(before.key().text())).isEqualTo((int) before.size());
     }
     assertThat(deleted("")).isEmpty();
