@@ -88,30 +88,20 @@ class CommandsWithSafeWriteIT {
   }
 
   @Test
-  void aMirrorNamesAKeyThatChangesTwiceAndCopiesItWhenNothingIsHeld() {
-    for (String value : new String[] {"one", "two"}) {
+  void aMirrorCopiesEachChangeOfAKey() {
+    for (String value : new String[] {"one", "two", "three"}) {
       cluster.put("from/key", value);
       assertThat(mirror()).as(cluster::messages).isZero();
+      assertThat(cluster.get("to/key")).isEqualTo(value);
     }
-    cluster.put("from/key", "three");
-    assertThat(mirror()).isOne();
-    assertThat(cluster.messages()).contains("kv:from/key", "safe_write");
-    assertThat(asAdmin("rm", "--held", "--yes", "kv:to/")).isZero();
-    assertThat(mirror()).as(cluster::messages).isZero();
-    assertThat(cluster.get("to/key")).isEqualTo("three");
   }
 
   @Test
-  void aValueBesideAHeldOneIsNotLostUnasked() throws IOException {
+  void aValueBesideAHeldOneComesBack() {
     putAsJob("b/key", "one");
     putAsJob("b/key", "two");
-    cluster.put("a/key", "three");
-    try (Shell shell = new Shell(cluster)) {
-      shell.set("KITTEN_TOKEN", SECRET);
-      assertThat(shell.run("cp kv:a/ kv:b/")).isOne();
-      assertThat(shell.run("rm kv:b/")).isOne();
-      assertThat(shell.messages()).startsWith("1 of the keys hold an earlier value");
-    }
+    assertThat(asAdmin("rm", THEFT, "--yes", "kv:b/")).isZero();
+    assertThat(asAdmin("undo", "kv:b/")).isZero();
     assertThat(cluster.get("b/key")).isEqualTo("two");
   }
 
@@ -155,14 +145,5 @@ class CommandsWithSafeWriteIT {
     assertThat(asAdmin("undo", "kv:b/")).isZero();
     assertThat(cluster.messages()).startsWith("Restored 1 key.");
     assertThat(cluster.get("b/old")).isEqualTo("original");
-  }
-
-  @Test
-  void deletingWhatIsNewTellsWhatUndoCannotBringBack() {
-    putAsJob("b/a", "one");
-    putAsJob("b/b", "one");
-    putAsJob("b/b", "two");
-    assertThat(asAdmin("rm", THEFT, "--yes", "kv:b/")).isZero();
-    assertThat(cluster.messages()).startsWith("1 of the keys hold an earlier value");
   }
 }

@@ -116,16 +116,17 @@ class RecoveryAfterTotalLossIT {
       assertThat(machine.send("GET", "/kv/dumps/deleted", "").status()).isEqualTo(404);
       assertThat(machine.get("dumps/replaced")).isEqualTo("bad");
 
-      machine.put("dumps/replaced", "newer");
-      assertThat(shell.run("restore all.tar")).isEqualTo(1);
-      assertThat(shell.messages()).contains("kv:dumps/replaced: not replaced, because undo holds");
-      assertThat(machine.get("dumps/replaced")).isEqualTo("newer");
-
       assertThat(shell.run("undo kv:dumps/ --replaced")).as(shell::messages).isZero();
       assertThat(machine.get("dumps/deleted")).isEqualTo(LARGE);
       assertThat(machine.get("dumps/replaced")).isEqualTo("good");
       assertThat(machine.send("GET", "/kv/dumps/replaced", "").header("Content-Type"))
           .isEqualTo("text/kitten");
+
+      machine.put("dumps/replaced", "newer");
+      assertThat(shell.run("restore all.tar")).as(shell::messages).isZero();
+      assertThat(machine.get("dumps/replaced")).isEqualTo("bad");
+      assertThat(shell.run("undo kv:dumps/replaced")).as(shell::messages).isZero();
+      assertThat(machine.get("dumps/replaced")).isEqualTo("newer");
 
       assertThat(shell.run("token rm laptop")).isZero();
       assertThat(shell.run("public kv:site/ --off")).isZero();

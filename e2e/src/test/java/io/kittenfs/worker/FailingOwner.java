@@ -113,13 +113,18 @@ final class FailingOwner implements AutoCloseable {
             return InvocationHandler.invokeDefault(proxy, method, arguments);
           }
           try {
-            check(method.getName().toLowerCase(Locale.ROOT).replace("try", ""));
+            check(
+                switch (method.getName()) {
+                  case "remove" -> "delete";
+                  case "restore" -> "undo";
+                  default -> method.getName().toLowerCase(Locale.ROOT).replace("try", "");
+                });
           } catch (KittenException e) {
             if (e.code() != ErrorCode.NOT_FOUND) {
               throw e;
             }
             return switch (method.getName()) {
-              case "get", "undo" -> Optional.empty();
+              case "get", "undo", "remove", "restore" -> Optional.empty();
               case "delete" -> false;
               default -> throw e;
             };
