@@ -62,8 +62,8 @@ public interface Consensus extends Closeable {
    * Adds one member to the group, or removes one, if this member leads. A new member first receives
    * the entries that it lacks, and joins only when it has them. Returns at once. Ignored while
    * another change is in progress, and when the group has members other than {@code present}. A
-   * leader that is to be removed transfers the leadership instead, and its successor removes it.
-   * {@link State#agreed} shows the result; until then, call this repeatedly.
+   * leader never removes itself: it must transfer the leadership first. {@link State#agreed} shows
+   * the result; until then, call this repeatedly.
    *
    * @param present the current voting members
    * @param members the future voting members: one more, or one less

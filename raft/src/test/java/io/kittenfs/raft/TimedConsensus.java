@@ -327,11 +327,6 @@ final class TimedConsensus implements Consensus {
     if (members.contains(node.settings.self())) {
       raft.changeMembers(FakeMaster.peers(numbers(present)), FakeMaster.peers(numbers(members)));
       stepSoon();
-    } else {
-      numbers(members).stream()
-          .filter(member -> isHeard(member, TICK.multipliedBy(2)))
-          .limit(1)
-          .forEach(this::handOver);
     }
   }
 

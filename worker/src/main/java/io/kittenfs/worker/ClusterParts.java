@@ -49,8 +49,8 @@ import io.kittenfs.worker.groups.scrub.Scrubs;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
 import io.kittenfs.worker.groups.storage.VotingNodes;
-import io.kittenfs.worker.links.CutOffLeader;
 import io.kittenfs.worker.links.DiskLatency;
+import io.kittenfs.worker.links.HandOvers;
 import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
@@ -92,7 +92,7 @@ final class ClusterParts implements Closeable {
   private final Scrubs scrubs;
   private final DiskLatency latency;
   private final PeerWatch peers;
-  private final CutOffLeader cutOff;
+  private final HandOvers handOvers;
   private final KeysOfWorker keys;
   private final FileCache cache;
   private final TaskQueue cacheSweep;
@@ -192,13 +192,19 @@ final class ClusterParts implements Closeable {
                         ReplicationLimits.DEFAULT,
                         () -> fullGroups.contains(group.id())),
                 tellMaster),
-            settings.bodies().withoutImports());
-    this.scrubs = new Scrubs(replicas, manager, identity, nodes.http(), scheduler);
+            settings.bodies().withoutImports(),
+            this::resignAll);
     this.latency = new DiskLatency(replicas::pendingWrites);
     this.peers =
         new PeerWatch(
-            identity, nodes.http(), manager, latency, group -> mayLead(group, stores.clock()));
-    this.cutOff = new CutOffLeader(peers, latency, this::leads, manager::handOver, scheduler);
+            identity,
+            nodes.http(),
+            replicas,
+            manager,
+            latency,
+            group -> mayLead(group, stores.clock()));
+    this.handOvers = new HandOvers(peers, latency, replicas, manager::handOver, scheduler);
+    this.scrubs = new Scrubs(replicas, handOvers, identity, nodes.http(), scheduler);
 
     this.client =
         new ClusterClient(
@@ -240,6 +246,11 @@ final class ClusterParts implements Closeable {
     boolean isDraining =
         identity.index().flatMap(identity.view()::member).filter(Member::draining).isPresent();
     return isDraining ? 0 : keys.requests().sum();
+  }
+
+  /** As {@link HandOvers#resignAll}. */
+  void resignAll() {
+    handOvers.resignAll();
   }
 
   private boolean leads(int group) {
@@ -416,13 +427,14 @@ final class ClusterParts implements Closeable {
     fullGroups.set(reply.fullGroups());
     manager.changeSolo(reply);
     mover.accept(reply.orders());
-    manager.replied(reply, cutOff::checked);
+    manager.replied(reply);
+    handOvers.replied(reply);
   }
 
   /** Starts to move slots and to watch links; call once, after the worker listens. */
   void start() {
     mover.start();
-    cutOff.start();
+    handOvers.start();
     new CacheSweep(cache, new RoutedKeys(client), scheduler).start(cacheSweep);
     if (startsWithoutMaster) {
       manager.startWithoutMaster();
@@ -456,7 +468,7 @@ final class ClusterParts implements Closeable {
   public void close() throws IOException {
     try (manager;
         scrubs;
-        cutOff;
+        handOvers;
         cache;
         cacheSweep) {
       mover.close();

@@ -210,7 +210,7 @@ public final class WorkerServer implements Closeable {
                   cluster.addTo(routes, own);
                 }));
     // Closed first, so that others lead while the requests in flight finish.
-    parts.register(cluster.manager()::handOver);
+    parts.register(cluster::resignAll);
     LoggerFactory.getLogger(WorkerServer.class)
         .info(
             "KittenFS worker {} listens on {}, {}, data in {}, {} LevelDB, fsync {}",

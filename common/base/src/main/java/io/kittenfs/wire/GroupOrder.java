@@ -19,8 +19,8 @@ import java.util.Objects;
  * @param assignments for the leader: slots that the group owns from now on, empty at first, unless
  *     it knows a higher epoch of them
  * @param revoked for the leader: slots that another group has owned since this epoch
- * @param lead for the leader: the index of the member to which it should hand over; null, and not
- *     written, if it should stay the leader
+ * @param lead for the leader: the index of the member that the master prefers as the leader; null,
+ *     and not written, if it should stay the leader
  * @param leave whether the worker, which is not a member, should give up its copy
  * @param dissolve for the leader: whether the group should refuse all slots from now on
  * @param term for the leader: the lowest term in which the group may continue, because a future
@@ -78,11 +78,6 @@ public record GroupOrder(
    */
   public static GroupOrder leave(Group group, long agreed) {
     return new GroupOrder(group, false, null, null, null, true, false, agreed);
-  }
-
-  /** This order without a hand-over. */
-  public GroupOrder withoutLead() {
-    return new GroupOrder(group, create, assignments, revoked, null, leave, dissolve, term);
   }
 
   /** This order with the lowest term in which the group may continue; 0 for no limit. */

@@ -10,7 +10,10 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** Chooses the leader of a replicated group: a pure function of its members' reports. */
+/**
+ * The member that the master prefers as the leader of a replicated group: a pure function of its
+ * members' reports. The present leader has the last word, except in earlier releases.
+ */
 final class LeaderPlacement {
   /** A new leader that is behind by more log entries than this would delay writes. */
   private static final long MAX_LAG = 1_000;

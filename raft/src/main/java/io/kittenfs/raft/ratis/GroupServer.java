@@ -5,7 +5,6 @@ import io.kittenfs.model.PeerId;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -230,7 +229,7 @@ final class GroupServer {
    * new member is unreachable, Ratis waits for it as long as there are writes. So if a different
    * change is requested meanwhile, this member steps down, which cancels the first one.
    *
-   * <p>A member does not remove itself, but first transfers the leadership. A leader that Ratis
+   * <p>A member does not remove itself; it must first transfer the leadership. A leader that Ratis
    * removes closes while it holds its lock, and waits forever for a request that needs this lock.
    *
    * @param present the current voting members; if they differ, nothing changes
@@ -241,12 +240,7 @@ final class GroupServer {
       return;
     }
     if (peers.stream().noneMatch(peer -> peer.getId().equals(server.getId()))) {
-      Set<RaftPeer> others = coming.get();
-      if (others == null) {
-        transferLeadershipToOneOf(present);
-      } else {
-        cancelChange(others);
-      }
+      Optional.ofNullable(coming.get()).ifPresent(this::cancelChange);
       return;
     }
     Set<RaftPeer> wanted = Set.copyOf(peers);
@@ -260,16 +254,6 @@ final class GroupServer {
                   }
                   report(wanted, reply, failure);
                 });
-  }
-
-  /** Begins to transfer the leadership to the other member that has committed most. */
-  private void transferLeadershipToOneOf(List<RaftPeer> members) {
-    Map<String, Long> commits = commits();
-    members.stream()
-        .map(RaftPeer::getId)
-        .filter(peer -> !peer.equals(server.getId()))
-        .max(Comparator.comparing(peer -> commits.getOrDefault(peer.toString(), -1L)))
-        .ifPresent(this::transferLeadership);
   }
 
   /** Steps down, after which Ratis adds or removes nobody. */

@@ -335,6 +335,9 @@ class ChangeOfMembersIT {
               Consensus present = members.part(group, members.awaitLeader(group)).consensus();
               present.propose(new byte[1], () -> {});
               present.changeMembers(peers(0, 1, 2), peers(0, 1));
+              if (present.state().leader().orElse(0) == 2) {
+                present.transferLeadership(0);
+              }
               return present.state().agreed().filter(now -> now.isOf(peers(0, 1))).isPresent();
             });
   }

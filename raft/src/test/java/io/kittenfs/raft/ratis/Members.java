@@ -215,8 +215,12 @@ final class Members implements Closeable {
     await()
         .until(
             () -> {
-              Consensus leader = part(group, awaitLeader(group)).consensus;
+              int index = awaitLeader(group);
+              Consensus leader = part(group, index).consensus;
               leader.changeMembers(leader.state().configuration().peers(), peers);
+              if (peers.stream().noneMatch(peer -> peer.worker() == index)) {
+                leader.transferLeadership(peers.get(0).worker());
+              }
               return leader.state().agreed().filter(agreed -> agreed.isOf(peers)).isPresent();
             });
   }

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.Reach;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * What the members of a group exchange: request and response of {@code POST /local/peers}.
@@ -13,6 +15,7 @@ import java.util.Objects;
  * @param worker the index of the sender
  * @param mayLead the ids of the groups that it is fit to lead
  * @param slowDisk whether its writes wait for seconds
+ * @param copies how far its open copies are, by group; empty from earlier releases
  * @param vote how it takes part in Raft; null while it does not listen on its Raft port
  */
 record PeerReport(
@@ -20,10 +23,18 @@ record PeerReport(
     Reach reach,
     List<Integer> mayLead,
     @JsonSetter(nulls = Nulls.AS_EMPTY) boolean slowDisk,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Progress> copies,
     Member.Vote vote) {
+  /**
+   * @param applied the index of the last log entry in a copy
+   * @param lacksFiles whether it still has to fetch large values
+   */
+  record Progress(long applied, boolean lacksFiles) {}
+
   PeerReport {
     Member.requireIndex(worker);
     Objects.requireNonNull(reach, "reach");
     mayLead = List.copyOf(mayLead);
+    copies = new TreeMap<>(copies);
   }
 }

@@ -13,6 +13,8 @@ import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Reach;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
@@ -47,6 +49,7 @@ public final class PeerWatch {
 
   private final WorkerIdentity identity;
   private final NodeHttp http;
+  private final Replicas replicas;
   private final ReplicaManager raft;
   private final DiskLatency disk;
   private final Predicate<Group> mayLead;
@@ -58,11 +61,13 @@ public final class PeerWatch {
   public PeerWatch(
       WorkerIdentity identity,
       NodeHttp http,
+      Replicas replicas,
       ReplicaManager raft,
       DiskLatency disk,
       Predicate<Group> mayLead) {
     this.identity = identity;
     this.http = http;
+    this.replicas = replicas;
     this.raft = raft;
     this.disk = disk;
     this.mayLead = mayLead;
@@ -209,21 +214,28 @@ public final class PeerWatch {
         .toList();
   }
 
-  /** The links in one of its groups, with this worker as the leader. */
-  GroupLinks linksOf(Group group) {
+  /** What is known of the members of one of its groups, with this worker as the leader. */
+  LeaderChoice choiceFor(Group group) {
     PeerReport own = report().orElseThrow();
     Map<Integer, PeerReport> reports = new TreeMap<>(Map.of(own.worker(), own));
     peers.forEach((index, peer) -> peer.report().ifPresent(it -> reports.put(index, it)));
-    return new GroupLinks(group, own.worker(), reports);
+    return new LeaderChoice(group, own.worker(), reports);
   }
 
   private Optional<PeerReport> report() {
     List<Integer> fit = groups().stream().filter(mayLead).map(Group::id).toList();
+    Map<Integer, PeerReport.Progress> copies = new TreeMap<>();
+    for (Replica replica : replicas.replicated()) {
+      replica
+          .ask(
+              store ->
+                  new PeerReport.Progress(store.logStatus().applied(), store.missingBlobs() > 0))
+          .ifPresent(progress -> copies.put(replica.group().id(), progress));
+    }
+    Member.Vote vote = raft.vote().orElse(null);
     return identity
         .index()
-        .map(
-            index ->
-                new PeerReport(index, reachNow(), fit, disk.isSlow(), raft.vote().orElse(null)));
+        .map(index -> new PeerReport(index, reachNow(), fit, disk.isSlow(), copies, vote));
   }
 
   /** Which members this worker can call; empty while it calls none. */

@@ -1,6 +1,7 @@
 /**
- * Which members of a group can call each other, and the hand-over by a leader that some cannot
- * call. Raft does not notice that, because it uses another port and only the leader's own calls.
+ * Which members of a group can call each other, and to whom a leader hands over. One rule chooses
+ * ({@code LeaderChoice}), whether the leader stops, is damaged or cut off, or the master prefers
+ * another: a member that it reaches, that is fit, not behind, has no slow disk, and the most links.
  *
  * <h2>When a leader is half cut off</h2>
  *
@@ -11,8 +12,8 @@
  *
  * <ul>
  *   <li><b>A leader hands over</b> if, for three rounds, a fit member has more working links than
- *       it can have ({@code GroupLinks}). If one link of three is cut, the third member leads, and
- *       all machines serve. If only Raft connects the leader to the others, any of them leads.
+ *       it can have ({@code LeaderChoice}). If one link of three is cut, the third member leads,
+ *       and all machines serve. If only Raft connects the leader to the others, any of them leads.
  *   <li><b>A leader with a slow disk hands over</b>, too, because it answers no write before its
  *       own log has it. A disk is slow for 30 seconds after a write has waited two seconds ({@code
  *       DiskLatency}). The successor must have as many working links, and no slow disk.

@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,9 +46,6 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaManager implements Closeable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** How long a stopping worker waits until others lead its groups. */
-  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(2);
-
   /** Between two checks of the space on the disk and of copies that failed. */
   private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(1);
 
@@ -62,7 +58,7 @@ public final class ReplicaManager implements Closeable {
   private final StoreOpener stores;
   private final BodyRules bodies;
   private final TaskQueue queue;
-  private final LeadershipTransfer successors;
+  private final Runnable resignAll;
 
   /** Held while the copy of the solo group opens or closes, so that it follows {@link #wanted}. */
   private final Mutex soloChange;
@@ -89,9 +85,14 @@ public final class ReplicaManager implements Closeable {
    * @param space without enough space, copies are closed
    * @param nodes starts this worker's Raft node
    * @param bodies how the body of a PUT is read
+   * @param resignAll called before copies close, to hand over the groups that this worker leads
    */
   public ReplicaManager(
-      Replicas replicas, ReplicaSpace space, VotingNodes nodes, BodyRules bodies) {
+      Replicas replicas,
+      ReplicaSpace space,
+      VotingNodes nodes,
+      BodyRules bodies,
+      Runnable resignAll) {
     this.replicas = replicas;
     this.identity = nodes.identity();
     this.space = space;
@@ -99,8 +100,7 @@ public final class ReplicaManager implements Closeable {
     this.stores = nodes.stores();
     this.bodies = bodies;
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
-    this.successors =
-        new LeadershipTransfer(replicas, identity, stores.scheduler(), HAND_OVER_TIMEOUT);
+    this.resignAll = resignAll;
     this.soloChange = new Mutex(stores.scheduler());
   }
 
@@ -218,13 +218,8 @@ public final class ReplicaManager implements Closeable {
                                 stores.scheduler())));
   }
 
-  /**
-   * Applies what a reply of the master says about replicated groups.
-   *
-   * @param checked returns the part of an order that should be carried out
-   */
-  public void replied(HeartbeatReply reply, UnaryOperator<GroupOrder> checked) {
-    successors.setDown(reply.down().keySet());
+  /** Applies what a reply of the master says about replicated groups. */
+  public void replied(HeartbeatReply reply) {
     boolean takesPart = identity.view().copies() > 1 || identity.vote().isPresent();
     if (takesPart && vote == null) {
       queue.execute(this::start);
@@ -247,7 +242,7 @@ public final class ReplicaManager implements Closeable {
           .ifPresent(replica -> replica.answered(group, losing.contains(group.id())));
     }
     if (!reply.groups().isEmpty() || replicas.all().stream().anyMatch(Replica::isLeaving)) {
-      queue.execute(() -> follow(reply.groups().stream().map(checked).toList()));
+      queue.execute(() -> follow(reply.groups()));
     }
   }
 
@@ -331,18 +326,10 @@ public final class ReplicaManager implements Closeable {
             new ReplicaDirectories(stores.data(), stores::place, stores::time), node, nodes, begun);
     Runnable tellMaster = nodes.tellMaster();
     LongSupplier nanoTime = stores.scheduler()::nanoTime;
-    orders =
-        new ReplicaOrders(
-            identity, files, replicas.byGroup(), this::open, space, nanoTime, tellMaster);
+    orders = new ReplicaOrders(identity, files, replicas.byGroup(), this::open, space, tellMaster);
     upkeep =
         new ReplicaSupervisor(
-            replicas.replicated(),
-            files,
-            space,
-            nanoTime,
-            () -> wanted,
-            this::handOver,
-            tellMaster);
+            replicas.replicated(), files, space, nanoTime, () -> wanted, resignAll, tellMaster);
   }
 
   private Replica open(Group group) {
@@ -407,14 +394,6 @@ public final class ReplicaManager implements Closeable {
   }
 
   /**
-   * Hands the groups that this worker leads to other members, so that they need not wait until it
-   * is silent.
-   */
-  public void handOver() {
-    successors.handOver(this::handOver);
-  }
-
-  /**
    * Hands leadership over, waits for requests that use the copies, and closes them. They can be
    * opened again.
    */
@@ -427,7 +406,7 @@ public final class ReplicaManager implements Closeable {
   }
 
   private void closeReplicated() {
-    handOver();
+    resignAll.run();
     // In parallel, because each log takes up to a second to close.
     replicas.replicated().stream()
         .map(replica -> replica.closeSoon(null))

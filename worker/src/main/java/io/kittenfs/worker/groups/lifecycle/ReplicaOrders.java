@@ -10,29 +10,22 @@ import io.kittenfs.worker.groups.ReplicaState;
 import io.kittenfs.worker.groups.storage.ReplicaStorage;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the master's orders for this worker's copies: begins them, gives them up, continues a
- * recovered group with one of them, and changes the slots, members and leaders of the groups that
- * this worker leads. The master repeats its orders until they are done. Used by one thread.
+ * recovered group with one of them, and changes the slots and members of the groups that this
+ * worker leads. The master repeats its orders until they are done. Used by one thread.
  */
 public final class ReplicaOrders {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaOrders.class);
-
-  /**
-   * A group accepts no writes during a hand-over, so failed ones are repeated less and less often.
-   */
-  static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
   private final WorkerIdentity identity;
   private final ReplicaStorage files;
@@ -40,7 +33,6 @@ public final class ReplicaOrders {
   private final Map<Integer, Replica> replicas;
   private final Function<Group, Replica> opener;
   private final ReplicaSpace space;
-  private final ReopenBackoff handOvers;
   private final Runnable tellMaster;
 
   /**
@@ -56,7 +48,6 @@ public final class ReplicaOrders {
       Map<Integer, Replica> replicas,
       Function<Group, Replica> opener,
       ReplicaSpace space,
-      LongSupplier nanoTime,
       Runnable tellMaster) {
     this.identity = identity;
     this.files = files;
@@ -64,7 +55,6 @@ public final class ReplicaOrders {
     this.replicas = replicas;
     this.opener = opener;
     this.space = space;
-    this.handOvers = new ReopenBackoff(MAX_PAUSE, nanoTime);
     this.tellMaster = tellMaster;
   }
 
@@ -192,10 +182,6 @@ public final class ReplicaOrders {
     if (order.dissolve() && leader.run(store -> store.slots().dissolve())) {
       LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
       tellMaster.run();
-    }
-    if (order.lead() != null && handOvers.mayTry(group.id())) {
-      LOGGER.info("Asking worker {} to lead group {}", order.lead(), group.id());
-      log.transferLeadership(order.lead());
     }
     if (order.term() > 0) {
       LOGGER.info("Group {} holds an election, so that its members can change", group.id());

@@ -12,7 +12,7 @@ import io.kittenfs.wire.ReplicaDigest;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.groups.Replicas;
-import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
+import io.kittenfs.worker.links.HandOvers;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.time.Duration;
@@ -48,7 +48,7 @@ public final class Scrubs implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrubs.class);
 
   private final Replicas replicas;
-  private final ReplicaManager keeper;
+  private final HandOvers handOvers;
   private final WorkerIdentity identity;
   private final ScrubRequests members;
   private final Scheduler scheduler;
@@ -72,12 +72,12 @@ public final class Scrubs implements Closeable {
   /** Starts to compare the copies. */
   public Scrubs(
       Replicas replicas,
-      ReplicaManager keeper,
+      HandOvers handOvers,
       WorkerIdentity identity,
       NodeHttp http,
       Scheduler scheduler) {
     this.replicas = replicas;
-    this.keeper = keeper;
+    this.handOvers = handOvers;
     this.identity = identity;
     this.members = new ScrubRequests(http);
     this.scheduler = scheduler;
@@ -167,7 +167,7 @@ public final class Scrubs implements Closeable {
     if (own != null) {
       // As a follower it then asks the next leader to compare.
       replica.run(store -> store.noteDamage(own));
-      keeper.handOver(group, found.agreeing().first());
+      boolean unused = handOvers.resign(replica.group());
     } else {
       found.wrong().keySet().stream()
           .findFirst()

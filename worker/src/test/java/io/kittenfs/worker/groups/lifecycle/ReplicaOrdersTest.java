@@ -80,7 +80,6 @@ class ReplicaOrdersTest {
             replicas,
             ReplicaOrdersTest::closed,
             new ReplicaSpace(() -> 0, () -> 0, 0),
-            System::nanoTime,
             () -> {});
   }
 

@@ -1,7 +1,8 @@
-package io.kittenfs.worker.groups.lifecycle;
+package io.kittenfs.worker.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.worker.groups.lifecycle.ReopenBackoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,10 +11,10 @@ import org.junit.jupiter.api.Test;
 /** Failed hand-overs, which stop writes, are repeated less and less often. */
 class HandOverPausesTest {
   private long now;
-  private final ReopenBackoff pauses = new ReopenBackoff(ReplicaOrders.MAX_PAUSE, () -> now);
+  private final ReopenBackoff pauses = new ReopenBackoff(HandOvers.MAX_PAUSE, () -> now);
 
   @Test
-  void eachPauseIsTwiceTheOneBeforeUpToTenMinutes() {
+  void eachPauseIsTwiceTheOneBeforeUpToAMinute() {
     List<Long> tried = new ArrayList<>();
     for (long second = 0; second < 4_000; second++) {
       now = Duration.ofSeconds(second).toNanos();
@@ -21,7 +22,7 @@ class HandOverPausesTest {
         tried.add(second);
       }
     }
-    assertThat(tried).startsWith(0L, 10L, 30L, 70L, 150L, 310L, 630L, 1_230L, 1_830L);
+    assertThat(tried).startsWith(0L, 10L, 30L, 70L, 130L, 190L);
   }
 
   @Test

@@ -1,0 +1,173 @@
+package io.kittenfs.worker.links;
+
+import io.kittenfs.model.Group;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.groups.lifecycle.ReopenBackoff;
+import java.io.Closeable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands the groups that this worker leads to the members that {@link LeaderChoice} names. Callers
+ * give only the reason. It watches links and disk itself, because the same fault may keep the
+ * master from giving orders. Safe for use by many threads.
+ */
+public final class HandOvers implements Closeable {
+  /**
+   * A group takes no writes during a hand-over, so failed ones are repeated less and less often.
+   */
+  static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(HandOvers.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** How long a worker whose copies close waits until others lead its groups. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private static final Duration STEP = Duration.ofMillis(10);
+
+  /** Members notice at different moments that one of them has stopped, or is back. */
+  private static final int ROUNDS_UNTIL_CERTAIN = 3;
+
+  private final PeerWatch peers;
+  private final DiskLatency disk;
+  private final Replicas replicas;
+  private final BiConsumer<Integer, Integer> transfer;
+  private final Scheduler scheduler;
+  private final TaskQueue queue;
+
+  /** The workers that are down, according to the master. */
+  private volatile Set<Integer> down = Set.of();
+
+  // Only the queue uses these.
+  private final ReopenBackoff pauses;
+  private final Map<Integer, Doubt> doubts = new HashMap<>();
+  private final Set<Integer> unsound = new HashSet<>();
+
+  /** For how many rounds in a row a group has had a better leader, and how many were asked. */
+  private static final class Doubt {
+    int rounds;
+    int attempts;
+  }
+
+  /**
+   * @param transfer begins to hand a group to a worker
+   */
+  public HandOvers(
+      PeerWatch peers,
+      DiskLatency disk,
+      Replicas replicas,
+      BiConsumer<Integer, Integer> transfer,
+      Scheduler scheduler) {
+    this.peers = peers;
+    this.disk = disk;
+    this.replicas = replicas;
+    this.transfer = transfer;
+    this.scheduler = scheduler;
+    this.queue = new TaskQueue(scheduler, "group-links");
+    this.pauses = new ReopenBackoff(MAX_PAUSE, scheduler::nanoTime);
+  }
+
+  /** Starts to watch the links; call once. */
+  public void start() {
+    queue.every(INTERVAL, this::round);
+  }
+
+  private void round() {
+    disk.poll();
+    peers.callAll();
+    peers.groups().forEach(this::check);
+  }
+
+  private void check(Group group) {
+    LeaderChoice choice = peers.choiceFor(group);
+    if (choice.isLeaderSound()) {
+      unsound.remove(group.id());
+    } else if (unsound.add(group.id())) {
+      // A new fault must not wait for the pause that an earlier hand-over has left.
+      pauses.reset(group.id());
+    }
+    List<Integer> better = leads(group) ? choice.better() : List.of();
+    if (better.isEmpty()) {
+      doubts.remove(group.id());
+      return;
+    }
+    Doubt doubt = doubts.computeIfAbsent(group.id(), first -> new Doubt());
+    if (++doubt.rounds >= ROUNDS_UNTIL_CERTAIN && pauses.mayTry(group.id())) {
+      int successor = better.get(doubt.attempts++ % better.size());
+      LOGGER.warn(
+          "Asking worker {} to lead group {}, because {}",
+          successor,
+          group.id(),
+          disk.isSlow()
+              ? "writes wait for this worker's disk for seconds"
+              : "calls between this worker and other members fail. kittenfs status names them");
+      transfer.accept(group.id(), successor);
+    }
+  }
+
+  private boolean leads(Group group) {
+    return replicas.find(group.id()).filter(copy -> copy.isOf(group) && copy.leads()).isPresent();
+  }
+
+  /** Follows the master's preferences for leaders, as far as they are no worse than this worker. */
+  public void replied(HeartbeatReply reply) {
+    down = reply.down().keySet();
+    reply.groups().stream()
+        .filter(order -> order.lead() != null && !reply.interim())
+        .forEach(order -> queue.execute(() -> prefer(order.group(), order.lead())));
+  }
+
+  private void prefer(Group group, int member) {
+    Optional<Integer> successor = peers.choiceFor(group).ifPreferred(member);
+    if (successor.isPresent() && leads(group) && pauses.mayTry(group.id())) {
+      LOGGER.info("Asking worker {} to lead group {}", successor.get(), group.id());
+      transfer.accept(group.id(), successor.get());
+    }
+  }
+
+  /** Begins to hand over a group that this worker cannot lead; false without a successor. */
+  public boolean resign(Group group) {
+    Optional<Integer> successor =
+        peers.choiceFor(group).ranking().stream()
+            .filter(member -> !down.contains(member))
+            .findFirst();
+    successor.ifPresent(member -> transfer.accept(group.id(), member));
+    return successor.isPresent();
+  }
+
+  /**
+   * Hands all groups over before their copies close, so that the others need not wait for an
+   * election. Waits for those that have a successor. Also works after {@link #close}.
+   */
+  public void resignAll() {
+    List<Replica> led = new ArrayList<>();
+    for (Replica replica : replicas.replicated()) {
+      if (replica.leads() && resign(replica.group())) {
+        led.add(replica);
+      }
+    }
+    long end = scheduler.nanoTime() + TIMEOUT.toNanos();
+    while (led.stream().anyMatch(Replica::leads) && scheduler.nanoTime() - end < 0) {
+      scheduler.sleepUninterruptibly(STEP);
+    }
+  }
+
+  @Override
+  public void close() {
+    queue.close();
+  }
+}

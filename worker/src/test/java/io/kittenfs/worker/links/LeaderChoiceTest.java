@@ -1,0 +1,69 @@
+package io.kittenfs.worker.links;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.fixture.Choices;
+import io.kittenfs.fixture.Seeds;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.wire.Reach;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Whatever the reason, a leader prefers a member without faults to one that has any. */
+class LeaderChoiceTest {
+  private static final Group GROUP =
+      Group.replicated(
+          65_536,
+          new UUID(0, 1),
+          IntStream.range(0, 3).mapToObj(worker -> new PeerId(worker, "0000000a")).toList(),
+          0);
+
+  private enum Fault {
+    NONE,
+    CUT_OFF,
+    UNFIT,
+    BEHIND,
+    LACKS_FILES,
+    SLOW_DISK
+  }
+
+  private static PeerReport report(int worker, Fault fault) {
+    List<Integer> others = GROUP.members().stream().filter(other -> other != worker).toList();
+    return new PeerReport(
+        worker,
+        fault == Fault.CUT_OFF
+            ? new Reach(List.of(), others, List.of())
+            : new Reach(others, List.of(), List.of()),
+        fault == Fault.UNFIT ? List.of() : List.of(GROUP.id()),
+        fault == Fault.SLOW_DISK,
+        Map.of(
+            GROUP.id(),
+            new PeerReport.Progress(fault == Fault.BEHIND ? 7 : 5000, fault == Fault.LACKS_FILES)),
+        null);
+  }
+
+  @Test
+  void theSoundMemberComesFirst() {
+    Seeds.each(100, LeaderChoiceTest::check);
+  }
+
+  private static void check(Choices choices) {
+    int sound = choices.between(1, 2);
+    int faulty = 3 - sound;
+    Map<Integer, PeerReport> reports = new HashMap<>();
+    reports.put(0, report(0, Fault.UNFIT));
+    reports.put(sound, report(sound, Fault.NONE));
+    reports.put(
+        faulty, report(faulty, Fault.values()[choices.between(1, Fault.values().length - 1)]));
+    LeaderChoice choice = new LeaderChoice(GROUP, 0, reports);
+
+    assertThat(choice.ranking()).containsExactly(sound, faulty);
+    assertThat(choice.ifPreferred(faulty)).contains(sound);
+    assertThat(choice.better()).doesNotContain(faulty);
+  }
+}
