@@ -324,10 +324,25 @@ final class TimedConsensus implements Consensus {
 
   @Override
   public void changeMembers(List<PeerId> present, List<PeerId> members) {
-    if (members.contains(node.settings.self())) {
-      raft.changeMembers(FakeMaster.peers(numbers(present)), FakeMaster.peers(numbers(members)));
-      stepSoon();
-    }
+    Consumer<TimedConsensus> change =
+        leader -> {
+          if (leader.equals(this) && members.contains(node.settings.self())) {
+            raft.changeMembers(
+                FakeMaster.peers(numbers(present)), FakeMaster.peers(numbers(members)));
+            stepSoon();
+          }
+        };
+    // Like Ratis, it adds only a member that answers.
+    members.stream()
+        .filter(member -> !present.contains(member))
+        .findAny()
+        .ifPresentOrElse(
+            joiner ->
+                node.send(
+                    group.uuid(),
+                    joiner,
+                    other -> other.node.send(group.uuid(), node.settings.self(), change)),
+            () -> change.accept(this));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,35 @@ class ReplacementIT {
 
           assertThat(test.formerCopies(0)).isNotEmptyDirectory();
           test.kill(1);
+          test.assertStoredOn(0);
+        });
+  }
+
+  @Test
+  void aSilentMemberThatReturnsVotesWhileItsSuccessorCopies() throws IOException {
+    Scenario.play(
+        directory,
+        3,
+        3,
+        test -> {
+          test.fill("first");
+          test.kill(0);
+          test.addWorker();
+          // The successor reports to the master, but gets no data.
+          for (int member = 0; member < 3; member++) {
+            test.cluster()
+                .network()
+                .partition(test.worker(3), test.worker(member), Duration.ofHours(1));
+          }
+          test.await(
+              "a copy of each group on the successor",
+              () -> test.ask(3, "GET", "/stats").json().path("groups").size() == 3);
+          test.pause(Duration.ofSeconds(5));
+          test.kill(1);
+          test.start(0);
+          test.awaitReady();
+
+          test.fill("second");
           test.assertStoredOn(0);
         });
   }

@@ -17,11 +17,12 @@
  * <ul>
  *   <li>The group has: too few members. Next: one of the workers with the fewest copies joins.
  *   <li>The group has: too many. Next: the most urgent one leaves.
- *   <li>The group has: the right number, one of them lost. Next: it leaves, once its successor has
- *       begun a copy.
+ *   <li>The group has: the right number, one of them can never vote again. Next: it leaves, once
+ *       its successor has begun a copy.
  *   <li>The group has: the right number, one cannot take part, and no other worker can join. Next:
  *       it leaves, gives up its data, and joins again.
- *   <li>The group has: the right number, one is drained. Next: another worker joins.
+ *   <li>The group has: the right number, one is drained, silent or away. Next: another worker
+ *       joins. Until then the old member votes, if it returns.
  * </ul>
  *
  * <ol>
@@ -60,8 +61,6 @@
  * <ul>
  *   <li>A damaged file about votes keeps a copy away until its worker restarts. The worker then has
  *       a new peer ID, and all its copies begin anew.
- *   <li>A former member that comes back while its successor is still copying gives up its copy,
- *       even if that has more. It stays in {@code former-copies} for a day.
  *   <li>A former leader whose log ends with an entry that no other member has keeps its copy until
  *       the next election.
  *   <li>A leader that was elected during a removal cannot add the same name again while it leads.

@@ -23,10 +23,9 @@ import java.util.stream.Stream;
 
 /**
  * Decides which members join and leave replicated groups, one per group at a time. A group with too
- * few members gets one, and a group with too many loses one. To replace a lost member, the group
- * removes it as soon as its successor has begun its copy, so that the lost one no longer counts for
- * the majority. To replace a live member, the successor joins first. So the changes never cost more
- * than one copy at a time. Immutable.
+ * few members gets one, and a group with too many loses one. A member keeps its vote until its
+ * successor has one, since even a silent member may return. Only one that cannot return leaves as
+ * soon as its successor has begun a copy, so that it no longer counts for the majority. Immutable.
  */
 public final class MemberPlan {
   private final InstantSource clock;
@@ -51,9 +50,9 @@ public final class MemberPlan {
   private enum Reason {
     /** Its worker is alive but lost its voting id, and votes under another one. */
     VOTE_LOST,
-    /** Its worker was removed for good. */
+    /** Its worker was removed for good, or a new one has its address. */
     REMOVED,
-    /** Its worker has sent no heartbeat for too long, or a new one has its address. */
+    /** Its worker has sent no heartbeat for too long. */
     SILENT,
     /** Its worker is alive, but its copy has not taken part for too long. */
     AWAY,
@@ -62,6 +61,10 @@ public final class MemberPlan {
 
     boolean isLoss() {
       return this != DRAINING;
+    }
+
+    boolean isForGood() {
+      return this == VOTE_LOST || this == REMOVED;
     }
   }
 
@@ -207,7 +210,7 @@ public final class MemberPlan {
 
     private Optional<Group.Change> change(Group group, Reason why, PeerId leaver) {
       return successor(group, leaver)
-          .map(other -> new Group.Change(other, why.isLoss() ? leaver : null))
+          .map(other -> new Group.Change(other, why.isForGood() ? leaver : null))
           .or(() -> startingAfresh(group, why, leaver));
     }
 
@@ -247,6 +250,9 @@ public final class MemberPlan {
       MemberFacts known = worker.get();
       if (known.state() != MemberState.DOWN && known.vote().filter(peer::equals).isEmpty()) {
         return known.vote().map(other -> Reason.VOTE_LOST);
+      }
+      if ((automatic || known.member().draining()) && facts.snapshot().isReplaced(peer.worker())) {
+        return Optional.of(Reason.REMOVED);
       }
       if (known.member().draining()) {
         return Optional.of(whyDrained(known, group));

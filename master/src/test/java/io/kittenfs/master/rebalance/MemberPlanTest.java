@@ -75,10 +75,6 @@ class MemberPlanTest {
     return Group.Change.removing(vote(worker));
   }
 
-  private static Group.Change replacing(int leaver, int joiner) {
-    return new Group.Change(vote(joiner), vote(leaver));
-  }
-
   private static Configuration configuration(long index, int... voters) {
     return new Configuration(index, IntStream.of(voters).mapToObj(MemberPlanTest::vote).toList());
   }
@@ -175,16 +171,16 @@ class MemberPlanTest {
   }
 
   @Test
-  void oneThatIsSilentForLongGoesBeforeAnotherComes() {
+  void oneThatIsSilentForLongGoesAfterAnotherHasCome() {
     spare();
     cluster.down(0);
     take();
     assertThat(change(0)).as("in the group without a leader").isNull();
-    assertThat(change(1)).isEqualTo(replacing(0, 3));
-    assertThat(change(2)).isEqualTo(replacing(0, 3));
-    agree(configuration(30, 1, 2));
     assertThat(change(1)).isEqualTo(adding(3));
-    assertThat(steps()).isEmpty();
+    assertThat(change(2)).isEqualTo(adding(3));
+    agree(configuration(30, 0, 1, 2, 3));
+    take();
+    assertThat(change(1)).isEqualTo(removing(0));
   }
 
   @Test
@@ -192,9 +188,9 @@ class MemberPlanTest {
     spare();
     spare();
     cluster.down(0);
-    assertThat(steps()).containsExactly(new MemberPlan.Step(SECOND, null, replacing(0, 3)));
+    assertThat(steps()).containsExactly(new MemberPlan.Step(SECOND, null, adding(3)));
     take();
-    assertThat(change(2)).isEqualTo(replacing(0, 4));
+    assertThat(change(2)).isEqualTo(adding(4));
   }
 
   @Test
@@ -214,12 +210,11 @@ class MemberPlanTest {
   }
 
   @Test
-  void oneThatIsBackBeforeItIsNoMemberStays() {
+  void oneThatIsBackBeforeItsSuccessorHasBegunStays() {
     spare();
     cluster.down(0);
     take();
     cluster.up(0);
-    cluster.report(3, copy(SECOND, false, 0, 0));
     assertThat(steps()).hasSize(2).allMatch(step -> step.after() == null);
   }
 
@@ -398,8 +393,7 @@ class MemberPlanTest {
     cluster.down(0);
     cluster.down(2);
     spare();
-    take();
-    assertThat(second().leaving()).contains(vote(0));
+    assertThat(cluster.apply(new ChangeMembers(SECOND, null, removing(0)))).isTrue();
     agree(configuration(30, 0, 1, 2));
     hasAll(1, configuration(30, 0, 1, 2));
     assertThat(remainingMembersAreCaughtUp()).isFalse();
@@ -414,7 +408,7 @@ class MemberPlanTest {
     assertThat(change(1)).isNull();
     cluster.giveUp(3, SECOND);
     take();
-    assertThat(change(1)).isEqualTo(replacing(0, 3));
+    assertThat(change(1)).isEqualTo(adding(3));
   }
 
   /** Marks a worker's copy of the second group as not taking part since the epoch. */
@@ -434,7 +428,7 @@ class MemberPlanTest {
 
     now = Instant.EPOCH.plus(TIMEOUT);
     take();
-    assertThat(change(1)).isEqualTo(replacing(0, 3));
+    assertThat(change(1)).isEqualTo(adding(3));
     assertThat(change(0)).as("its copies of other groups take part").isNull();
   }
 
@@ -477,12 +471,12 @@ class MemberPlanTest {
   }
 
   @Test
-  void aWorkerThatIsDrainedAndHasNoCopyThatCanTakePartGoesFirst() {
+  void aWorkerThatIsDrainedAndHasNoCopyThatCanTakePartGetsASuccessor() {
     spare();
     drain(0);
     away(0, true);
     take();
-    assertThat(change(1)).isEqualTo(replacing(0, 3));
+    assertThat(change(1)).isEqualTo(adding(3));
   }
 
   @Test
@@ -490,11 +484,11 @@ class MemberPlanTest {
     spare();
     cluster.down(0);
     take();
-    assertThat(change(1)).isEqualTo(replacing(0, 3));
+    assertThat(change(1)).isEqualTo(adding(3));
 
     spare();
     cluster.away(3, Map.of(SECOND, Instant.EPOCH));
     take();
-    assertThat(change(1)).isEqualTo(replacing(0, 4));
+    assertThat(change(1)).isEqualTo(adding(4));
   }
 }
