@@ -21,6 +21,7 @@ import java.util.UUID;
  * @param takeover whether another master takes over when the acting one fails; likewise
  * @param usableBytes about how many more bytes of values fit; null while it is unknown
  * @param keepDeletedSeconds for how long deletions can be undone
+ * @param fillsFirst the index of the worker whose disk limits the usable bytes; null with them
  */
 public record ClusterStatus(
     String node,
@@ -34,7 +35,38 @@ public record ClusterStatus(
     @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, String> masters,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean takeover,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long usableBytes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedSeconds) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedSeconds,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer fillsFirst) {
+  /** A status that does not name the disk that fills first. */
+  public ClusterStatus(
+      String node,
+      String state,
+      UUID cluster,
+      Integer nextIndex,
+      Integer replicas,
+      Map<String, Long> workers,
+      List<Reservation> reserved,
+      List<ClusterProblem> problems,
+      Map<String, String> masters,
+      Boolean takeover,
+      Long usableBytes,
+      Long keepDeletedSeconds) {
+    this(
+        node,
+        state,
+        cluster,
+        nextIndex,
+        replicas,
+        workers,
+        reserved,
+        problems,
+        masters,
+        takeover,
+        usableBytes,
+        keepDeletedSeconds,
+        null);
+  }
+
   /** An index that is reserved for the worker at an address. */
   public record Reservation(int index, String url) {}
 

@@ -1128,6 +1128,7 @@ components:
         keys: {type: integer}
         disk_free: {type: [integer, "null"]}
         disk_total: {type: [integer, "null"]}
+        directory: {type: [string, "null"], description: its data directory}
         space: {$ref: "#/components/schemas/Space"}
     Space:
       type: [object, "null"]

@@ -199,7 +199,13 @@ class ClusterEventsTest {
     drained.apply(new Drain(2, true, new TreeSet<>(Set.of(0, 1)), Instant.EPOCH));
     Rebalance ended =
         new Rebalance(
-            Rebalance.State.IDLE, new TreeSet<>(), List.of(), 4321, Instant.EPOCH, Instant.EPOCH);
+            Rebalance.State.IDLE,
+            new TreeSet<>(),
+            List.of(),
+            4321,
+            Instant.EPOCH,
+            Instant.EPOCH,
+            false);
     drained.apply(new ChangeRebalance(drained.snapshot().rebalance(), ended));
     List.of(0, 1, 2).forEach(drained::down);
     ClusterOverview facts = ClusterOverview.of(drained.facts(), 6);

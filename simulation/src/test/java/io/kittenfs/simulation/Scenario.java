@@ -43,7 +43,7 @@ public final class Scenario {
     void run(Scenario test) throws IOException;
   }
 
-  private Scenario(SimulatedCluster cluster) {
+  Scenario(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.client = cluster.client();
     this.elections = new Elections(this::groups, this::await);
@@ -104,8 +104,13 @@ public final class Scenario {
 
   /** Starts a worker, and waits until it has the next index. */
   void addWorker() {
+    addWorker(Map.of(), cluster.emptyDisk());
+  }
+
+  /** The same with these variables, on this disk. */
+  void addWorker(Map<String, String> variables, SimulatedDisk disk) {
     String index = Integer.toString(cluster.workers().size());
-    Host worker = cluster.addWorker();
+    Host worker = cluster.addWorker(variables, disk);
     await(
         "index " + index,
         () -> client.ask(worker, "GET", "/getindex").text().strip().equals(index));
@@ -199,14 +204,19 @@ public final class Scenario {
 
   /** Reads and lists all keys through a worker. */
   void assertStoredOn(int worker) {
+    assertValuesOn(worker);
+    assertThat(read(worker, "/kv").json().findValuesAsText("key"))
+        .containsExactlyElementsOf(stored.keySet());
+  }
+
+  /** Reads the values of {@link #put} through a worker. */
+  void assertValuesOn(int worker) {
     stored.forEach(
         (key, value) ->
             // Compared as a whole, so that a failure does not print a large value.
             assertThat(read(worker, "/kv/" + key).text().equals(value))
                 .as("the value of " + key)
                 .isTrue());
-    assertThat(read(worker, "/kv").json().findValuesAsText("key"))
-        .containsExactlyElementsOf(stored.keySet());
   }
 
   private Reply read(int worker, String target) {
@@ -253,6 +263,15 @@ public final class Scenario {
       }
     }
     return groups;
+  }
+
+  /** Of how many slots a worker has a copy. */
+  int slotsOn(int worker) {
+    return groups()
+        .valueStream()
+        .filter(group -> group.findValuesAsText("worker").contains(Integer.toString(worker)))
+        .mapToInt(group -> group.path("slots").asInt())
+        .sum();
   }
 
   /** Waits until each replicated group has exactly these members. */

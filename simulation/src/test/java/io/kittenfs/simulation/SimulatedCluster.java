@@ -177,7 +177,7 @@ public final class SimulatedCluster {
                     network.sendOnce(host, port, arrival);
                   }
                 }),
-        data -> disk.usableBytes(),
+        disk,
         MoveObserver.NONE,
         new LocalWorkers());
   }
@@ -232,13 +232,18 @@ public final class SimulatedCluster {
   /** The same with these variables. */
   @CanIgnoreReturnValue
   Host addWorker(Map<String, String> variables) {
+    return addWorker(variables, emptyDisk());
+  }
+
+  /** The same on this disk. */
+  Host addWorker(Map<String, String> variables, SimulatedDisk disk) {
     int number = workers.size();
     Host worker =
         new Host(
             "host-" + (number + 1),
             url(number, 3001 + number),
             network,
-            emptyDisk(),
+            disk,
             (host, machine) -> startWorker(host, machine, variables));
     workers.add(worker);
     if (runsServers && number < masters.size()) {

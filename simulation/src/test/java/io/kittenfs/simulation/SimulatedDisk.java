@@ -7,6 +7,7 @@ import io.kittenfs.leveldb.EngineDatabase;
 import io.kittenfs.leveldb.EngineIterator;
 import io.kittenfs.leveldb.ForwardingDatabase;
 import io.kittenfs.leveldb.MemoryEngine;
+import io.kittenfs.worker.FileSystems;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * The disk of a host. Its databases are in memory, and lose unsynced writes with the power. Other
  * files are real, and lose nothing.
  */
-final class SimulatedDisk {
+final class SimulatedDisk implements FileSystems {
   /** The {@code --min-free} of workers, in bytes. */
   static final long MIN_FREE = 1_000;
 
@@ -37,6 +38,7 @@ final class SimulatedDisk {
   private int databases;
   private int processes;
   private long size = Long.MAX_VALUE;
+  private long total = 1L << 40;
   private Duration writeDelay = Duration.ZERO;
 
   /**
@@ -51,7 +53,28 @@ final class SimulatedDisk {
     return parent.resolve("start-" + processes);
   }
 
-  /** Gives the disk a size in bytes. Only the files of large values take space. */
+  /** Makes it a disk of this size in bytes, without other files. */
+  void format(long bytes) {
+    total = bytes;
+    resize(bytes);
+  }
+
+  @Override
+  public long size(Path directory) {
+    return total;
+  }
+
+  @Override
+  public long free(Path directory) {
+    return usableBytes();
+  }
+
+  @Override
+  public String name(Path directory) {
+    return parent.getFileName().toString();
+  }
+
+  /** Lets other files take all but this many bytes. Only the files of large values take space. */
   void resize(long bytes) {
     size = bytes;
   }

@@ -52,6 +52,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -569,6 +570,11 @@ public final class Store implements Closeable {
   public SpaceUse spaceUse() {
     return StoreTotals.of(parts.database.residentRows())
         .spaceUse(parts.database.diskBytes(), parts.reclaimer.dueBytes());
+  }
+
+  /** As {@link StoreTotals#bytesBySlot}. */
+  public Map<Integer, Long> bytesBySlot() {
+    return StoreTotals.bytesBySlot(parts.database.residentRows());
   }
 
   /** When this copy last changed, by the clock of the leader then; 1970 before the first change. */

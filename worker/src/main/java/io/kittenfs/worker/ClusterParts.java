@@ -33,6 +33,7 @@ import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.CacheStats;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.DiskLoad;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
@@ -66,13 +67,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -104,7 +105,8 @@ final class ClusterParts implements Closeable {
   private final boolean startsWithoutMaster;
   private final Optional<String> zone;
   private final SlotEvents events = new SlotEvents();
-  private final DiskWatch disk;
+  private final WorkerDisk disk;
+  private final DiskWatch diskWatch;
   private final FullGroups fullGroups;
 
   private final RuleChanges rules;
@@ -135,11 +137,12 @@ final class ClusterParts implements Closeable {
       NodeClient nodes,
       NodeTls tls,
       StoreOpener stores,
+      WorkerDisk disk,
       WorkerSettings settings,
       Runnable tellMaster,
       WorkerMachine machine) {
     this.local = machine.local();
-    LongSupplier usableBytes = () -> machine.usableBytes().applyAsLong(stores.data());
+    this.disk = disk;
     this.identity = identity;
     this.tls = tls;
     this.masters =
@@ -155,12 +158,12 @@ final class ClusterParts implements Closeable {
     this.clock = stores.clock();
 
     this.startsWithoutMaster = settings.startWithoutMaster();
-    this.disk =
+    this.diskWatch =
         new DiskWatch(
-            usableBytes,
+            disk::free,
             () -> stores.space().keptBytes() + stores.space().deadBytes(),
             stores.space()::backlogBytes,
-            stores.data().toFile()::getTotalSpace,
+            disk::size,
             settings.minFree());
     this.fullGroups = new FullGroups(scheduler::nanoTime);
     this.cautious = stores.cautious();
@@ -172,7 +175,8 @@ final class ClusterParts implements Closeable {
     this.manager =
         new ReplicaManager(
             replicas,
-            new ReplicaSpace(usableBytes, stores.space()::deadBytes, settings.minFree()),
+            new ReplicaSpace(
+                disk::free, stores.space()::deadBytes, disk.size(), settings.minFree()),
             new VotingNodes(
                 settings.http().host(),
                 settings.raftPort(),
@@ -400,8 +404,9 @@ final class ClusterParts implements Closeable {
     Optional<SlotReport> report = manager.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
     guard.shrinkCache(0);
-    DiskSpace space = disk.poll();
+    DiskSpace space = diskWatch.poll();
     isFull = space.full();
+    SpaceUse use = spaceUse(own);
     return new WorkerReport(
         report.orElse(null),
         mover.progress().orElse(null),
@@ -410,7 +415,8 @@ final class ClusterParts implements Closeable {
         NodeVersion.text(),
         space
             .with(corrupt(own), hasFailed(own))
-            .with(spaceUse(own))
+            .with(use)
+            .with(load(use))
             .with(cache.stats())
             .withStalled(latency.hasStalled())
             .withProtection(
@@ -420,6 +426,19 @@ final class ClusterParts implements Closeable {
         tls.endingSoon(clock.instant()).orElse(null),
         zone.orElse(null),
         peers.reach().orElse(null));
+  }
+
+  private DiskLoad load(SpaceUse use) {
+    Map<Integer, Long> slots = new HashMap<>();
+    int count = 0;
+    for (Replica replica : replicas.all()) {
+      replica.run(
+          store ->
+              store.bytesBySlot().forEach((slot, bytes) -> slots.merge(slot, bytes, Long::sum)));
+      count += identity.view().slots().count(replica.group().id());
+    }
+    return disk.load(
+        slots, count, guard.room(), guard.keptBytes() + use.reclaiming() + cache.stats().bytes());
   }
 
   void replied(HeartbeatReply reply) {

@@ -56,6 +56,7 @@ final class DiskWatch {
         false,
         null,
         false,
-        0);
+        0,
+        null);
   }
 }

@@ -29,6 +29,7 @@ record WorkerFacts(
     AdvertisedUrl url,
     Optional<Registration> registration,
     StoreOpener stores,
+    WorkerDisk disk,
     Instant startedAt) {
 
   /** The URL of its master, if it has one. */
@@ -48,8 +49,8 @@ record WorkerFacts(
         WireName.of(stores.fsync()),
         startedAt,
         Duration.between(startedAt, stores.clock().instant()).toSeconds(),
-        stores.data().toFile().getUsableSpace(),
-        stores.data().toFile().getTotalSpace(),
+        disk.free(),
+        disk.size(),
         cluster.spaceUse(own),
         cluster.cacheStats(),
         cluster.corrupt(own),

@@ -5,20 +5,17 @@ import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.worker.groups.storage.ConsensusLibrary;
 import io.kittenfs.worker.moves.MoveObserver;
-import java.nio.file.Path;
-import java.util.function.ToLongFunction;
 
 /**
  * The machine of a worker, with what only workers need of it. Tests replace its parts.
  *
- * @param usableBytes returns the free bytes on the disk of a directory
  * @param observer receives the steps of moves from this worker
  * @param local the workers in its process, to which it adds itself
  */
 public record WorkerMachine(
     Machine base,
     ConsensusLibrary consensus,
-    ToLongFunction<Path> usableBytes,
+    FileSystems fileSystems,
     MoveObserver observer,
     LocalWorkers local) {
   /** The real machine, without workers yet. */
@@ -27,11 +24,16 @@ public record WorkerMachine(
   }
 
   static WorkerMachine ofSystem(MoveObserver observer) {
+    return of(new SystemMachine(), observer);
+  }
+
+  /** The same on this real machine. */
+  public static WorkerMachine of(SystemMachine base) {
+    return of(base, MoveObserver.NONE);
+  }
+
+  private static WorkerMachine of(SystemMachine base, MoveObserver observer) {
     return new WorkerMachine(
-        new SystemMachine(),
-        ConsensusLibrary.RATIS,
-        directory -> directory.toFile().getUsableSpace(),
-        observer,
-        new LocalWorkers());
+        base, ConsensusLibrary.RATIS, FileSystems.OF_SYSTEM, observer, new LocalWorkers());
   }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,6 +56,15 @@ final class WorkerOptions {
           "Directory on this machine from which -d file=PATH may store files; none by default."
               + " [KITTEN_IMPORT_DIR]")
   private Path importDirectory;
+
+  @Option(
+      names = "--capacity",
+      paramLabel = "SIZE",
+      converter = ByteSize.class,
+      description =
+          "Treat the disk as if it had this size, such as 500GB; by default all of it is used."
+              + " [KITTEN_CAPACITY]")
+  private Long capacity;
 
   @Option(
       names = "--max-value",
@@ -157,6 +167,9 @@ final class WorkerOptions {
           "--move-rate",
           "must be at least 1kB, such as 64MB. To stop moves, use DELETE /rebalance.");
     }
+    if (capacity != null && capacity / 2 <= node.minFree()) {
+      throw node.wrong("--capacity", "must be more than twice --min-free, such as 500GB.");
+    }
     if (raftPort < 0 || raftPort > MAX_PORT) {
       throw node.wrong("--raft-port", "must be a number from 0 to " + MAX_PORT + ".");
     }
@@ -175,6 +188,7 @@ final class WorkerOptions {
         node.engine(),
         node.fsync(),
         node.minFree(),
+        capacity == null ? OptionalLong.empty() : OptionalLong.of(capacity),
         BodyRules.withImports(
             maxValue == null ? Long.MAX_VALUE : maxValue,
             Optional.ofNullable(importDirectory).map(directory -> imports(directory, home))),

@@ -136,6 +136,7 @@ public final class WorkerServer implements Closeable {
     CautiousClock cautious =
         parts.register(new CautiousClock(data, () -> clock.checked(true).forDating(), scheduler));
     cautious.start();
+    WorkerDisk disk = new WorkerDisk(data, machine.fileSystems(), settings.capacity());
     StoreOpener stores =
         new StoreOpener(
             data,
@@ -144,7 +145,7 @@ public final class WorkerServer implements Closeable {
             settings.verifyRate(),
             clock,
             cautious,
-            new SpaceGuard(() -> machine.usableBytes().applyAsLong(data), settings.minFree()),
+            new SpaceGuard(disk::free, settings.minFree()),
             identity::keepDeleted,
             identity::commonFormat,
             new ClusterBuckets(
@@ -162,9 +163,12 @@ public final class WorkerServer implements Closeable {
 
     ClusterParts cluster =
         parts.register(
-            new ClusterParts(identity, client, tls, stores, settings, tellMaster, machine));
+            new ClusterParts(identity, client, tls, stores, disk, settings, tellMaster, machine));
     keys.set(cluster.client());
     cluster.manager().open();
+    parts.register(
+        disk.count(
+            () -> WorkerDisk.sum(cluster.spaceUse(own)) + cluster.cacheStats().bytes(), scheduler));
     parts.register(machine.local().add(cluster.keys()));
     RegistrationHooks hooks =
         new RegistrationHooks(
@@ -181,7 +185,8 @@ public final class WorkerServer implements Closeable {
             .map(
                 masters ->
                     new Registration(identity, client, masters, hooks, pace, clock, scheduler)));
-    WorkerFacts facts = new WorkerFacts(identity, url, registration.get(), stores, clock.instant());
+    WorkerFacts facts =
+        new WorkerFacts(identity, url, registration.get(), stores, disk, clock.instant());
     TokenUses uses =
         parts.register(
             new TokenUses(

@@ -8,6 +8,7 @@ import io.kittenfs.store.keys.BodyRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param engine the implementation of LevelDB
  * @param fsync when writes reach the disk
  * @param minFree free bytes on the disk below which writes are refused
+ * @param capacity how much of the disk it may use, in bytes; empty for all
  * @param bodies how the body of a PUT is read, and how large it may be
  * @param moveRate maximum bytes per second that moves copy
  * @param movePause pause of moves after each slot with keys while requests arrive; 0 for none
@@ -41,6 +43,7 @@ public record WorkerSettings(
     EngineChoice engine,
     Fsync fsync,
     long minFree,
+    OptionalLong capacity,
     BodyRules bodies,
     long moveRate,
     Duration movePause,
@@ -62,6 +65,7 @@ public record WorkerSettings(
         engine,
         fsync,
         minFree,
+        capacity,
         bodies,
         moveRate,
         movePause,

@@ -21,7 +21,8 @@ class DiskWatchTest {
     assertThat(isNearlyFull(disk, 200)).isFalse();
     assertThat(disk.poll())
         .isEqualTo(
-            new DiskSpace(200, 9000, false, 0, false, false, null, 100, false, null, false, 0));
+            new DiskSpace(
+                200, 9000, false, 0, false, false, null, 100, false, null, false, 0, null));
     assertThat(isNearlyFull(disk, 199)).isTrue();
     assertThat(isNearlyFull(disk, 299)).isTrue();
     assertThat(isNearlyFull(disk, 300)).isFalse();

@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** A real worker on a free port. */
 final class TestWorker implements AutoCloseable {
@@ -96,6 +97,7 @@ final class TestWorker implements AutoCloseable {
         TestEngine.choice(),
         Fsync.OFF,
         minFree,
+        OptionalLong.empty(),
         BodyRules.withImports(maxValue, Optional.empty()),
         1 << 30,
         Duration.ZERO,

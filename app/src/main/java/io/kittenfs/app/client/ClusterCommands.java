@@ -157,7 +157,7 @@ public final class ClusterCommands {
 
   @Command(
       name = "rebalance",
-      description = "Spreads the data evenly, where that is stopped or not automatic.")
+      description = "Spreads the data by the sizes of the disks, such as after one was enlarged.")
   private static final class Rebalance extends ClientCommand {
 
     Rebalance(CommandContext context) {
@@ -167,7 +167,7 @@ public final class ClusterCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       new ClusterWork(keys, messages()).rebalance();
-      messages().println("The data is spread evenly.");
+      messages().println("Each disk has its share.");
       return ExitCode.OK;
     }
   }

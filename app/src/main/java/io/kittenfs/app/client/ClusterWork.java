@@ -183,7 +183,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
         });
   }
 
-  /** Spreads the slots evenly. */
+  /** Spreads the slots by the sizes of the disks. */
   void rebalance() throws IOException {
     cluster.ask(Call.of("POST", "/rebalance"));
     await(rebalance -> rebalance.state() == Rebalance.State.IDLE && rebalance.members().isEmpty());

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class NodeDirectories {
   /** What a directory of {@code serve} or {@code up} has beside the directories of its nodes. */
   private static final Set<String> OF_HOME =
-      Set.of("cluster-secret", "tokens-required", "tls", "data", "run", "logs");
+      Set.of("cluster-secret", "tokens-required", "disks.json", "tls", "data", "run", "logs");
 
   private NodeDirectories() {}
 

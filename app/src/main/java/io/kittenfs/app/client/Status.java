@@ -94,7 +94,8 @@ public final class Status extends ClientCommand {
       int replicas,
       Map<String, String> masters,
       Boolean takeover,
-      Long usableBytes) {}
+      Long usableBytes,
+      Integer fillsFirst) {}
 
   private static Report read(RemoteKeys keys) throws IOException {
     ClusterStatus status = keys.use(KittenClient::status);
@@ -105,7 +106,8 @@ public final class Status extends ClientCommand {
         Objects.requireNonNullElse(status.replicas(), 1),
         status.masters(),
         status.takeover(),
-        status.usableBytes());
+        status.usableBytes(),
+        status.fillsFirst());
   }
 
   /** Whether all keys can be read and written. */
@@ -139,6 +141,7 @@ public final class Status extends ClientCommand {
   }
 
   static void printWorkers(PrintWriter out, List<WorkerStatus> workers) {
+    boolean hasSeveralDisks = hosts(workers) < workers.size();
     out.printf(
         "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
         "worker", "state", "slots", "keys", "data", "disk free", "address");
@@ -152,7 +155,9 @@ public final class Status extends ClientCommand {
           // Also the copies that it does not lead.
           size(worker.space() == null ? worker.clusterBytes() : worker.space().values()),
           disk(worker),
-          worker.url());
+          hasSeveralDisks && worker.directory() != null
+              ? worker.url() + "  " + worker.directory()
+              : worker.url());
     }
   }
 
@@ -167,7 +172,7 @@ public final class Status extends ClientCommand {
       out().println("So that any machine may fail, run `kittenfs cluster copies 3`.");
     }
     if (now.usableBytes() != null) {
-      out().println("There is room for about " + size(now.usableBytes()) + " more.");
+      out().println("There is room for about " + size(now.usableBytes()) + " more." + limit(now));
     }
     if (now.masters() != null) {
       out()
@@ -181,6 +186,14 @@ public final class Status extends ClientCommand {
                 "A standby takes over only with three copies, and once all workers are upgraded.");
       }
     }
+  }
+
+  private static String limit(Report now) {
+    return now.workers().stream()
+        .filter(
+            worker -> now.workers().size() > 1 && Objects.equals(worker.index(), now.fillsFirst()))
+        .map(worker -> " The disk of worker " + worker.index() + " fills first.")
+        .collect(Collectors.joining());
   }
 
   private static long hosts(List<WorkerStatus> workers) {

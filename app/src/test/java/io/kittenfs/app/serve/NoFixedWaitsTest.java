@@ -66,6 +66,7 @@ class NoFixedWaitsTest {
         worker.engine(),
         worker.fsync(),
         worker.minFree(),
+        worker.capacity(),
         worker.bodies(),
         worker.moveRate(),
         worker.movePause(),

@@ -23,6 +23,7 @@ import io.kittenfs.model.SpaceUse;
  * @param encrypted the operator's statement; not written when false
  * @param cautiousLagMs how far the cautious clock, which the disk keeps, is behind the wall clock;
  *     not written when it is 0
+ * @param load null, and not written, if the worker does not report it
  */
 public record DiskSpace(
     long free,
@@ -41,10 +42,11 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean encrypted,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        long cautiousLagMs) {
+        long cautiousLagMs,
+    @JsonInclude(JsonInclude.Include.NON_NULL) DiskLoad load) {
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0);
+    this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0, null);
   }
 
   /** This state with these faults. */
@@ -61,7 +63,8 @@ public record DiskSpace(
         stalled,
         cache,
         encrypted,
-        cautiousLagMs);
+        cautiousLagMs,
+        load);
   }
 
   /** This state with these figures. */
@@ -78,7 +81,26 @@ public record DiskSpace(
         stalled,
         cache,
         encrypted,
-        cautiousLagMs);
+        cautiousLagMs,
+        load);
+  }
+
+  /** This state with these figures for the shares. */
+  public DiskSpace with(DiskLoad figures) {
+    return new DiskSpace(
+        free,
+        total,
+        nearlyFull,
+        corrupt,
+        full,
+        failed,
+        use,
+        minFree,
+        stalled,
+        cache,
+        encrypted,
+        cautiousLagMs,
+        figures);
   }
 
   /** This state with the counts of the cache. */
@@ -95,7 +117,8 @@ public record DiskSpace(
         stalled,
         counts,
         encrypted,
-        cautiousLagMs);
+        cautiousLagMs,
+        load);
   }
 
   /** This state with or without a recent stall. */
@@ -112,7 +135,8 @@ public record DiskSpace(
         hasStalled,
         cache,
         encrypted,
-        cautiousLagMs);
+        cautiousLagMs,
+        load);
   }
 
   /** This state with what protects the data. */
@@ -129,6 +153,7 @@ public record DiskSpace(
         stalled,
         cache,
         isEncrypted,
-        lagMillis);
+        lagMillis,
+        load);
   }
 }

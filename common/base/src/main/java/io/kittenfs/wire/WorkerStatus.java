@@ -37,6 +37,7 @@ import java.util.UUID;
  *     unknown
  * @param diskTotal the size of its disk in bytes; null while it is unknown
  * @param space what takes the space there, as of the last heartbeat; null while it is unknown
+ * @param directory its data directory; null while it is unknown
  */
 public record WorkerStatus(
     int index,
@@ -57,7 +58,8 @@ public record WorkerStatus(
     String version,
     Long diskFree,
     Long diskTotal,
-    SpaceUse space) {
+    SpaceUse space,
+    String directory) {
 
   /** Its URL and identity. */
   public NodeAddress address() {

@@ -28,6 +28,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_AUTO_REBALANCE",
           "KITTEN_BASE_PORT",
           "KITTEN_BUILD_IMAGE",
+          "KITTEN_CAPACITY",
           "KITTEN_CLUSTER",
           NodeProtection.SECRET,
           "KITTEN_DATA_POOL",

@@ -11,6 +11,7 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.Connections;
 import io.kittenfs.transport.JettyConnections;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.function.UnaryOperator;
@@ -20,6 +21,18 @@ import java.util.random.RandomGenerator;
 public final class SystemMachine implements Machine {
   private final SystemScheduler scheduler = new SystemScheduler();
   private final RandomGenerator random = new SecureRandom();
+  private final UnaryOperator<InetSocketAddress> network;
+
+  public SystemMachine() {
+    this(UnaryOperator.identity());
+  }
+
+  /**
+   * @param network returns where to connect for the address of a node
+   */
+  public SystemMachine(UnaryOperator<InetSocketAddress> network) {
+    this.network = network;
+  }
 
   @Override
   public Scheduler scheduler() {
@@ -43,7 +56,7 @@ public final class SystemMachine implements Machine {
 
   @Override
   public Connections connect(NodeTls tls) {
-    return new JettyConnections(UnaryOperator.identity(), tls);
+    return new JettyConnections(network, tls);
   }
 
   @Override

@@ -21,12 +21,19 @@ const MEASURED_UNASKED = 20_000;
 /** @type {(workers: WorkerStatus[], part: (worker: WorkerStatus) => number) => number} */
 const sum = (workers, part) => workers.reduce((all, worker) => all + part(worker), 0);
 
+/** @type {(status: ClusterStatus, workers: WorkerStatus[]) => string} */
+function limitingDisk(status, workers) {
+  const worker = workers.find(it => it.index === status.fills_first);
+  return worker && workers.length > 1 ? `; ${worker.directory ?? 'the disk'} of worker ${worker.index} fills first` : '';
+}
+
 /** @type {(status: ClusterStatus, workers: WorkerStatus[], version: string) => HTMLElement} */
 const figures = (status, workers, version) => h('dl.figures', {}, [
   // Only the leader of a group counts its files.
   status.problems.some(problem => problem.type === 'not-ready') ? ['Stored', 'unknown', 'until all files can be read']
     : ['Stored', size(sum(workers, worker => worker.cluster_bytes)), `in ${counted(sum(workers, worker => worker.cluster_keys), 'file')}`],
-  ['Room left', status.usable_bytes === undefined ? 'unknown' : size(status.usable_bytes), status.replicas === 1 ? 'with one copy' : 'with three copies'],
+  ['Room left', status.usable_bytes === undefined ? 'unknown' : size(status.usable_bytes),
+    (status.replicas === 1 ? 'with one copy' : 'with three copies') + limitingDisk(status, workers)],
   workers.length === 1 ? ['Version', version.split('+')[0], 'on one machine']
     : ['Workers up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(new Set(workers.map(worker => new URL(worker.url).hostname)).size, 'machine')}`],
   ['Undo', status.keep_deleted_seconds ? duration(status.keep_deleted_seconds) : 'off', 'for deleted files'],

@@ -67,7 +67,7 @@ const copies = (status, all, change) => {
 /** @param {Change} change */
 async function planRebalance(change) {
   const {slots, bytes} = await ask('POST', '/rebalance?dry_run=true');
-  if (slots === 0) return notice('The slots are spread evenly. Nothing would move.');
+  if (slots === 0) return notice('Each disk has its share. Nothing would move.');
   confirm({
     title: 'Rebalance',
     content: `${counted(slots, 'slot')} would move${bytes === null ? '' : `, with ${size(bytes)}`}. Clients can keep working.`,

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -199,6 +200,7 @@ public final class WorkerSetup {
         TestEngine.choice(),
         fsync,
         minFree,
+        OptionalLong.empty(),
         BodyRules.withImports(Long.MAX_VALUE, Optional.empty()),
         MOVE_RATE,
         Duration.ZERO,

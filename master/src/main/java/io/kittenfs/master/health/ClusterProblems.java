@@ -345,10 +345,8 @@ public final class ClusterProblems {
                   : "Wait: about "
                       + disk.use().reclaiming() / MEBIBYTE
                       + " MiB of deleted values are being freed. If that is not enough: ")
-              + "Delete keys or other files until three times --min-free is free, or start a worker on"
-              + " another disk and run `kittenfs cluster drain "
-              + index
-              + "`.");
+              + "Delete keys or other files until three times --min-free is free, or add a disk: data"
+              + " moves to disks with room, unless --auto-rebalance is off.");
     }
     if (Math.abs(disk.cautiousLagMs()) > MAX_LAG.toMillis() && needsCautiousClock()) {
       add(

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Makes the answer of a master to {@code GET /}. */
@@ -32,6 +33,7 @@ public final class MasterStatus {
           null,
           null,
           null,
+          null,
           null);
 
   private MasterStatus() {}
@@ -40,6 +42,7 @@ public final class MasterStatus {
   public static ClusterStatus of(
       ClusterFacts facts, List<ClusterProblem> problems, Election election, Duration keepDeleted) {
     RegistrySnapshot snapshot = facts.snapshot();
+    Optional<UsableSpace.Limit> room = UsableSpace.of(facts);
     return new ClusterStatus(
         "master",
         "open",
@@ -54,8 +57,9 @@ public final class MasterStatus {
             .masters()
             .map(masters -> masters.group() != null && masters.urls().size() > 1)
             .orElse(null),
-        UsableSpace.of(facts).orElse(null),
-        keepDeleted.toSeconds());
+        room.map(UsableSpace.Limit::bytes).orElse(null),
+        keepDeleted.toSeconds(),
+        room.map(UsableSpace.Limit::worker).orElse(null));
   }
 
   /** The same status with other problems. */
@@ -72,7 +76,8 @@ public final class MasterStatus {
         status.masters(),
         status.takeover(),
         status.usableBytes(),
-        status.keepDeletedSeconds());
+        status.keepDeletedSeconds(),
+        status.fillsFirst());
   }
 
   private static Map<String, String> roles(Masters masters, Election election) {

@@ -3,6 +3,7 @@ package io.kittenfs.master.health;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.DiskLoad;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,28 +13,38 @@ import java.util.stream.Collectors;
 final class UsableSpace {
   private UsableSpace() {}
 
-  /** Workers on one host are taken to share a disk if theirs have the same size. */
-  private record Disk(String host, long total) {}
+  /** Workers of earlier releases are taken to share a disk if theirs have the same size. */
+  private record Disk(String host, String fileSystem) {
+    static Disk of(MemberFacts worker) {
+      return new Disk(
+          worker.member().address().url().host(),
+          worker.load().map(DiskLoad::disk).orElse(worker.disk().total() + " bytes"));
+    }
+  }
+
+  /**
+   * @param worker the index of a worker on the disk that fills first
+   */
+  record Limit(long bytes, int worker) {}
 
   /**
    * Values spread evenly over the slots, so the disk that fills first decides. Empty if no disk is
    * known.
    */
-  static Optional<Long> of(ClusterFacts facts) {
+  static Optional<Limit> of(ClusterFacts facts) {
     return facts.members().values().stream()
         .filter(worker -> worker.disk() != null && slots(facts, worker) > 0)
-        .collect(
-            Collectors.groupingBy(
-                worker -> new Disk(worker.member().address().url().host(), worker.disk().total())))
+        .collect(Collectors.groupingBy(Disk::of))
         .values()
         .stream()
-        .map(
-            workers ->
-                (long)
-                    ((double) room(workers)
-                        * SlotTable.SLOTS
-                        / workers.stream().mapToInt(worker -> slots(facts, worker)).sum()))
-        .min(Comparator.naturalOrder());
+        .map(workers -> limit(facts, workers))
+        .min(Comparator.comparingLong(Limit::bytes).thenComparing(Limit::worker));
+  }
+
+  private static Limit limit(ClusterFacts facts, List<MemberFacts> workers) {
+    int slots = workers.stream().mapToInt(worker -> slots(facts, worker)).sum();
+    return new Limit(
+        (long) ((double) room(workers) * SlotTable.SLOTS / slots), workers.get(0).index());
   }
 
   private static int slots(ClusterFacts facts, MemberFacts worker) {

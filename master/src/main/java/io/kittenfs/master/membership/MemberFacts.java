@@ -6,6 +6,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.wire.DiskLoad;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
@@ -180,6 +181,11 @@ public record MemberFacts(
     return reported(Heartbeat::disk).orElse(null);
   }
 
+  /** How loaded its disk is; empty before its first report, and from earlier releases. */
+  public Optional<DiskLoad> load() {
+    return reported(Heartbeat::disk).map(DiskSpace::load);
+  }
+
   /** Whether it refuses writes for lack of space. */
   public boolean isFull() {
     return reported(Heartbeat::disk).filter(DiskSpace::full).isPresent();
@@ -303,6 +309,7 @@ public record MemberFacts(
         version().orElse(null),
         disk == null ? null : disk.free(),
         disk == null ? null : disk.total(),
-        disk == null ? null : disk.use());
+        disk == null ? null : disk.use(),
+        load().map(DiskLoad::directory).orElse(null));
   }
 }

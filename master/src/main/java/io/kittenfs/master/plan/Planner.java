@@ -1,12 +1,11 @@
 package io.kittenfs.master.plan;
 
-import com.google.common.collect.Lists;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
 import io.kittenfs.model.SlotTable;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -16,79 +15,93 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
- * Decides which groups slots go to. Its functions are pure, and know groups but not their workers.
+ * Decides which groups slots go to, and which further groups that needs. Its functions are pure.
  */
 public final class Planner {
+  /** A group costs memory and smaller batches, so it must lower the fill by more than this. */
+  private static final double GROUP_TOLERANCE = 0.015;
+
+  /** Or it must save more than this share of the moves. */
+  private static final double MOVE_TOLERANCE = 0.08;
+
   private Planner() {}
 
   /**
-   * Returns the fewest moves after which every active group owns an equal share (some own one slot
-   * more), and other groups own nothing. Slots without a group are not moved. The moves alternate
-   * between sources and destinations, so that all have work at the same time.
+   * Returns few moves after which the disks fill at the same pace, as far as their groups allow,
+   * and groups outside the layout own nothing. Slots without a group are not moved. The moves
+   * alternate between sources, so that all have work at the same time.
    *
    * <p>Each source moves its slots in rising order. LevelDB finds the end of a slot by skipping to
    * the next row that is not deleted, so in falling order it would pass all slots that have left.
    *
-   * @param active the groups that may own slots; no moves when there are none
+   * @param limit after about this many moves it stops, unless more slots must leave their groups
    */
-  public static List<Move> plan(SlotTable table, SortedSet<Integer> active) {
-    if (active.isEmpty()) {
+  public static List<Move> plan(SlotTable table, Layout layout, int limit) {
+    if (layout.groups().isEmpty()) {
       return List.of();
     }
-    SortedMap<Integer, Deque<Integer>> owned = new TreeMap<>();
-    active.forEach(group -> owned.put(group, new ArrayDeque<>()));
-    for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
-      if (table.group(slot) != SlotTable.NOBODY) {
-        owned.computeIfAbsent(table.group(slot), group -> new ArrayDeque<>()).add(slot);
-      }
-    }
-    Map<Integer, Integer> shares = shares(owned, active);
-    // One slot of each source in turn, to one destination after the other.
-    List<Move> moves = new ArrayList<>();
-    Deque<Integer> destinations = new ArrayDeque<>(active);
-    Deque<Integer> sources = new ArrayDeque<>(owned.keySet());
-    while (!sources.isEmpty()) {
-      int from = sources.remove();
-      Deque<Integer> slots = owned.get(from);
-      if (slots.size() > shares.getOrDefault(from, 0)) {
-        int to = nextBelowShare(destinations, owned, shares);
-        int slot = slots.removeLast();
-        owned.get(to).addFirst(slot);
-        moves.add(new Move(slot, from, to));
-        sources.add(from);
-      }
-    }
-    return List.copyOf(Lists.reverse(moves));
+    return alternating(
+        improved(() -> new Balance(table, layout, List.of()), layout, limit).moves());
   }
 
-  /** How many slots each active group should own. Those that own most now get the extra slots. */
-  private static Map<Integer, Integer> shares(
-      SortedMap<Integer, Deque<Integer>> owned, SortedSet<Integer> active) {
-    int total = owned.values().stream().mapToInt(Deque::size).sum();
-    int share = total / active.size();
-    int left = total % active.size();
-    List<Integer> byCount = new ArrayList<>(active);
-    byCount.sort(Comparator.comparing((Integer group) -> -owned.get(group).size()));
-    Map<Integer, Integer> shares = new HashMap<>();
-    for (int group : byCount) {
-      shares.put(group, left-- > 0 ? share + 1 : share);
-    }
-    return shares;
+  /** The same without a limit. */
+  public static List<Move> plan(SlotTable table, Layout layout) {
+    return plan(table, layout, Integer.MAX_VALUE);
   }
 
-  private static int nextBelowShare(
-      Deque<Integer> destinations,
-      Map<Integer, Deque<Integer>> owned,
-      Map<Integer, Integer> shares) {
-    while (true) {
-      int to = destinations.remove();
-      if (owned.get(to).size() < shares.get(to)) {
-        destinations.add(to);
-        return to;
+  /** Finds the lowest fill, and then goes only as far towards it as the tolerance asks. */
+  private static Balance improved(Supplier<Balance> start, Layout layout, int limit) {
+    double lowest = 0;
+    if (layout.tolerance() > 0) {
+      Balance trial = start.get();
+      lowest = trial.fullest();
+      while (trial.improve()) {
+        lowest = Math.min(lowest, trial.fullest());
       }
     }
+    Balance balance = start.get();
+    double goal = lowest * (1 + layout.tolerance());
+    int steps = 0;
+    while (steps < limit && balance.fullest() > goal && balance.improve()) {
+      steps++;
+    }
+    return balance;
+  }
+
+  private static List<Move> alternating(List<Move> moves) {
+    Multiset<Integer> seen = HashMultiset.create();
+    Map<Move, Integer> turns = Maps.toMap(moves, move -> seen.add(move.from(), 1));
+    return moves.stream().sorted(Comparator.comparing(turns::get)).toList();
+  }
+
+  /**
+   * The disks of further groups with which the layout would hold noticeably more, or get there with
+   * fewer moves; the most useful first.
+   *
+   * @param candidates the disks that may be in them
+   * @param limit the most groups to return
+   */
+  public static List<List<Integer>> furtherGroups(
+      SlotTable table, Layout layout, List<Integer> candidates, int limit) {
+    if (layout.groups().isEmpty() || candidates.size() < layout.copies() || limit <= 0) {
+      return List.of();
+    }
+    Balance ideal =
+        improved(() -> new Balance(table, layout, candidates), layout, Integer.MAX_VALUE);
+    double fill = ideal.fullest() * (1 + GROUP_TOLERANCE);
+    double moves = ideal.moves().size() * (1 + MOVE_TOLERANCE);
+    List<List<Integer>> useful = ideal.addedGroups().stream().limit(limit).toList();
+    for (int count = 0; count < useful.size(); count += 1 + count / 4) {
+      Layout more = layout.withGroups(useful.subList(0, count));
+      Balance result = improved(() -> new Balance(table, more, List.of()), more, Integer.MAX_VALUE);
+      if (result.fullest() <= fill && result.moves().size() <= moves) {
+        return useful.subList(0, count);
+      }
+    }
+    return useful;
   }
 
   /**

@@ -2,6 +2,24 @@
  * Which slot should be where: pure functions from one distribution of slots to the next. Knows no
  * disk, no clock and no HTTP.
  *
+ * <h2>Shares</h2>
+ *
+ * <p>{@code Planner} moves slots from the fullest disks to the emptiest, in a {@code Layout} that
+ * the master chooses ({@code SlotPlan}):
+ *
+ * <ul>
+ *   <li>With equal disks, all groups get equal shares, and changes of members even out the copies.
+ *   <li>With unequal ones, shares follow the sizes. Members change only when they must. The planner
+ *       asks for further groups where the present ones cannot fill the disks.
+ *   <li>If a disk is tight, or would be, they follow what the disks can hold now, and slots count
+ *       with their bytes.
+ * </ul>
+ *
+ * <p><b>Known gaps.</b> A slot that moves is written to all members of its new group, also to one
+ * that has it. So it cannot move to a group of which two members are full; a worker with room for a
+ * whole group then replaces a member. With unequal disks no slot moves while members change. Groups
+ * without slots are kept.
+ *
  * <h2>Change of members</h2>
  *
  * <p>The master decides which workers join or leave a group and keeps that in its registry; the

@@ -88,6 +88,7 @@ public final class MemberPlan {
   /** The decision for the facts of one time. */
   private final class Decision {
     private final ClusterFacts facts;
+    private final Disks disks;
 
     /**
      * How many copies each worker has or will get. Counted once, because all workers are compared.
@@ -99,6 +100,7 @@ public final class MemberPlan {
 
     Decision(ClusterFacts facts) {
       this.facts = facts;
+      this.disks = new Disks(facts);
       this.copies = Suppliers.memoize(this::count);
     }
 
@@ -164,14 +166,24 @@ public final class MemberPlan {
           .sorted(Map.Entry.comparingByKey())
           .flatMap(due -> change(group, due.getKey(), due.getValue()).stream())
           .findFirst()
+          .or(() -> unblocking(group))
           .or(() -> relief(group))
           .orElse(null);
     }
 
+    /** Adds the only worker with room to a full group, whose smallest disk then leaves. */
+    private Optional<Group.Change> unblocking(Group group) {
+      return automatic && disks.isAnyTight()
+          ? successor(group, null)
+              .filter(other -> disks.unblocks(other.worker(), group))
+              .map(Group.Change::adding)
+          : Optional.empty();
+    }
+
     /**
-     * Adds a worker in a further zone or, for balance, one that has at least two copies fewer than
-     * a member, which then leaves. Only one such change in the cluster at a time, and only when
-     * nothing else is in progress.
+     * Adds a worker in a further zone or, for the balance of equal disks, one that has at least two
+     * copies fewer than a member, which then leaves. Only one such change in the cluster at a time,
+     * and only when nothing else is in progress.
      */
     private Optional<Group.Change> relief(Group group) {
       boolean isQuiet =
@@ -193,6 +205,8 @@ public final class MemberPlan {
       int gained = zonesAfter(group, other, member) - zonesAfter(group, null, null);
       return gained > 0
           || (gained == 0
+              && disks.areEqual()
+              && !facts.snapshot().rebalance().byRoom()
               && member.worker() != group.preferred()
               && copiesBesides(group, other) < copiesBesides(group, member));
     }
@@ -228,7 +242,8 @@ public final class MemberPlan {
 
     /**
      * The member that leaves when there is one too many: the one with the most urgent reason, else
-     * one that shares its zone, else one with many copies that is not the preferred leader.
+     * one that shares its zone, else the smallest full one, else one with many copies that is not
+     * the preferred leader.
      */
     private PeerId last(Group group) {
       return group.peers().stream()
@@ -236,6 +251,11 @@ public final class MemberPlan {
               Comparator.<PeerId, Integer>comparing(
                       peer -> reason(group, peer).map(Reason::ordinal).orElse(Integer.MAX_VALUE))
                   .thenComparing(peer -> -zonesAfter(group, null, peer))
+                  .thenComparing(
+                      peer ->
+                          disks.isFull(peer.worker(), group)
+                              ? disks.sizeOf(peer.worker())
+                              : Double.MAX_VALUE)
                   .thenComparing(peer -> group.preferred() == peer.worker())
                   .thenComparing(peer -> -facts.groupsWith(peer.worker()).size())
                   .thenComparing(PeerId::worker))
@@ -285,7 +305,8 @@ public final class MemberPlan {
 
     /**
      * The worker that should join: the one that was already chosen if it still can, else one in a
-     * further zone, with the fewest copies. A worker that lost its voting id may succeed itself.
+     * further zone, with room and the fewest copies. A worker that lost its voting id may succeed
+     * itself.
      *
      * @param leaver the member that it replaces; null for none
      */
@@ -297,6 +318,10 @@ public final class MemberPlan {
     }
 
     private Optional<PeerId> best(Group group, PeerId leaver) {
+      // For a complete group, it is decided later who leaves.
+      List<Integer> staying =
+          group.peers().stream().filter(peer -> !peer.equals(leaver)).map(PeerId::worker).toList();
+      List<Integer> apart = staying.size() < group.copies() ? staying : List.of();
       return facts.voters().stream()
           .filter(
               worker ->
@@ -305,11 +330,14 @@ public final class MemberPlan {
           .flatMap(worker -> facts.member(worker).stream())
           .filter(worker -> worker.state() == MemberState.UP)
           .filter(worker -> !hasCopy(worker, group) && !isAwayForLong(worker, group))
+          .filter(worker -> disks.maySucceed(worker.index(), group, apart))
           .flatMap(worker -> worker.vote().stream())
           .filter(vote -> !vote.equals(leaver))
           .min(
               Comparator.<PeerId, Integer>comparing(
                       vote -> -Math.min(group.copies(), zonesAfter(group, vote, leaver)))
+                  .thenComparing(vote -> disks.room(vote.worker()) < disks.bytesOf(group))
+                  .thenComparing(vote -> disks.areEqual() ? 0 : -disks.room(vote.worker()))
                   .thenComparing(vote -> copiesBesides(group, vote))
                   .thenComparing(PeerId::worker));
     }

@@ -4,24 +4,20 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.plan.Move;
-import io.kittenfs.master.plan.Planner;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.MoveProgress.MovingSlot;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The next step for the slots of a cluster. The functions that decide it are pure. */
 sealed interface NextStep {
@@ -111,10 +107,10 @@ sealed interface NextStep {
     List<Integer> workers = facts.voters();
     boolean all = workers.size() == facts.members().size();
     if (workers.size() >= facts.snapshot().view().copies()) {
-      boolean announced = !facts.snapshot().reservations().isEmpty();
+      boolean announced = !facts.snapshot().reservations().isEmpty() || areMachinesToCome(facts);
       Duration quiet = times.areAllFounders(workers.size()) ? Duration.ZERO : times.noNewMember();
       return isSettled(settledFor, announced ? NO_MORE_COPIES : all ? quiet : EVERY_STORE_OPENS)
-          ? new Found(firstLeaders(workers, rules), workers)
+          ? new Found(firstLeaders(facts, rules), workers)
           : new Wait();
     }
     // Workers that are up but cannot vote yet get more time: they may be busy.
@@ -124,12 +120,46 @@ sealed interface NextStep {
         : new Wait();
   }
 
+  /** Creates a group with these members, unless further workers may be about to join. */
+  static Optional<Found> found(
+      ClusterFacts facts,
+      List<Integer> members,
+      Optional<Duration> settledFor,
+      RebalanceRules rules) {
+    return leastLeading(facts, members)
+        .filter(leader -> isSettled(settledFor, rules.times().noNewMember()))
+        .map(leader -> new Found(List.of(leader), members));
+  }
+
+  private static Optional<Integer> leastLeading(ClusterFacts facts, List<Integer> workers) {
+    List<Group> groups = facts.replicatedGroups();
+    return workers.stream()
+        .min(
+            Comparator.comparing(
+                (Integer worker) ->
+                    groups.stream().filter(group -> worker.equals(group.preferred())).count()));
+  }
+
+  /** Whether the voters are on fewer machines than there are masters, or copies. */
+  private static boolean areMachinesToCome(ClusterFacts facts) {
+    RegistrySnapshot now = facts.snapshot();
+    long ofMasters = hosts(now.masters().stream().flatMap(masters -> masters.urls().stream()));
+    return hosts(facts.voters().stream().map(worker -> now.worker(worker).orElseThrow().url()))
+        < Math.min(ofMasters, now.view().copies());
+  }
+
+  private static long hosts(Stream<String> urls) {
+    return urls.map(url -> NodeUrl.parse(url).host()).distinct().count();
+  }
+
   /**
    * The preferred leaders of the first replicated groups. They are evenly spaced, because the other
    * members of a group are the workers that follow its leader.
    */
-  private static List<Integer> firstLeaders(List<Integer> workers, RebalanceRules rules) {
-    int groups = rules.groupsFor(workers.size());
+  private static List<Integer> firstLeaders(ClusterFacts facts, RebalanceRules rules) {
+    List<Integer> workers = facts.voters();
+    // For unequal disks, the planner chooses the further groups.
+    int groups = new Disks(facts).areEqual() ? rules.groupsFor(workers.size()) : 1;
     return IntStream.range(0, groups)
         .mapToObj(n -> workers.get(n * workers.size() / groups))
         .toList();
@@ -150,18 +180,13 @@ sealed interface NextStep {
       return List.of();
     }
     if (groups.isEmpty()) {
-      return firstLeaders(workers, rules);
+      return firstLeaders(facts, rules);
     }
     return groups.size() < rules.groupsFor(up.size())
+            && new Disks(facts).areEqual()
             && areNewGroupsThere(facts)
             && facts.snapshot().everyWorkerReported()
-        ? up.stream()
-            .min(
-                Comparator.comparing(
-                    (Integer worker) ->
-                        groups.stream().filter(group -> worker.equals(group.preferred())).count()))
-            .stream()
-            .toList()
+        ? leastLeading(facts, up).stream().toList()
         : List.of();
   }
 
@@ -241,7 +266,7 @@ sealed interface NextStep {
    * Whether a worker that is being drained still has slots. These move even if automatic moves are
    * off.
    */
-  private static boolean isToBeDrained(ClusterFacts facts) {
+  static boolean isToBeDrained(ClusterFacts facts) {
     return facts.members().values().stream()
         .filter(worker -> worker.member().draining())
         .anyMatch(worker -> facts.table().count(Group.solo(worker.index()).id()) > 0);
@@ -252,9 +277,15 @@ sealed interface NextStep {
     List<Move> left = rebalance.left(facts.table());
     return left.isEmpty()
         || rebalance.groups().isEmpty()
-        || (automatic && !rebalance.groups().containsAll(facts.active()))
+        || (automatic && !rebalance.groups().containsAll(SlotPlan.groups(facts)))
         || left.stream().anyMatch(move -> isGone(facts, move.to()))
+        || isOutgrown(new Disks(facts), rebalance, left)
         || (isToBeDrained(facts) && left.stream().anyMatch(move -> isDown(facts, move.to())));
+  }
+
+  /** Whether the disks no longer have the room that a plan has assumed. */
+  private static boolean isOutgrown(Disks disks, Rebalance rebalance, List<Move> left) {
+    return disks.lackRoomFor(left) || (!rebalance.byRoom() && disks.wouldBeTight(left));
   }
 
   /** Whether this is the solo group of a worker that is down, so that slots cannot move to it. */
@@ -280,49 +311,5 @@ sealed interface NextStep {
     return facts.progress().values().stream()
         .flatMap(progress -> progress.moving().stream())
         .anyMatch(moving -> !active.contains(moving.to()));
-  }
-
-  /**
-   * The planned moves. First come the slots that are moving already, because they arrive in any
-   * case.
-   */
-  static List<Move> moves(ClusterFacts facts) {
-    SortedSet<Integer> active = facts.active();
-    List<Move> moves = new ArrayList<>();
-    SlotTable table = facts.table();
-    SlotTable.Builder then = table.change();
-    if (isToBeDrained(facts)) {
-      // A drain must not wait for workers that may never come back.
-      for (MemberFacts worker : facts.members().values()) {
-        if (worker.state() == MemberState.DOWN) {
-          int group = Group.solo(worker.index()).id();
-          active.remove(group);
-          table.slotsOf(group).forEach(slot -> then.set(slot, SlotTable.NOBODY, 0));
-        }
-      }
-    }
-    facts
-        .progress()
-        .forEach(
-            (worker, progress) -> {
-              for (MovingSlot moving : progress.moving()) {
-                int slot = moving.slot();
-                int from = table.group(slot);
-                // The slot may have arrived already: a worker can lead both groups.
-                if (from != moving.to()
-                    && active.contains(moving.to())
-                    && facts.snapshot().leads(worker, from)) {
-                  moves.add(new Move(slot, from, moving.to()));
-                  then.set(slot, moving.to(), table.epoch(slot) + 1);
-                }
-              }
-            });
-    // A slot that a plan moves there and back would always have a move left. The next plan moves
-    // it.
-    Set<Integer> underway = moves.stream().map(Move::slot).collect(Collectors.toSet());
-    Planner.plan(then.build(), active).stream()
-        .filter(move -> !underway.contains(move.slot()))
-        .forEach(moves::add);
-    return moves;
   }
 }

@@ -119,8 +119,39 @@ public final class Obstacles {
         : Optional.empty();
   }
 
+  /**
+   * Why the disks cannot take what should move; empty when they can.
+   *
+   * @param moves those that are left of the plan
+   */
+  static Optional<String> toDisks(ClusterFacts facts, Collection<Move> moves) {
+    Disks disks = new Disks(facts);
+    boolean isStuck =
+        moves.isEmpty() && facts.replicatedGroups().stream().anyMatch(disks::lacksSuccessor);
+    if (isStuck
+        || (!moves.isEmpty()
+            && moves.stream().allMatch(move -> disks.lackRoomFor(List.of(move))))) {
+      return Optional.of(
+          "No other disk has room for the data that should move, or is in a zone without a copy of"
+              + " it. Add a disk, delete keys, or cancel a drain.");
+    }
+    return facts.members().values().stream()
+        .filter(worker -> facts.snapshot().rebalance().isRunning() && !disks.areEqual())
+        .filter(worker -> worker.hasNeverReported() && !facts.groupsWith(worker.index()).isEmpty())
+        .findFirst()
+        .map(
+            worker ->
+                "The size of the disk of worker "
+                    + worker.index()
+                    + " is unknown. Start it, or drain it.");
+  }
+
   /** Why workers have no slots although they are up; empty when all have slots, or can get some. */
   static Optional<String> toShares(ClusterFacts facts) {
+    if (!new Disks(facts).areEqual()) {
+      // An unequal disk rightly gets no copies while those of other machines limit the cluster.
+      return Optional.empty();
+    }
     List<Integer> outside =
         facts.members().values().stream()
             .filter(worker -> facts.isReplicated() && !worker.member().draining())

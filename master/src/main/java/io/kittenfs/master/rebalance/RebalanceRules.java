@@ -16,7 +16,12 @@ public record RebalanceRules(boolean automatic, int maxGroups, MasterTimes times
    */
   public static final int DEFAULT_GROUPS = 0;
 
-  /** How many replicated groups so many workers should have. */
+  /** The most replicated groups that unequal disks may need. */
+  int mostGroupsFor(int workers) {
+    return maxGroups == DEFAULT_GROUPS ? 3 * workers : maxGroups;
+  }
+
+  /** How many replicated groups so many workers with equal disks should have. */
   int groupsFor(int workers) {
     if (maxGroups == DEFAULT_GROUPS) {
       return workers <= 3 ? 1 : workers;

@@ -131,6 +131,7 @@ public record RebalanceStatus(
         Obstacles.toAnyMove(facts)
             .or(() -> Obstacles.toGroups(facts))
             .or(() -> Obstacles.toMoves(facts, left))
+            .or(() -> Obstacles.toDisks(facts, left))
             .or(() -> Obstacles.toShares(facts))
             .orElse(null),
         MissingReplicas.of(facts).orElse(null),

@@ -26,6 +26,7 @@ import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.ReplicaContents;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,8 @@ import java.util.stream.Stream;
  * Safe for use by many threads.
  */
 public final class Rebalancer {
+  private static final long REPLAN_SECONDS = 2;
+
   private final Registry registry;
   private final MemberDirectory directory;
   private final Registrar registrar;
@@ -55,7 +58,7 @@ public final class Rebalancer {
   private final RebalanceMeter meter = new RebalanceMeter();
 
   /**
-   * The facts for which the last plan had nothing to move; null before that. Guarded by {@link
+   * The facts for which the last plan had nothing new; null before that. Guarded by {@link
    * #deciding}.
    */
   private Considered balanced;
@@ -65,8 +68,10 @@ public final class Rebalancer {
    *
    * @param snapshot compared by identity: a new object after each change
    * @param progress the progress of each worker that can take slots
+   * @param period rises with the time while a disk is tight
    */
-  private record Considered(RegistrySnapshot snapshot, SortedMap<Integer, MoveProgress> progress) {}
+  private record Considered(
+      RegistrySnapshot snapshot, SortedMap<Integer, MoveProgress> progress, long period) {}
 
   /**
    * What a rebalancer needs besides the parts of an open registry.
@@ -143,23 +148,39 @@ public final class Rebalancer {
   }
 
   private void plan(ClusterFacts facts) {
-    Considered considered = new Considered(facts.snapshot(), facts.progress());
+    Instant now = settings.clock().instant();
+    // Disks fill without any change of the registry.
+    long period = new Disks(facts).isAnyTight() ? now.getEpochSecond() / REPLAN_SECONDS : 0;
+    Considered considered = new Considered(facts.snapshot(), facts.progress(), period);
     if (considered.equals(balanced)) {
       return;
     }
     Rebalance rebalance = facts.snapshot().rebalance();
-    List<Move> moves = NextStep.moves(facts);
-    if (moves.isEmpty() && rebalance.isRunning() && NextStep.isToMoveAgain(facts)) {
+    SlotPlan plan = SlotPlan.of(facts, settings.rules(), false);
+    List<Move> moves = plan.moves();
+    if (!plan.newGroups().isEmpty()) {
+      NextStep.found(facts, plan.newGroups().get(0), registrar.settledFor(), settings.rules())
+          .ifPresent(step -> found(facts, step));
+      return;
+    }
+    if (plan.waits()
+        || (moves.isEmpty() && rebalance.isRunning() && NextStep.isToMoveAgain(facts))) {
       return;
     }
     if (moves.isEmpty()) {
       balanced = considered;
       if (rebalance.isRunning()) {
-        change(rebalance, rebalance.ended(Rebalance.State.IDLE, settings.clock().instant()));
+        change(rebalance, rebalance.ended(Rebalance.State.IDLE, now));
       }
-    } else if (change(
-        rebalance,
-        rebalance.planned(facts.active(), moves, facts.table(), settings.clock().instant()))) {
+      return;
+    }
+    Rebalance planned =
+        rebalance
+            .planned(SlotPlan.groups(facts), moves, facts.table(), now)
+            .withByRoom(plan.byRoom());
+    if (planned.equals(rebalance)) {
+      balanced = considered;
+    } else if (change(rebalance, planned)) {
       notifyLeaders(facts, moves.stream().map(Move::from).collect(Collectors.toSet()));
     }
   }
@@ -354,7 +375,7 @@ public final class Rebalancer {
   public List<Move> dryRun() {
     ClusterFacts facts = directory.facts();
     refuseIf(Obstacles.toAnyMove(facts));
-    return NextStep.moves(facts);
+    return SlotPlan.of(facts, settings.rules(), true).moves();
   }
 
   /** The status of the rebalance. */

@@ -1,7 +1,10 @@
 package io.kittenfs.master.registry;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.WireName;
@@ -21,6 +24,7 @@ import java.util.TreeSet;
  * @param movesBefore how many moves were done in earlier plans of this rebalance
  * @param startedAt when it began; null when there never was one
  * @param endedAt when it was done or stopped; null while it is running
+ * @param byRoom whether the plan follows the free space of the disks, and not their sizes
  */
 public record Rebalance(
     State state,
@@ -28,10 +32,12 @@ public record Rebalance(
     List<Move> moves,
     int movesBefore,
     Instant startedAt,
-    Instant endedAt) {
+    Instant endedAt,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean byRoom) {
   /** The state before the first rebalance. */
   public static final Rebalance NONE =
-      new Rebalance(State.IDLE, new TreeSet<>(), List.of(), 0, null, null);
+      new Rebalance(State.IDLE, new TreeSet<>(), List.of(), 0, null, null, false);
 
   /** Whether slots move. */
   public enum State implements WireName {
@@ -76,8 +82,8 @@ public record Rebalance(
   public Rebalance planned(
       SortedSet<Integer> overGroups, List<Move> plan, SlotTable table, Instant now) {
     return isRunning()
-        ? new Rebalance(State.RUNNING, overGroups, plan, done(table), startedAt, null)
-        : new Rebalance(State.RUNNING, overGroups, plan, 0, now, null);
+        ? new Rebalance(State.RUNNING, overGroups, plan, done(table), startedAt, null, false)
+        : new Rebalance(State.RUNNING, overGroups, plan, 0, now, null, false);
   }
 
   /**
@@ -88,15 +94,20 @@ public record Rebalance(
     return planned(new TreeSet<>(), left(table), table, now);
   }
 
+  /** Returns this rebalance with a plan that does or does not follow the free space. */
+  public Rebalance withByRoom(boolean followsRoom) {
+    return new Rebalance(state, groups, moves, movesBefore, startedAt, endedAt, followsRoom);
+  }
+
   /** Returns this rebalance after its end. */
   public Rebalance ended(State how, Instant now) {
-    return new Rebalance(how, groups, moves, movesBefore, startedAt, now);
+    return new Rebalance(how, groups, moves, movesBefore, startedAt, now, byRoom);
   }
 
   /** Returns this rebalance after the workers changed: a stopped one may start again. */
   Rebalance reactivated() {
     return state == State.STOPPED
-        ? new Rebalance(State.IDLE, groups, moves, movesBefore, startedAt, endedAt)
+        ? new Rebalance(State.IDLE, groups, moves, movesBefore, startedAt, endedAt, byRoom)
         : this;
   }
 }

@@ -62,7 +62,7 @@ class PlannerTest {
   }
 
   private static void checkEven(Situation situation) {
-    List<Move> plan = Planner.plan(situation.table(), situation.active());
+    List<Move> plan = Planner.plan(situation.table(), Layout.even(situation.active()));
     SlotTable after = after(situation.table(), plan);
 
     int share = owned(after) / situation.active().size();
@@ -80,7 +80,7 @@ class PlannerTest {
   }
 
   private static void checkMoves(Situation situation) {
-    List<Move> plan = Planner.plan(situation.table(), situation.active());
+    List<Move> plan = Planner.plan(situation.table(), Layout.even(situation.active()));
 
     assertThat(plan.stream().map(Move::slot)).doesNotHaveDuplicates();
     for (Move move : plan) {
@@ -113,7 +113,7 @@ class PlannerTest {
             .count();
     long kept = keptByShare + Math.min(withOneMore, mayKeepOneMore);
 
-    assertThat(Planner.plan(situation.table(), situation.active()))
+    assertThat(Planner.plan(situation.table(), Layout.even(situation.active())))
         .hasSize((int) (owned(situation.table()) - kept));
   }
 
@@ -123,11 +123,11 @@ class PlannerTest {
   }
 
   private static void checkHalfWay(Situation situation, Choices choices) {
-    List<Move> plan = Planner.plan(situation.table(), situation.active());
+    List<Move> plan = Planner.plan(situation.table(), Layout.even(situation.active()));
     int done = choices.between(0, plan.size());
     SlotTable halfWay = after(situation.table(), plan.subList(0, done));
 
-    assertThat(Planner.plan(halfWay, situation.active()).size())
+    assertThat(Planner.plan(halfWay, Layout.even(situation.active())).size())
         .isLessThanOrEqualTo(plan.size() - done);
   }
 
@@ -137,7 +137,7 @@ class PlannerTest {
   }
 
   private static void checkRising(Situation situation) {
-    Planner.plan(situation.table(), situation.active()).stream()
+    Planner.plan(situation.table(), Layout.even(situation.active())).stream()
         .collect(Collectors.groupingBy(Move::from))
         .forEach((source, moves) -> assertThat(moves.stream().map(Move::slot)).isSorted());
   }
@@ -148,8 +148,8 @@ class PlannerTest {
   }
 
   private static void checkSame(Situation situation) {
-    assertThat(Planner.plan(situation.table(), situation.active()))
-        .isEqualTo(Planner.plan(situation.table(), situation.active()));
+    assertThat(Planner.plan(situation.table(), Layout.even(situation.active())))
+        .isEqualTo(Planner.plan(situation.table(), Layout.even(situation.active())));
   }
 
   @Test
@@ -185,7 +185,7 @@ class PlannerTest {
     SlotTable.Builder table = SlotTable.EMPTY.change();
     Planner.spreadAll(new TreeSet<>(List.of(3, 5))).forEach((slot, to) -> table.set(slot, to, 1));
 
-    List<Move> plan = Planner.plan(table.build(), workers);
+    List<Move> plan = Planner.plan(table.build(), Layout.even(workers));
 
     assertThat(plan).hasSize(1024 - 4);
     SlotTable after = after(table.build(), plan);
@@ -208,15 +208,17 @@ class PlannerTest {
     SlotTable.Builder table = SlotTable.EMPTY.change();
     Planner.spreadAll(new TreeSet<>(List.of(0, 1))).forEach((slot, to) -> table.set(slot, to, 1));
 
-    List<Move> plan = Planner.plan(table.build(), new TreeSet<>(List.of(0, 1, 2, 3)));
+    List<Move> plan = Planner.plan(table.build(), Layout.even(new TreeSet<>(List.of(0, 1, 2, 3))));
 
-    assertThat(plan.subList(0, 4).stream().map(Move::from)).containsExactly(1, 0, 1, 0);
-    assertThat(plan.subList(0, 4).stream().map(Move::to)).containsExactly(3, 2, 3, 2);
+    assertThat(plan.subList(0, 4).stream().map(Move::from)).containsExactly(0, 1, 0, 1);
+    assertThat(plan.subList(0, 4).stream().map(Move::to)).contains(2, 3);
   }
 
   @Test
   void withoutWorkersNothingMoves() {
-    assertThat(Planner.plan(SlotTable.EMPTY.change().set(1, 1, 1).build(), new TreeSet<>()))
+    assertThat(
+            Planner.plan(
+                SlotTable.EMPTY.change().set(1, 1, 1).build(), Layout.even(new TreeSet<>())))
         .isEmpty();
   }
 }

@@ -60,6 +60,12 @@ class NextStepTest {
     assertThat(changed).isTrue();
   }
 
+  private List<Move> moves() {
+    RebalanceRules rules =
+        new RebalanceRules(true, RebalanceRules.DEFAULT_GROUPS, MasterTimes.DEFAULT);
+    return SlotPlan.of(cluster.facts(), rules, false).moves();
+  }
+
   @Test
   void slotsGetTheirFirstGroupsASecondAfterTheLastWorkerCame() {
     assertThat(after(Duration.ofMillis(999))).isEqualTo(WAIT);
@@ -166,7 +172,7 @@ class NextStepTest {
     cluster.join();
     bootstrapAndClaim();
     cluster.sending(0, 7, 2);
-    List<Move> moves = NextStep.moves(cluster.facts());
+    List<Move> moves = moves();
     assertThat(moves).hasSize(341).startsWith(new Move(7, 0, 2));
     assertThat(moves.stream().filter(move -> move.slot() == 7)).hasSize(1);
   }
@@ -176,7 +182,7 @@ class NextStepTest {
     bootstrapAndClaim();
     cluster.sending(1, 1023, 0);
 
-    assertThat(NextStep.moves(cluster.facts())).containsExactly(new Move(1023, 1, 0));
+    assertThat(moves()).containsExactly(new Move(1023, 1, 0));
   }
 
   @Test
@@ -184,7 +190,7 @@ class NextStepTest {
     cluster.join();
     bootstrapAndClaim();
     cluster.sending(0, 7, 0);
-    assertThat(NextStep.moves(cluster.facts())).noneMatch(move -> move.from() == move.to());
+    assertThat(moves()).noneMatch(move -> move.from() == move.to());
   }
 
   @Test
@@ -192,6 +198,6 @@ class NextStepTest {
     cluster.join();
     bootstrapAndClaim();
     cluster.sending(1, 7, 2);
-    assertThat(NextStep.moves(cluster.facts())).hasSize(341).doesNotContain(new Move(7, 0, 2));
+    assertThat(moves()).hasSize(341).doesNotContain(new Move(7, 0, 2));
   }
 }

@@ -76,7 +76,8 @@ class RowsBeforeGroupsTest {
             List.of(new Move(5, 0, 2), new Move(6, 1, 2)),
             3,
             Instant.EPOCH,
-            null),
+            null,
+            false),
         Rebalance.class);
   }
 

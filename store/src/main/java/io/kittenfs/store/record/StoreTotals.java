@@ -1,6 +1,7 @@
 package io.kittenfs.store.record;
 
 import io.kittenfs.model.SpaceUse;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 
@@ -24,11 +25,7 @@ public record StoreTotals(
     Counters held = Counters.ZERO;
     Counters dropped = Counters.ZERO;
     Counters all = Counters.ZERO;
-    byte[] family = RowKeys.generations();
-    for (Map.Entry<byte[], byte[]> row : residentRows.tailMap(family).entrySet()) {
-      if (row.getKey()[0] != family[0]) {
-        break;
-      }
+    for (Map.Entry<byte[], byte[]> row : generations(residentRows).entrySet()) {
       GenerationState state = Formats.decode(row.getValue(), GenerationState::decode);
       Layer layer = Layer.of(RowKeys.generationOf(row.getKey()));
       all = all.plus(state.counters());
@@ -43,6 +40,29 @@ public record StoreTotals(
       }
     }
     return new StoreTotals(values, kept, held, dropped, all);
+  }
+
+  /** The size of each slot that is not empty, without what is kept for undo. */
+  public static Map<Integer, Long> bytesBySlot(NavigableMap<byte[], byte[]> residentRows) {
+    Map<Integer, Long> bytes = new HashMap<>();
+    for (Map.Entry<byte[], byte[]> row : generations(residentRows).entrySet()) {
+      GenerationState state = Formats.decode(row.getValue(), GenerationState::decode);
+      Counters counters = state.counters();
+      if (counters.keys() > 0
+          && state.status() != GenerationState.Status.DROPPED
+          && Layer.of(RowKeys.generationOf(row.getKey())) != Layer.KEPT) {
+        bytes.merge(
+            RowKeys.slotOf(row.getKey()),
+            counters.bytes() + counters.keys() * MIN_RECORD_OVERHEAD,
+            Long::sum);
+      }
+    }
+    return bytes;
+  }
+
+  private static Map<byte[], byte[]> generations(NavigableMap<byte[], byte[]> residentRows) {
+    byte[] family = RowKeys.generations();
+    return residentRows.subMap(family, new byte[] {(byte) (family[0] + 1)});
   }
 
   /** The least size that the records can have in the database. */

@@ -186,10 +186,19 @@ public final class WorkerIdentity {
 
   /** Whether the worker of a data directory has joined a cluster. */
   public static boolean hasJoined(Path directory) throws IOException {
-    return new IdentityFile(directory)
-        .load()
-        .filter(known -> known.view().cluster() != null)
-        .isPresent();
+    return saved(directory).filter(known -> known.view().cluster() != null).isPresent();
+  }
+
+  /**
+   * What the directory of a worker says about it.
+   *
+   * @param index null while it has none
+   */
+  public record Saved(Integer index, ClusterView view) {}
+
+  /** Reads the directory of a worker, which may be running; empty if it is new. */
+  public static Optional<Saved> saved(Path directory) throws IOException {
+    return new IdentityFile(directory).load().map(known -> new Saved(known.index(), known.view()));
   }
 
   /** The tokens of the cluster, as last received. */

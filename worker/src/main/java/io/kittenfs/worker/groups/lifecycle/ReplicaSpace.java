@@ -14,6 +14,7 @@ public final class ReplicaSpace {
 
   private final LongSupplier usableBytes;
   private final LongSupplier deadBytes;
+  private final long size;
   private final long minFree;
   private volatile boolean isEnough = true;
 
@@ -23,9 +24,11 @@ public final class ReplicaSpace {
   /**
    * @param usableBytes returns the free bytes on the disk, called at each check
    * @param deadBytes returns the bytes that open stores are about to free
+   * @param size of the disk, in bytes
    * @param minFree free bytes below which writes are refused; 0 for never
    */
-  public ReplicaSpace(LongSupplier usableBytes, LongSupplier deadBytes, long minFree) {
+  public ReplicaSpace(LongSupplier usableBytes, LongSupplier deadBytes, long size, long minFree) {
+    this.size = size;
     this.usableBytes = usableBytes;
     this.deadBytes = deadBytes;
     this.minFree = minFree;
@@ -34,13 +37,13 @@ public final class ReplicaSpace {
   /**
    * Checks the disk; returns whether {@link #isEnough} has changed.
    *
-   * @param makeSpace deletes what is not needed, called only when writes would be refused
-   *     otherwise; returns whether there was anything
+   * @param makeSpace deletes what is not needed, called only when the disk is nearly full; returns
+   *     whether there was anything
    */
   boolean poll(BooleanSupplier makeSpace) {
     boolean wasEnough = isEnough;
     free = usableBytes.getAsLong();
-    if (free < minFree && makeSpace.getAsBoolean()) {
+    if ((free / 2 < minFree || free < size / 20) && makeSpace.getAsBoolean()) {
       free = usableBytes.getAsLong();
     }
     // Closed copies free nothing, so they stay open a little longer while they have dead rows.

@@ -10,7 +10,7 @@ class ReplicaSpaceTest {
   private static final long MIN_FREE = 400 << 20;
 
   private final AtomicLong free = new AtomicLong(MIN_FREE);
-  private final ReplicaSpace space = new ReplicaSpace(free::get, () -> 0, MIN_FREE);
+  private final ReplicaSpace space = new ReplicaSpace(free::get, () -> 0, 0, MIN_FREE);
 
   private void assertUnchangedAt(long bytes) {
     boolean before = space.isEnough();
@@ -53,7 +53,7 @@ class ReplicaSpaceTest {
 
   @Test
   void whatNobodyNeedsGoesBeforeCopiesStop() {
-    free.set(MIN_FREE);
+    free.set(2 * MIN_FREE);
     assertThat(
             space.poll(
                 () -> {
@@ -73,14 +73,14 @@ class ReplicaSpaceTest {
 
   @Test
   void withoutAFloorThereIsAlwaysEnough() {
-    ReplicaSpace always = new ReplicaSpace(() -> 0, () -> 0, 0);
+    ReplicaSpace always = new ReplicaSpace(() -> 0, () -> 0, 0, 0);
     assertThat(always.poll(() -> false)).isFalse();
     assertThat(always.isEnough()).isTrue();
   }
 
   @Test
   void copiesWithDeadRowsStayOpenDownToAQuarter() {
-    ReplicaSpace reclaiming = new ReplicaSpace(free::get, () -> MIN_FREE, MIN_FREE);
+    ReplicaSpace reclaiming = new ReplicaSpace(free::get, () -> MIN_FREE, 0, MIN_FREE);
     free.set(MIN_FREE / 4);
     assertThat(reclaiming.poll(() -> false)).isFalse();
     free.decrementAndGet();

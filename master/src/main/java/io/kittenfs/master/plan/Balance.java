@@ -1,0 +1,269 @@
+package io.kittenfs.master.plan;
+
+import io.kittenfs.model.SlotTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A distribution of slots that is improved one slot at a time. A slot weighs what it has and what
+ * it is expected to get. The cost of a disk rises so steeply with its fill that the lowest sum has
+ * about the lowest fill of the fullest disk; unlike that maximum, the sum also falls when one of
+ * two equally full disks is relieved. Used by one thread.
+ */
+final class Balance {
+  /** Above this, the cost of a disk would overflow. */
+  private static final double MAX_FILL = 1e4;
+
+  /** Keeps rounding errors from moving slots back and forth. */
+  private static final double MIN_GAIN = 1 + 1e-9;
+
+  /** Stands for the id of a group that does not exist yet. */
+  private static final int ADDED = Integer.MAX_VALUE;
+
+  private final Layout layout;
+  private final List<Integer> candidates;
+  private final Map<Integer, Disk> disks = new TreeMap<>();
+  private final List<Share> shares = new ArrayList<>();
+  private final int[] first = new int[SlotTable.SLOTS];
+  private final Share[] owners = new Share[SlotTable.SLOTS];
+  private final double[] bytes = new double[SlotTable.SLOTS];
+  private final double growth;
+
+  private static final class Disk {
+    final Layout.Disk given;
+    final double capacity;
+    double load;
+    double incoming;
+
+    Disk(Layout.Disk given, double leastCapacity) {
+      this.given = given;
+      this.capacity = Math.max(given.capacity(), leastCapacity);
+    }
+
+    double fill() {
+      return load / capacity;
+    }
+
+    double cost(double more) {
+      double cost = (load + more) / capacity;
+      for (int squarings = 0; squarings < 6; squarings++) {
+        cost *= cost;
+      }
+      return cost * capacity;
+    }
+
+    boolean takes(double more) {
+      return incoming + more < given.room();
+    }
+  }
+
+  /** A group with its slots. The last is the largest, and of equal ones one that moves anyway. */
+  private final class Share {
+    final int group;
+    final List<Integer> workers;
+    final List<Disk> members;
+    final NavigableSet<Integer> slots;
+    double price;
+
+    Share(int group, List<Integer> workers) {
+      this.group = group;
+      this.workers = workers;
+      this.members = workers.stream().map(disks::get).toList();
+      this.slots =
+          new TreeSet<>(
+              Comparator.comparingDouble((Integer slot) -> bytes[slot])
+                  .thenComparing(slot -> first[slot] != group)
+                  .thenComparing(Comparator.naturalOrder()));
+    }
+  }
+
+  /**
+   * Begins with the table, but gives the slots of groups outside the layout to those in it.
+   *
+   * @param candidates the disks of which it adds groups as it needs them; empty for no groups
+   */
+  Balance(SlotTable table, Layout layout, List<Integer> candidates) {
+    this.layout = layout;
+    this.candidates = candidates;
+    double stored = 0;
+    int count = 0;
+    for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
+      first[slot] = table.group(slot);
+      if (first[slot] != SlotTable.NOBODY) {
+        bytes[slot] = layout.slotBytes().applyAsDouble(slot);
+        stored += bytes[slot];
+        count++;
+      }
+    }
+    // With all the room as growth, a disk that one slot has filled would look like any other.
+    double expected = Math.max((layout.bestCapacity() - stored) / 2, Math.max(1e-3, stored / 1000));
+    this.growth = expected / Math.max(1, count);
+    double leastCapacity = (stored + expected) / MAX_FILL;
+    layout.disks().forEach((index, disk) -> disks.put(index, new Disk(disk, leastCapacity)));
+    Map<Integer, Share> byGroup = new TreeMap<>();
+    layout.groups().forEach((group, workers) -> byGroup.put(group, new Share(group, workers)));
+    shares.addAll(byGroup.values());
+    List<Integer> homeless = new ArrayList<>();
+    for (int slot = SlotTable.SLOTS - 1; slot >= 0; slot--) {
+      if (byGroup.containsKey(first[slot])) {
+        give(slot, byGroup.get(first[slot]));
+      } else if (first[slot] != SlotTable.NOBODY) {
+        homeless.add(slot);
+      }
+    }
+    homeless.sort(Comparator.comparingDouble(slot -> -bytes[slot]));
+    homeless.forEach(this::place);
+  }
+
+  private void place(int slot) {
+    addEmptiestGroup();
+    Comparator<Share> byCost =
+        Comparator.comparing((Share to) -> !fits(slot, List.of(), to))
+            .thenComparingDouble(to -> change(to.members, List.of(), weight(slot)));
+    give(slot, shares.stream().min(byCost).orElseThrow());
+  }
+
+  private double weight(int slot) {
+    return bytes[slot] + growth;
+  }
+
+  private void give(int slot, Share to) {
+    if (owners[slot] != null) {
+      owners[slot].slots.remove(slot);
+      count(slot, owners[slot], -1);
+    }
+    owners[slot] = to;
+    to.slots.add(slot);
+    count(slot, to, 1);
+  }
+
+  private void count(int slot, Share share, int sign) {
+    List<Integer> before = layout.groups().getOrDefault(first[slot], List.of());
+    for (int worker : share.workers) {
+      Disk disk = disks.get(worker);
+      disk.load += sign * weight(slot);
+      disk.incoming += before.contains(worker) ? 0 : sign * bytes[slot];
+    }
+  }
+
+  /** Moves one slot so that the cost falls; false if none can. */
+  boolean improve() {
+    addEmptiestGroup();
+    for (Share share : shares) {
+      share.price = share.members.stream().mapToDouble(disk -> disk.cost(0) / disk.capacity).sum();
+    }
+    List<Share> sources = new ArrayList<>(shares);
+    sources.removeIf(share -> share.members.stream().noneMatch(disk -> disk.given.sheds()));
+    sources.sort(Comparator.comparingDouble(share -> -share.price));
+    for (Share from : sources) {
+      double tried = Double.MAX_VALUE;
+      for (int slot : from.slots.descendingSet()) {
+        // A slot of about the same weight would fail, too.
+        if (weight(slot) < tried * 0.8) {
+          tried = weight(slot);
+          Optional<Share> to = destination(slot, from);
+          if (to.isPresent()) {
+            give(slot, to.get());
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private Optional<Share> destination(int slot, Share from) {
+    Share best = null;
+    double bestGain = 0;
+    double bestCost = 0;
+    for (Share to : shares) {
+      double gain = -change(from.members, to.members, -weight(slot));
+      double cost = change(to.members, from.members, weight(slot));
+      // In this order, so that a large gain does not round away the difference of small costs.
+      boolean isBetter = best == null || (gain - bestGain) + (bestCost - cost) > 0;
+      if (gain > cost * MIN_GAIN && isBetter && fits(slot, from.members, to)) {
+        best = to;
+        bestGain = gain;
+        bestCost = cost;
+      }
+    }
+    return Optional.ofNullable(best);
+  }
+
+  private static double change(List<Disk> disks, List<Disk> except, double more) {
+    double sum = 0;
+    for (Disk disk : disks) {
+      sum += except.contains(disk) ? 0 : disk.cost(more) - disk.cost(0);
+    }
+    return sum;
+  }
+
+  /**
+   * Whether a group has room for a slot. A disk that is in both groups needs room only during the
+   * move, and may fetch its copy afterwards if a majority has room.
+   */
+  private boolean fits(int slot, List<Disk> from, Share to) {
+    List<Disk> full = to.members.stream().filter(disk -> !disk.takes(bytes[slot])).toList();
+    return to.group == first[slot]
+        || (from.containsAll(full) && 2 * full.size() < to.members.size());
+  }
+
+  /** The fill of the fullest disk that sheds slots. */
+  double fullest() {
+    return disks.values().stream()
+        .filter(disk -> disk.given.sheds())
+        .mapToDouble(Disk::fill)
+        .max()
+        .orElse(0);
+  }
+
+  /** Adds the group of the emptiest candidates in as many zones as possible, unless it exists. */
+  private void addEmptiestGroup() {
+    if (candidates.isEmpty()) {
+      return;
+    }
+    shares.removeIf(share -> share.group == ADDED && share.slots.isEmpty());
+    List<Integer> chosen = new ArrayList<>();
+    while (chosen.size() < layout.copies()) {
+      List<String> zones = chosen.stream().map(worker -> disks.get(worker).given.zone()).toList();
+      chosen.add(
+          candidates.stream()
+              .filter(worker -> !chosen.contains(worker))
+              .min(
+                  Comparator.comparing(
+                          (Integer worker) -> zones.contains(disks.get(worker).given.zone()))
+                      .thenComparingDouble(
+                          worker -> disks.get(worker).fill() + growth / disks.get(worker).capacity))
+              .orElseThrow());
+    }
+    if (shares.stream().noneMatch(share -> share.workers.containsAll(chosen))) {
+      shares.add(new Share(ADDED, List.copyOf(chosen)));
+    }
+  }
+
+  /** The disks of the added groups that have slots, those with the most first. */
+  List<List<Integer>> addedGroups() {
+    return shares.stream()
+        .filter(share -> share.group == ADDED && !share.slots.isEmpty())
+        .sorted(Comparator.comparingInt(share -> -share.slots.size()))
+        .map(share -> share.workers)
+        .toList();
+  }
+
+  /** The moves from the table to this distribution, by rising slot. */
+  List<Move> moves() {
+    List<Move> moves = new ArrayList<>();
+    for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
+      if (owners[slot] != null && owners[slot].group != first[slot]) {
+        moves.add(new Move(slot, first[slot], owners[slot].group));
+      }
+    }
+    return moves;
+  }
+}

@@ -1,0 +1,279 @@
+package io.kittenfs.master.rebalance;
+
+import com.google.common.base.Suppliers;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.plan.Layout;
+import io.kittenfs.master.plan.Move;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.DiskLoad;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/**
+ * The sizes and the fill of the workers' disks, as plans need them. Shares follow the sizes, which
+ * stay the same when other files come and go. The free space counts only for a disk that is tight.
+ */
+final class Disks {
+  /** Disks whose sizes differ by less count as equal, as those of different makers do. */
+  private static final double SAME_SIZE = 1.03;
+
+  /** A disk is tight when its slots could grow by less than this. */
+  private static final double TIGHT = 0.25;
+
+  private final ClusterFacts facts;
+
+  /** By worker, for those that have reported theirs and are not being drained. */
+  private final SortedMap<Integer, Double> sizes = new TreeMap<>();
+
+  private final Supplier<double[]> slotBytes = Suppliers.memoize(this::estimateSlots);
+
+  Disks(ClusterFacts facts) {
+    this.facts = facts;
+    double smallestOfClass = 0;
+    for (MemberFacts worker :
+        facts.members().values().stream()
+            .filter(worker -> worker.disk() != null && !worker.member().draining())
+            .sorted(Comparator.comparingDouble(Disks::size))
+            .toList()) {
+      smallestOfClass = size(worker) > smallestOfClass * SAME_SIZE ? size(worker) : smallestOfClass;
+      sizes.put(worker.index(), smallestOfClass);
+    }
+  }
+
+  private static double size(MemberFacts worker) {
+    return Math.max(1, worker.disk().total() - worker.disk().minFree());
+  }
+
+  /** Whether all known sizes are equal, so that all groups get equal shares. */
+  boolean areEqual() {
+    return Set.copyOf(sizes.values()).size() <= 1;
+  }
+
+  /** Whether the size of this worker's disk is known, and it may have a share. */
+  boolean has(int worker) {
+    return sizes.containsKey(worker);
+  }
+
+  /** Whether the free space is known of all disks that may have a share. */
+  boolean haveLoads() {
+    return sizes.keySet().stream().allMatch(worker -> load(worker).isPresent());
+  }
+
+  private Optional<DiskLoad> load(int worker) {
+    return facts.member(worker).flatMap(MemberFacts::load);
+  }
+
+  /** How many more bytes a worker can take; unlimited if that is unknown. */
+  double room(int worker) {
+    return load(worker).map(load -> (double) load.room()).orElse(Double.MAX_VALUE);
+  }
+
+  private double used(int worker) {
+    return load(worker).map(DiskLoad::slotBytes).orElse(0L);
+  }
+
+  /** Whether a disk that is up and has data should be relieved. */
+  boolean isAnyTight() {
+    return sizes.keySet().stream().anyMatch(this::needsRelief);
+  }
+
+  private boolean needsRelief(int worker) {
+    return facts.isUp(worker) && isTight(worker, 0) && slotsOf(worker) > 0;
+  }
+
+  private boolean isTight(int worker, double more) {
+    return load(worker).isPresent()
+        && room(worker) - more
+            < (used(worker) + more) * TIGHT + facts.members().get(worker).disk().minFree();
+  }
+
+  /** Whether these moves lack room, or would give slots to a disk that is tight afterwards. */
+  boolean wouldBeTight(Collection<Move> moves) {
+    Map<Integer, Double> bytes = new HashMap<>();
+    Map<Integer, Integer> slots = new HashMap<>();
+    for (Move move : moves) {
+      for (int sign : List.of(-1, 1)) {
+        for (int worker : members(sign < 0 ? move.from() : move.to())) {
+          bytes.merge(worker, sign * slotBytes.get()[move.slot()], Double::sum);
+          slots.merge(worker, sign, Integer::sum);
+        }
+      }
+    }
+    return lackRoomFor(moves)
+        || slots.keySet().stream()
+            .anyMatch(worker -> slots.get(worker) > 0 && isTight(worker, bytes.get(worker)));
+  }
+
+  /** Whether a new member, or the majority of a group, lacks the room for one of these moves. */
+  boolean lackRoomFor(Collection<Move> moves) {
+    return moves.stream()
+        .anyMatch(
+            move -> {
+              List<Integer> members = members(move.to());
+              List<Integer> full =
+                  members.stream().filter(it -> room(it) <= slotBytes.get()[move.slot()]).toList();
+              return 2 * full.size() > members.size() || !members(move.from()).containsAll(full);
+            });
+  }
+
+  /** Whether a worker has no room for a further copy of some slot of this group. */
+  boolean isFull(int worker, Group group) {
+    double room = room(worker);
+    return facts.table().slotsOf(group.id()).anyMatch(slot -> room <= slotBytes.get()[slot]);
+  }
+
+  /**
+   * Whether only a change of members lets a full group use this worker. A slot can move only to a
+   * group of which most members have room, and this worker is the only one with room.
+   */
+  boolean unblocks(int worker, Group group) {
+    boolean hasZones = facts.snapshot().zones(group.members()).size() == group.copies();
+    return has(worker)
+        && room(worker) > bytesOf(group)
+        && !(hasZones && facts.snapshot().zones(group.members()).contains(zone(worker)))
+        && sizes.keySet().stream()
+            .filter(other -> other != worker && !(hasZones && zone(other).equals(zone(worker))))
+            .allMatch(other -> isFull(other, group));
+  }
+
+  /** The size of a worker's disk; 0 if it is unknown. */
+  double sizeOf(int worker) {
+    return sizes.getOrDefault(worker, 0.0);
+  }
+
+  private List<Integer> members(int group) {
+    return facts.snapshot().view().group(group).map(Group::members).orElse(List.of());
+  }
+
+  private int slotsOf(int worker) {
+    return facts.table().count(Group.solo(worker).id())
+        + facts.groupsWith(worker).stream().mapToInt(it -> facts.table().count(it.id())).sum();
+  }
+
+  /** The size of a group's copy. */
+  double bytesOf(Group group) {
+    return facts.table().slotsOf(group.id()).mapToDouble(slot -> slotBytes.get()[slot]).sum();
+  }
+
+  /**
+   * Whether a worker may take the place of a member: its disk is large enough for the further copy,
+   * and it shares no zone with those that stay, if the cluster has enough zones.
+   */
+  boolean maySucceed(int worker, Group group, List<Integer> staying) {
+    double joining =
+        facts.replicatedGroups().stream()
+            .filter(other -> other.id() != group.id() && other.involves(worker))
+            .filter(other -> !other.members().contains(worker))
+            .mapToDouble(this::bytesOf)
+            .sum();
+    List<Integer> remaining =
+        facts.members().values().stream()
+            .filter(it -> !it.member().draining() && !facts.snapshot().isReplaced(it.index()))
+            .map(MemberFacts::index)
+            .toList();
+    return (!has(worker)
+            || group.members().contains(worker)
+            || used(worker) + joining + bytesOf(group) <= sizes.get(worker))
+        && (facts.snapshot().zones(remaining).size() < group.copies()
+            || !facts.snapshot().zones(staying).contains(facts.snapshot().zone(worker)));
+  }
+
+  /** Whether a group has a drained member whose place no worker can take. */
+  boolean lacksSuccessor(Group group) {
+    List<Integer> staying = group.members().stream().filter(this::has).toList();
+    return group.change() == null
+        && group.members().stream()
+            .flatMap(worker -> facts.member(worker).stream())
+            .anyMatch(worker -> worker.member().draining())
+        && facts.voters().stream()
+            .filter(worker -> !group.members().contains(worker))
+            .noneMatch(worker -> maySucceed(worker, group, staying));
+  }
+
+  /** Workers report their large slots. The others are taken to share the rest equally. */
+  private double[] estimateSlots() {
+    double[] bytes = new double[SlotTable.SLOTS];
+    Map<Integer, Double> averages = new HashMap<>();
+    for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
+      for (int worker : members(facts.table().group(slot))) {
+        Optional<DiskLoad> load = load(worker);
+        if (load.isPresent()) {
+          Long large = load.get().largeSlots().get(slot);
+          bytes[slot] =
+              Math.max(
+                  bytes[slot],
+                  large != null ? large : averages.computeIfAbsent(worker, this::averageSlot));
+        }
+      }
+    }
+    return bytes;
+  }
+
+  private double averageSlot(int worker) {
+    Collection<Long> large = load(worker).orElseThrow().largeSlots().values();
+    return (used(worker) - large.stream().mapToLong(Long::longValue).sum())
+        / Math.max(1, slotsOf(worker) - large.size());
+  }
+
+  /** The layout in which shares follow the sizes. All members of the groups must be known. */
+  Layout bySize(SortedSet<Integer> groups) {
+    return areEqual()
+        ? Layout.even(groups)
+        : new Layout(
+            disks(worker -> true, worker -> Layout.Disk.ofSize(zone(worker), sizes.get(worker))),
+            membersOf(groups),
+            slot -> 0,
+            facts.isReplicated() ? Layout.TOLERANCE : 0);
+  }
+
+  /**
+   * The layout in which they follow what the disks can hold now.
+   *
+   * @param isRelief whether only tight disks give slots away
+   */
+  Layout byRoom(SortedSet<Integer> groups, boolean isRelief) {
+    return new Layout(
+        disks(
+            worker -> facts.isReplicated() || groups.contains(Group.solo(worker).id()),
+            worker ->
+                new Layout.Disk(
+                    zone(worker),
+                    // A full member counts files that it could not fetch.
+                    Math.max(0, Math.min(used(worker) + room(worker), sizes.get(worker))),
+                    room(worker),
+                    !isRelief || needsRelief(worker))),
+        membersOf(groups),
+        slot -> slotBytes.get()[slot],
+        Layout.TOLERANCE);
+  }
+
+  private String zone(int worker) {
+    return facts.snapshot().zone(worker);
+  }
+
+  private SortedMap<Integer, Layout.Disk> disks(
+      IntPredicate wanted, Function<Integer, Layout.Disk> disk) {
+    SortedMap<Integer, Layout.Disk> disks = new TreeMap<>();
+    sizes.keySet().stream().filter(wanted::test).forEach(it -> disks.put(it, disk.apply(it)));
+    return disks;
+  }
+
+  private SortedMap<Integer, List<Integer>> membersOf(SortedSet<Integer> groups) {
+    SortedMap<Integer, List<Integer>> members = new TreeMap<>();
+    groups.forEach(group -> members.put(group, members(group)));
+    return members;
+  }
+}

@@ -1,0 +1,239 @@
+package io.kittenfs.master.rebalance;
+
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.plan.Layout;
+import io.kittenfs.master.plan.Move;
+import io.kittenfs.master.plan.Planner;
+import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.wire.MoveProgress.MovingSlot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The moves that are due: a pure function of the cluster's facts. Slots are spread by the sizes of
+ * the disks when the groups change, or on request. At other times they only leave tight disks, so
+ * nothing moves back when space becomes free.
+ *
+ * @param moves first the slots that are moving already, because they arrive in any case
+ * @param newGroups the members of groups that should be created first
+ * @param byRoom whether the moves follow the free space, and not the sizes
+ * @param waits whether a plan must wait until the members of groups are settled
+ */
+record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom, boolean waits) {
+  /** Relief goes in small steps, so that it ends soon when other files leave the disk. */
+  private static final int RELIEF_MOVES = 32;
+
+  /**
+   * @param isRequested whether to spread the slots even if the groups have not changed
+   */
+  static SlotPlan of(ClusterFacts facts, RebalanceRules rules, boolean isRequested) {
+    return new Decision(facts, rules).plan(isRequested);
+  }
+
+  /** The groups that a plan covers. Those of a worker whose disk is unknown keep their slots. */
+  static SortedSet<Integer> groups(ClusterFacts facts) {
+    SortedSet<Integer> groups = facts.active();
+    groups.removeIf(group -> facts.member(group).filter(MemberFacts::hasNeverReported).isPresent());
+    return groups;
+  }
+
+  private static final class Decision {
+    private final ClusterFacts facts;
+    private final RebalanceRules rules;
+    private final Disks disks;
+    private final SortedSet<Integer> groups;
+    private final List<Move> underway = new ArrayList<>();
+
+    /** The owners once those slots have arrived; nobody for slots that cannot move. */
+    private SlotTable table;
+
+    Decision(ClusterFacts facts, RebalanceRules rules) {
+      this.facts = facts;
+      this.rules = rules;
+      this.disks = new Disks(facts);
+      this.groups = groups(facts);
+      this.table = facts.table();
+      facts.active().stream().filter(group -> !groups.contains(group)).forEach(this::leaveOut);
+      if (NextStep.isToBeDrained(facts)) {
+        // A drain must not wait for workers that may never come back.
+        leaveOutWorkersThatAreDown();
+      }
+      facts.progress().forEach(this::takeOver);
+    }
+
+    private void leaveOutWorkersThatAreDown() {
+      facts.members().values().stream()
+          .filter(worker -> worker.state() == MemberState.DOWN)
+          .forEach(worker -> leaveOut(Group.solo(worker.index()).id()));
+    }
+
+    private void leaveOut(int group) {
+      groups.remove(group);
+      SlotTable.Builder then = table.change();
+      table.slotsOf(group).forEach(slot -> then.set(slot, SlotTable.NOBODY, 0));
+      table = then.build();
+    }
+
+    private void takeOver(int worker, MoveProgress progress) {
+      SlotTable.Builder then = table.change();
+      for (MovingSlot moving : progress.moving()) {
+        int slot = moving.slot();
+        int from = facts.table().group(slot);
+        // The slot may have arrived already: a worker can lead both groups.
+        if (from != moving.to()
+            && groups.contains(moving.to())
+            && facts.snapshot().leads(worker, from)) {
+          underway.add(new Move(slot, from, moving.to()));
+          then.set(slot, moving.to(), facts.table().epoch(slot) + 1);
+        }
+      }
+      table = then.build();
+    }
+
+    SlotPlan plan(boolean isRequested) {
+      boolean isDue = isRequested || isSpreadDue();
+      if (disks.areEqual() && !disks.isAnyTight()) {
+        SlotPlan even = isDue ? bySize(List.of()) : nothing(false);
+        if (!disks.wouldBeTight(even.moves())) {
+          return even;
+        }
+      }
+      if (!findGroupsWithKnownDisks()) {
+        return disks.areEqual() && isDue ? bySize(List.of()) : nothing(!disks.areEqual());
+      }
+      if (groups.isEmpty()) {
+        return new SlotPlan(underway, firstGroup(), false, true);
+      }
+      List<List<Integer>> further =
+          disks.areEqual() ? List.of() : furtherGroups(disks.bySize(groups));
+      boolean hasNewDisk =
+          further.stream().flatMap(List::stream).anyMatch(it -> facts.groupsWith(it).isEmpty());
+      if (isDue || hasSlotsOutside() || hasNewDisk) {
+        SlotPlan bySize = bySize(further);
+        if (!further.isEmpty() || !disks.haveLoads()) {
+          return bySize;
+        }
+        if (disks.wouldBeTight(bySize.moves())) {
+          return byRoom(false);
+        }
+        if (bySize.moves().size() > underway.size()) {
+          return bySize;
+        }
+      }
+      return disks.isAnyTight() && disks.haveLoads() ? byRoom(true) : nothing(false);
+    }
+
+    private boolean isSpreadDue() {
+      Rebalance last = facts.snapshot().rebalance();
+      return !last.groups().equals(groups(facts))
+          || hasSlotsOutside()
+          || (!last.byRoom() && (last.isRunning() || !last.left(facts.table()).isEmpty()));
+    }
+
+    private boolean hasSlotsOutside() {
+      return table.counts().keySet().stream()
+          .anyMatch(group -> group != SlotTable.NOBODY && !groups.contains(group));
+    }
+
+    /**
+     * Takes out the groups that must give all their slots away, because no disk can take the place
+     * of a drained member. False if other groups have unknown disks, or will get other members.
+     */
+    private boolean findGroupsWithKnownDisks() {
+      SortedSet<Integer> known = new TreeSet<>();
+      for (int id : groups) {
+        Group group = facts.snapshot().view().group(id).orElseThrow();
+        if (group.members().stream().allMatch(disks::has)
+            && group.change() == null
+            && (!group.isReplicated() || group.members().size() == group.copies())) {
+          known.add(id);
+        } else if (!disks.lacksSuccessor(group)) {
+          return false;
+        }
+      }
+      groups.retainAll(known);
+      return true;
+    }
+
+    private SlotPlan nothing(boolean waits) {
+      return new SlotPlan(underway, List.of(), facts.snapshot().rebalance().byRoom(), waits);
+    }
+
+    private SlotPlan bySize(List<List<Integer>> further) {
+      return new SlotPlan(moves(disks.bySize(groups), Integer.MAX_VALUE), further, false, false);
+    }
+
+    private SlotPlan byRoom(boolean isRelief) {
+      leaveOutWorkersThatAreDown();
+      Layout layout = disks.byRoom(groups, isRelief);
+      return new SlotPlan(
+          moves(layout, isRelief ? RELIEF_MOVES : Integer.MAX_VALUE),
+          furtherGroups(layout),
+          true,
+          false);
+    }
+
+    /** A slot that a plan moves twice would always have a move left. The next plan moves it. */
+    private List<Move> moves(Layout layout, int limit) {
+      Set<Integer> moving = underway.stream().map(Move::slot).collect(Collectors.toSet());
+      return Stream.concat(
+              underway.stream(),
+              Planner.plan(table, layout, limit).stream()
+                  .filter(move -> !moving.contains(move.slot())))
+          .toList();
+    }
+
+    /** The workers that may be members of new groups. */
+    private List<Integer> candidates() {
+      return facts.voters().stream()
+          .filter(worker -> facts.isReplicated() && facts.snapshot().everyWorkerReported())
+          .filter(worker -> facts.isUp(worker) && disks.has(worker))
+          .toList();
+    }
+
+    /** A group to begin with when all others must be emptied: the disks with the most room. */
+    private List<List<Integer>> firstGroup() {
+      Set<String> zones = new HashSet<>();
+      List<Integer> members = new ArrayList<>();
+      List<Integer> roomiest = new ArrayList<>(candidates());
+      roomiest.sort(Comparator.comparingDouble(worker -> -disks.room(worker)));
+      for (int worker : roomiest) {
+        if (zones.add(facts.snapshot().zone(worker))) {
+          members.add(worker);
+        }
+      }
+      roomiest.stream().filter(worker -> !members.contains(worker)).forEach(members::add);
+      int copies = facts.snapshot().view().copies();
+      return Stream.of(members.stream().limit(copies).toList())
+          .filter(group -> group.size() == copies && isSpread(group))
+          .toList();
+    }
+
+    private List<List<Integer>> furtherGroups(Layout layout) {
+      List<Integer> candidates = candidates();
+      int limit = rules.mostGroupsFor(candidates.size()) - facts.replicatedGroups().size();
+      return Planner.furtherGroups(table, layout, candidates, limit).stream()
+          .filter(this::isSpread)
+          .toList();
+    }
+
+    /** Not while the workers of a zone are down. */
+    private boolean isSpread(List<Integer> members) {
+      List<Integer> all = facts.members().keySet().stream().filter(disks::has).toList();
+      return facts.snapshot().zones(members).size()
+          >= Math.min(members.size(), facts.snapshot().zones(all).size());
+    }
+  }
+}
