@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Tests kittenfs serve on three hosts with TLS, under load through /kv and S3: each machine is lost and replaced in
 # turn, then all lose power. The hosts are network namespaces, so this needs Linux, ip and unshare.
-# usage: test-machines.sh [EARLIER_JAR | --cuts]
+# usage: test-machines.sh [EARLIER_JAR | --cuts | --nat]
 # With the kittenfs.jar of an earlier release, it upgrades a cluster of that instead, and loses its first machine.
 # With --cuts, it closes each port of each machine and cuts each link instead, which needs iptables.
+# With --nat, each host is behind a router, and starts with the command of docs/cluster.md.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/lib.sh
@@ -45,11 +46,32 @@ create_hosts() {
   done
 }
 
+# Makes each host a router, with a new host behind it. Like many routers, it forwards only what comes from outside.
+add_routers() {
+  local n
+  for n in 1 2 3; do
+    ip netns add "router$n"
+    ip -n "host$n" link set eth0 netns "router$n"
+    ip -n "router$n" link add inside up type veth peer name eth0 netns "host$n"
+    ip -n "router$n" address add "10.99.0.$n/24" dev eth0
+    ip -n "router$n" address add 192.168.1.1/24 dev inside
+    ip -n "router$n" link set eth0 up
+    ip -n "host$n" address add 192.168.1.2/24 dev eth0
+    ip -n "host$n" link set eth0 up
+    ip -n "host$n" route add default via 192.168.1.1
+    ip netns exec "router$n" sh -ec 'echo 1 >/proc/sys/net/ipv4/ip_forward
+      iptables -t nat -A POSTROUTING -o eth0 -j MASQUERADE
+      iptables -t nat -A PREROUTING -i eth0 -p tcp --dport 3000:3002 -j DNAT --to-destination 192.168.1.2'
+  done
+}
+
 start() { # MACHINE [JAR]
+  local flags
+  read -r -a flags <<<"${arguments[$1]}"
   ip link set "cable$1" master switch
   # Three optimizing compilers would take all processors of a small machine.
   ip netns exec "host$1" "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "${2:-$jar}" \
-    serve "$scratch/$1" "${arguments[$1]}" >>"$scratch/$1.log" 2>&1 &
+    serve "$scratch/$1" "${flags[@]}" >>"$scratch/$1.log" 2>&1 &
   pids[$1]=$!
 }
 
@@ -233,6 +255,24 @@ new_cluster() {
   for n in 1 2 3; do cut_power "$n"; done
 }
 
+behind_nat() {
+  local n command
+  add_routers
+  start 1
+  await "a note about --advertise" grep -q 'in no entry of --join.*--advertise' "$scratch/1.log"
+  end 1 TERM
+  command=$(sed -n 's/^kittenfs serve \(.*--advertise \)203.0.113.1$/\1/p' "$ROOT/docs/cluster.md")
+  for n in 1 2 3; do
+    arguments[n]=${command//203.0.113./10.99.0.}10.99.0.$n
+    start "$n"
+  done
+  trust
+  await_complete
+  await "the first token" grep -q 'KITTEN_TOKEN=[^Y]' "$scratch/1.log"
+  start_load
+  lose 1
+}
+
 upgrade() { # EARLIER_JAR
   local n
   arguments=([1]=--host=10.99.0.1 [2]=--join=10.99.0.1 [3]=--join=10.99.0.1)
@@ -261,6 +301,7 @@ create_hosts
 case ${1-} in
   '') new_cluster ;;
   --cuts) cuts ;;
+  --nat) behind_nat ;;
   *) upgrade "$1" ;;
 esac
 check_load

@@ -22,8 +22,9 @@ import io.kittenfs.app.client.TokenCommands;
 import io.kittenfs.app.client.Undo;
 import io.kittenfs.app.cp.Cp;
 import io.kittenfs.app.cp.Mv;
+import io.kittenfs.app.disks.ConfirmTime;
+import io.kittenfs.app.disks.ReplaceDisk;
 import io.kittenfs.app.home.Certificate;
-import io.kittenfs.app.home.ConfirmTime;
 import io.kittenfs.app.mirror.Mirror;
 import io.kittenfs.app.mirror.Watch;
 import io.kittenfs.app.serve.Serve;
@@ -145,6 +146,7 @@ public final class Main {
     all.put("bucket", () -> BucketCommands.all(context));
     all.put("token", () -> TokenCommands.all(context));
     all.put("cluster", () -> ClusterCommands.all(context));
+    all.put("replace-disk", () -> new ReplaceDisk());
     all.put("confirm-time", () -> new ConfirmTime(context.clock()));
     all.put("certificate", () -> new Certificate(environment));
     // No method reference: one to a class as old as picocli crashes Java 25 when it writes its AOT

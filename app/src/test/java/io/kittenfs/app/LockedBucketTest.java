@@ -2,7 +2,7 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.app.home.ConfirmTime;
+import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.worker.registration.CautiousClock;

@@ -260,6 +260,9 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker.links",
+            "worker.groups",
+            "store",
+            "log",
             "worker.groups.lifecycle",
             "worker.registration",
             "transport",
@@ -271,6 +274,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker.groups.scrub",
+            "worker.links",
             "worker.groups.lifecycle",
             "worker.groups",
             "worker.registration",
@@ -404,6 +408,16 @@ class PackageArrowsTest {
             "error")
         .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
+            "app.disks",
+            "app.home",
+            "worker",
+            "worker.registration",
+            "files",
+            "tasks",
+            "wire",
+            "model",
+            "error")
+        .from(
             "app.client",
             "master.routes",
             "client",
@@ -463,6 +477,9 @@ class PackageArrowsTest {
             "error")
         .from(
             "app.serve",
+            "app.disks",
+            "worker.registration",
+            "http.server",
             "master.node",
             "client",
             "client.internal",
@@ -486,6 +503,7 @@ class PackageArrowsTest {
             "tls",
             "app.mirror",
             "app.serve",
+            "app.disks",
             "app.cp",
             "app.backup",
             "app.background",

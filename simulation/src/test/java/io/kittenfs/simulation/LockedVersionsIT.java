@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.app.home.ConfirmTime;
+import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.simulation.StolenAdminToken.Target;

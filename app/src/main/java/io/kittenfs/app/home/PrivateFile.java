@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /** Files that only their owner can read. */
-final class PrivateFile {
+public final class PrivateFile {
   private PrivateFile() {}
 
   /** Creates or replaces a file atomically, and creates its directory if missing. */
-  static void write(Path file, byte[] content) throws IOException {
+  public static void write(Path file, byte[] content) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     Files.createDirectories(directory);
     // Java creates temporary files that only their owner can read.

@@ -29,12 +29,13 @@ final class FirstSteps {
    * Prints commands for clients.
    *
    * @param url of the master on this machine
+   * @param local the same, as this machine reaches it
    * @param urls of all masters that clients should know, with commas between them
    * @param isFirst whether the cluster is new: then a token is created, and shown once
    */
-  void printUse(String url, String urls, boolean isFirst) throws IOException {
+  void printUse(String url, String local, String urls, boolean isFirst) throws IOException {
     Optional<String> authority = authority();
-    String token = isFirst ? newToken(url) : "YOUR_TOKEN";
+    String token = isFirst ? newToken(local) : "YOUR_TOKEN";
     if (!isFirst) {
       out.printf(
           "Clients need a token. The secret in %s works as one, and creates others.%n",

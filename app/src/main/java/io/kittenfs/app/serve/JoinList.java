@@ -73,6 +73,17 @@ record JoinList(List<String> masters) {
     return found;
   }
 
+  /** The addresses with this host, or with another name for it. */
+  List<NodeUrl> named(String host) {
+    Optional<InetAddress> address = resolve(host);
+    return urls(false).stream()
+        .filter(
+            url ->
+                url.host().equalsIgnoreCase(host)
+                    || (address.isPresent() && address.equals(resolve(url.host()))))
+        .toList();
+  }
+
   /** Whether all entries are loopback addresses. A name may stand for another address elsewhere. */
   boolean isLoopback() {
     return urls(false).stream()
@@ -89,7 +100,7 @@ record JoinList(List<String> masters) {
   }
 
   /** The name of a machine that has not started may be unknown. */
-  private static Optional<InetAddress> resolve(String host) {
+  static Optional<InetAddress> resolve(String host) {
     try {
       return Optional.of(InetAddress.getByName(host));
     } catch (UnknownHostException e) {

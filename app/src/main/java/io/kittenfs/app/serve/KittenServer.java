@@ -1,24 +1,34 @@
 package io.kittenfs.app.serve;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskFailures;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.worker.DataDirectory;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.WorkerSettings;
+import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -34,11 +44,24 @@ public final class KittenServer implements Closeable {
   /** What passes sooner is not worth a message. */
   private static final Duration QUIET = Duration.ofSeconds(5);
 
+  private static final String REMOVED =
+      "Its worker was removed from the cluster, so you can take the disk out of the command.";
+
+  /** How long the start of a worker delays the others. */
+  private static final Duration SLOW_DISK = Duration.ofSeconds(10);
+
   private final ServerSettings settings;
   private final WorkerMachine machine;
   private final InstantSource clock;
   private final Listener listener;
-  private final List<WorkerServer> workers = new ArrayList<>();
+  private final List<WorkerServer> workers = new CopyOnWriteArrayList<>();
+
+  /** How many workers have failed to start, or had to stop. */
+  private final AtomicInteger lost = new AtomicInteger();
+
+  /** Guarded by this. */
+  private boolean isClosed;
+
   private Optional<MasterServer> master = Optional.empty();
 
   /** Completes when it is closed, or when a worker must stop. */
@@ -55,8 +78,11 @@ public final class KittenServer implements Closeable {
 
   /** Receives what an operator should know. */
   public interface Listener {
-    /** A master has refused a worker for good. Called on any thread. */
+    /** A master has refused its last worker for good. Called on any thread. */
     void mustStop(String reason);
+
+    /** The worker with this directory does not run, but others do. Called on any thread. */
+    default void goesOnWithout(Path worker, String reason) {}
 
     /** The same thing has kept the server from being ready for some seconds. */
     default void waits(String obstacle) {}
@@ -102,9 +128,7 @@ public final class KittenServer implements Closeable {
   public void startNodes() throws IOException {
     if (joins()) {
       // First, so that they keep their ports.
-      for (WorkerSettings worker : settings.workers()) {
-        startWorker(worker);
-      }
+      startWorkers(settings.workers());
       startStandby();
       return;
     }
@@ -113,9 +137,7 @@ public final class KittenServer implements Closeable {
         && !await(() -> whyNotFounded(started.role()))) {
       return;
     }
-    for (WorkerSettings worker : settings.workers()) {
-      startWorker(worker.withFirstMaster(address()));
-    }
+    startWorkers(settings.workers().stream().map(it -> it.withFirstMaster(address())).toList());
   }
 
   private boolean joins() {
@@ -145,16 +167,106 @@ public final class KittenServer implements Closeable {
     }
   }
 
-  private void startWorker(WorkerSettings worker) throws IOException {
-    WorkerServer started =
-        ofWorkers.register(WorkerServer.start(worker, clock, this::mustStop, machine));
-    registrations.register(started::deregister);
-    workers.add(started);
+  /** A disk that fails or hangs does not keep the others from serving. */
+  private void startWorkers(List<WorkerSettings> all) throws IOException {
+    if (all.size() == 1) {
+      startWorker(all.get(0));
+      return;
+    }
+    Scheduler scheduler = machine.base().scheduler();
+    for (WorkerSettings worker : all) {
+      CompletableFuture<Void> start =
+          CompletableFuture.runAsync(() -> tryToStart(worker), scheduler.threads("start"));
+      if (!scheduler.awaitUninterruptibly(start, SLOW_DISK)) {
+        listener.goesOnWithout(
+            directory(worker), "It is still opening, and joins when it is open.");
+      } else if (start.isCompletedExceptionally()) {
+        throwFailure(start);
+      }
+    }
+    boolean unused =
+        await(
+            () ->
+                workers.isEmpty() && lost.get() < all.size()
+                    ? Optional.of("No disk has opened yet.")
+                    : Optional.empty());
   }
 
-  private void mustStop(String reason) {
-    listener.mustStop(reason);
-    end.complete(null);
+  private static void throwFailure(CompletableFuture<Void> failed) throws IOException {
+    Throwable cause = failed.handle((none, failure) -> failure.getCause()).join();
+    if (cause instanceof UncheckedIOException failure) {
+      throw failure.getCause();
+    }
+    Throwables.throwIfUnchecked(cause);
+  }
+
+  private void tryToStart(WorkerSettings worker) {
+    try {
+      startWorker(worker);
+    } catch (IOException e) {
+      if (!goesOnWithout(worker, e.toString())) {
+        throw new UncheckedIOException(e);
+      }
+    } catch (KittenException e) {
+      // A port or a directory that another process has is a mistake in the command.
+      if (e.code() == ErrorCode.CONFLICT || !goesOnWithout(worker, e.getMessage())) {
+        throw e;
+      }
+    }
+  }
+
+  private boolean goesOnWithout(WorkerSettings worker, String reason) {
+    boolean hasOthers = lost.incrementAndGet() < settings.workers().size();
+    if (hasOthers) {
+      listener.goesOnWithout(directory(worker), reason);
+    }
+    return hasOthers;
+  }
+
+  private static Path directory(WorkerSettings worker) {
+    return ((DataDirectory.OneDirectory) worker.data()).path();
+  }
+
+  private void startWorker(WorkerSettings worker) throws IOException {
+    CompletableFuture<String> refusal = new CompletableFuture<>();
+    WorkerServer started = WorkerServer.start(worker, clock, refusal::complete, machine);
+    if (add(started)) {
+      Future<?> unused = refusal.thenAccept(reason -> mustStop(worker, started, reason));
+    } else {
+      started.close();
+    }
+  }
+
+  /** Returns false if the server was closed meanwhile. */
+  private synchronized boolean add(WorkerServer started) {
+    if (isClosed) {
+      return false;
+    }
+    ofWorkers.register(started);
+    registrations.register(started::deregister);
+    return workers.add(started);
+  }
+
+  private void mustStop(WorkerSettings worker, WorkerServer refused, String reason) {
+    if (!goesOnWithout(worker, WorkerIdentity.isOfRemoved(directory(worker)) ? REMOVED : reason)) {
+      listener.mustStop(reason);
+      end.complete(null);
+      return;
+    }
+    workers.remove(refused);
+    machine
+        .base()
+        .scheduler()
+        .threads("stop")
+        .execute(() -> TaskFailures.logging(() -> stop(refused)));
+  }
+
+  private static void stop(WorkerServer worker) {
+    try {
+      worker.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
@@ -222,6 +334,9 @@ public final class KittenServer implements Closeable {
   @Override
   public void close() throws IOException {
     end.complete(null);
+    synchronized (this) {
+      isClosed = true;
+    }
     try (ofWorkers;
         ofMaster) {
       registrations.close();

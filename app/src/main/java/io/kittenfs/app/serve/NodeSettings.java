@@ -1,5 +1,6 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.cli.EnvironmentDefaults;
@@ -8,6 +9,8 @@ import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,10 +32,16 @@ import picocli.CommandLine.ParameterException;
  * @param variables all other settings
  * @param command {@code serve}, whose flags are named in errors
  */
-record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec command) {
+record NodeSettings(
+    NodeFlags flags,
+    ServerDisks disks,
+    Capacities capacities,
+    Map<String, String> variables,
+    CommandSpec command) {
   /** Flags of a single node, which cannot apply to all nodes of a process. */
   private static final List<String> OF_SINGLE_NODE =
-      List.of("--port", "--data", "--master", "--advertise", "--new-cluster", "--join");
+      List.of(
+          "--port", "--data", "--master", "--advertise", "--new-cluster", "--join", "--capacity");
 
   /** The help lists these first. */
   private static final List<String> COMMON =
@@ -121,6 +130,8 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
    */
   static NodeSettings of(
       NodeFlags flags,
+      ServerDisks disks,
+      Capacities capacities,
       NodeProtection protection,
       Placement placement,
       Map<String, String> environment,
@@ -136,7 +147,7 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
         && EnvironmentDefaults.read(variables, "KITTEN_RAFT_PORT").isEmpty()) {
       variables.put("KITTEN_RAFT_PORT", Integer.toString(placement.workerPort() + 1));
     }
-    return new NodeSettings(flags, variables, command);
+    return new NodeSettings(flags, disks, capacities, variables, command);
   }
 
   /**
@@ -151,14 +162,23 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
         list.map(urls -> master(place, "--join=" + urls))
             .map(joining -> founds ? awaitingOnlyItsList(joining) : joining)
             .orElseGet(
-                () -> master(place, "--new-cluster=" + isNew).withTimes(MasterTimes.ONE_MACHINE));
+                () -> master(place, "--new-cluster=" + isNew).withTimes(timesOfOneMachine()));
     return new ServerSettings(
         founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
         Optional.of(master),
         workers(flags.isOpen() ? place.port() + 1 : 0, list.orElse("")));
   }
 
-  /** Each new machine in the list of {@code --join} brings one worker. */
+  /** A new store waits for all its disks. */
+  private MasterTimes timesOfOneMachine() {
+    return disks.areSeveral()
+        ? MasterTimes.DEFAULT
+            .withPause(MasterTimes.ONE_MACHINE.pause())
+            .withFounders(disks.used().size())
+        : MasterTimes.ONE_MACHINE;
+  }
+
+  /** Each new machine in the list of {@code --join} brings at least one worker. */
   private static MasterSettings awaitingOnlyItsList(MasterSettings master) {
     return master.withTimes(master.times().withFounders(master.join().seeds().size()));
   }
@@ -175,7 +195,32 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
   }
 
   private List<WorkerSettings> workers(int port, String masters) throws IOException {
-    return flags.home().workers(port).stream().map(place -> worker(place, masters)).toList();
+    if (!disks.areSeveral()) {
+      return flags.home().workers(port).stream()
+          .map(place -> worker(place, masters, capacity(disks.home())))
+          .toList();
+    }
+    List<WorkerSettings> workers = new ArrayList<>();
+    disks
+        .used()
+        .forEach(
+            (number, directory) -> {
+              Path data = directory.resolve("worker");
+              List<String> own = new ArrayList<>(capacity(directory));
+              int raftPort = worker(new Home.Node(data, port), masters, own).raftPort();
+              own.add("--raft-port=" + portOfDisk(raftPort, number));
+              workers.add(worker(new Home.Node(data, portOfDisk(port, number)), masters, own));
+            });
+    return workers;
+  }
+
+  /** Each disk takes the next two ports, unless any free ones will do. */
+  private static int portOfDisk(int first, int number) {
+    return first == 0 ? 0 : first + 2 * number;
+  }
+
+  private List<String> capacity(Path directory) {
+    return capacities.of(directory).stream().map(size -> "--capacity=" + size).toList();
   }
 
   /**
@@ -188,8 +233,12 @@ record NodeSettings(NodeFlags flags, Map<String, String> variables, CommandSpec 
   /**
    * @param masters their URLs, with commas between them; may be empty
    */
-  WorkerSettings worker(Home.Node place, String masters) {
-    String[] all = masters.isEmpty() ? flags.with(place) : flags.with(place, "--master=" + masters);
+  WorkerSettings worker(Home.Node place, String masters, List<String> further) {
+    List<String> own = new ArrayList<>(further);
+    if (!masters.isEmpty()) {
+      own.add("--master=" + masters);
+    }
+    String[] all = flags.with(place, own.toArray(String[]::new));
     return parse(() -> io.kittenfs.worker.Main.settings(variables, all));
   }
 

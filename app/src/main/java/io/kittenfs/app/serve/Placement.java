@@ -7,21 +7,30 @@ import io.kittenfs.machine.HostAddress;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Where the nodes of {@code kittenfs serve} listen, by its flags.
  *
  * @param host address to listen on; null to choose one
+ * @param advertise its address behind NAT; empty if others reach one of its own
  * @param join empty without {@code --join}
  * @param own this machine in a list of several; empty if it is in none
  * @param masterPort 0 if it runs no master
  * @param workerPort 0 to choose one
  */
 record Placement(
-    String host, Optional<JoinList> join, Optional<NodeUrl> own, int masterPort, int workerPort) {
+    String host,
+    Optional<String> advertise,
+    Optional<JoinList> join,
+    Optional<NodeUrl> own,
+    int masterPort,
+    int workerPort) {
   static final int MASTER_PORT = 3000;
 
   /**
@@ -29,18 +38,46 @@ record Placement(
    *
    * @throws KittenException with a message for the user if they are wrong
    */
-  static Placement of(String host, Integer port, String join, int usualPort) throws IOException {
+  static Placement of(String host, String advertise, Integer port, String join, int usualPort)
+      throws IOException {
+    if (advertise == null) {
+      return of(host, Optional.empty(), port, join, usualPort);
+    }
+    return of(
+        Objects.requireNonNullElse(host, "0.0.0.0"),
+        Optional.of(publicHost(advertise)),
+        port,
+        join,
+        usualPort);
+  }
+
+  private static String publicHost(String advertise) {
+    String bare = CharMatcher.anyOf("[]").trimFrom(advertise.strip());
+    if (InetAddresses.isInetAddress(bare)
+        ? InetAddresses.forString(bare).isAnyLocalAddress()
+        : !bare.matches("[A-Za-z0-9._-]+")) {
+      throw KittenException.invalid(
+          "--advertise of serve needs a name or an address without a port, such as 203.0.113.5."
+              + " Forward each port to the same one on this machine.");
+    }
+    return bare;
+  }
+
+  private static Placement of(
+      String host, Optional<String> advertise, Integer port, String join, int usualPort)
+      throws IOException {
     int given = port == null ? usualPort : port;
     if (join == null) {
-      return new Placement(host, Optional.empty(), Optional.empty(), given, 0);
+      return new Placement(host, advertise, Optional.empty(), Optional.empty(), given, 0);
     }
     boolean isList = join.contains(",");
     JoinList list = parse(join, isList ? given : usualPort);
-    List<NodeUrl> here = list.here(host);
+    List<NodeUrl> here = advertise.isPresent() ? list.named(advertise.get()) : list.here(host);
     if (!isList) {
       int workerPort = port == null ? usualPort + 1 : port;
       return new Placement(
           host,
+          advertise,
           Optional.of(list),
           Optional.empty(),
           here.isEmpty() ? list.urls(false).get(0).port() : 0,
@@ -52,11 +89,12 @@ record Placement(
           "Several addresses of --join are of this machine. Choose one with --host or --port.");
     }
     if (own.isEmpty()) {
-      return new Placement(host, Optional.of(list), Optional.empty(), given, given + 1);
+      return new Placement(host, advertise, Optional.of(list), Optional.empty(), given, given + 1);
     }
     NodeUrl self = own.get(0);
     return new Placement(
         host == null ? listenAddress(self.host()) : host,
+        advertise,
         Optional.of(list),
         Optional.of(self),
         self.port(),
@@ -69,7 +107,7 @@ record Placement(
     } catch (KittenException e) {
       throw KittenException.invalid(
           "--join needs a host, such as --join storage-1 or --join 10.0.0.5:3000, or several with"
-              + " commas between them.");
+              + " commas between them. Put an IPv6 address in brackets: [fd00::1].");
     }
   }
 
@@ -93,7 +131,7 @@ record Placement(
   boolean isBeyondThisMachine() {
     return host == null
         ? hasList()
-        : !Set.of("127.0.0.1", "::1", "[::1]", "localhost").contains(host);
+        : advertise.isPresent() || !Set.of("127.0.0.1", "::1", "[::1]", "localhost").contains(host);
   }
 
   /** Whether it listens on one address that the user has chosen. */
@@ -101,10 +139,39 @@ record Placement(
     return host != null && !InetAddress.getByName(host).isAnyLocalAddress();
   }
 
+  /**
+   * Leads calls between its nodes on these ports past NAT, since many routers do not send a machine
+   * its own packets back.
+   */
+  UnaryOperator<InetSocketAddress> ownNodes(Set<Integer> ports) throws IOException {
+    if (advertise.isEmpty()) {
+      return UnaryOperator.identity();
+    }
+    String name = address();
+    Optional<InetAddress> outside = JoinList.resolve(name);
+    // With the public name, which the certificate has.
+    InetAddress inside =
+        InetAddress.getByAddress(name, InetAddress.getByName(inside()).getAddress());
+    return to ->
+        ports.contains(to.getPort())
+                && (to.getHostString().equalsIgnoreCase(name)
+                    || outside.equals(Optional.ofNullable(to.getAddress())))
+            ? new InetSocketAddress(inside, to.getPort())
+            : to;
+  }
+
+  /** The address at which it reaches itself behind NAT. */
+  String inside() throws IOException {
+    return hasSingleAddress() ? host : "127.0.0.1";
+  }
+
   /** The address at which other machines reach this one. */
   String address() throws IOException {
     if (own.isPresent()) {
       return CharMatcher.anyOf("[]").trimFrom(own.get().host());
+    }
+    if (advertise.isPresent()) {
+      return advertise.get();
     }
     if (staysOnLoopback()) {
       return "127.0.0.1";

@@ -1,5 +1,6 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.home.CertificateRenewal;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
@@ -10,6 +11,7 @@ import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.AccessLogFile;
+import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
@@ -25,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +43,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "serve",
     description = {
-      "Runs KittenFS in this process until Ctrl-C, with all data in one directory.",
+      "Runs KittenFS in this process until Ctrl-C, with its data in one directory for each disk.",
       "Also continues a cluster of kittenfs up, once that is stopped: kittenfs serve ~/.kittenfs."
     },
     footer = {
@@ -51,11 +56,12 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 public final class Serve implements Callable<Integer> {
   @Parameters(
-      arity = "0..1",
+      arity = "0..*",
       paramLabel = "DIR",
-      defaultValue = "kittenfs-data",
-      description = "Directory for all data, created if missing; kittenfs-data by default.")
-  private Path directory;
+      description =
+          "Directory for the data, created if missing; kittenfs-data by default. Name one for each"
+              + " disk, in any order.")
+  private List<Path> directories = new ArrayList<>();
 
   @Option(
       names = "--port",
@@ -71,6 +77,22 @@ public final class Serve implements Callable<Integer> {
           "Address at which other machines reach this one. Turns on TLS and tokens, unless it"
               + " is localhost, 127.0.0.1 or ::1. [KITTEN_HOST]")
   private String host;
+
+  @Option(
+      names = "--advertise",
+      paramLabel = "ADDRESS",
+      description =
+          "Behind NAT: the public name or address, whose ports are forwarded to this machine."
+              + " [KITTEN_ADVERTISE]")
+  private String advertise;
+
+  @Option(
+      names = "--capacity",
+      split = ",",
+      paramLabel = "[DIR=]SIZE",
+      description =
+          "Treat each disk, or that of DIR, as if it had this size, such as 500GB. [KITTEN_CAPACITY]")
+  private List<String> capacities = new ArrayList<>();
 
   @Option(
       names = "--join",
@@ -106,7 +128,10 @@ public final class Serve implements Callable<Integer> {
   private final Map<String, String> environment;
 
   /** Printed after the first line. */
-  private final List<String> warnings = new ArrayList<>();
+  private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
+
+  /** Whether further warnings are printed at once. */
+  private volatile boolean hasBegun;
 
   private Serve(Map<String, String> environment) {
     this.environment = new HashMap<>(environment);
@@ -140,10 +165,11 @@ public final class Serve implements Callable<Integer> {
     } catch (KittenException e) {
       throw wrong(NodeSettings.namingFlags(e.getMessage(), command));
     } finally {
+      hasBegun = true;
       warnings.forEach(command.commandLine().getErr()::println);
     }
     if (plan.protection().hasTls()) {
-      NativeCrypto.install(directory);
+      NativeCrypto.install(plan.nodes().disks().home());
     }
     if (plan.protection().issuesCertificate()) {
       CertificateRenewal.start(
@@ -164,9 +190,9 @@ public final class Serve implements Callable<Integer> {
             plan.before().isNew(),
             placement.own().isPresent() && !plan.before().hadJoined());
     StartReport report = new StartReport(settings, nodes, command.commandLine());
-    KittenServer server = start(settings, report);
+    KittenServer server = start(plan, settings, report);
     if (server.awaitReady()) {
-      report.printReady(server, list, plan.before());
+      report.printReady(server, placement, list, plan.before());
     }
     return report.awaitEnd();
   }
@@ -180,20 +206,30 @@ public final class Serve implements Callable<Integer> {
     String master = plan.placement().join().orElseThrow().flag(hasTls);
     ServerSettings settings = plan.nodes().joiningServer(plan.placement(), master);
     StartReport report = new StartReport(settings, plan.nodes(), command.commandLine());
-    KittenServer server = start(settings, report);
+    KittenServer server = start(plan, settings, report);
     if (server.awaitReady()) {
       report.printJoined(server, master);
     }
     return report.awaitEnd();
   }
 
-  private static KittenServer start(ServerSettings settings, StartReport report)
+  private static KittenServer start(Plan plan, ServerSettings settings, StartReport report)
       throws IOException {
+    SystemMachine machine = new SystemMachine(plan.placement().ownNodes(settings.ports()));
     KittenServer server =
-        new KittenServer(settings, WorkerMachine.ofSystem(), InstantSource.system(), report);
+        new KittenServer(settings, WorkerMachine.of(machine), InstantSource.system(), report);
     NodeProcess.closeAtExit(server);
     server.startNodes();
+    plan.nodes().disks().save();
     return server;
+  }
+
+  private void warn(String sentence) {
+    if (hasBegun) {
+      command.commandLine().getErr().println("Warning: " + sentence);
+    } else {
+      warnings.add("Warning: " + sentence);
+    }
   }
 
   /**
@@ -207,19 +243,31 @@ public final class Serve implements Callable<Integer> {
       // Programs read it, and expect only JSON.
       command.commandLine().setOut(command.commandLine().getErr());
     }
+    List<Path> given = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
+    Capacities limits = Capacities.parse(capacities, given);
+    ServerDisks disks = new ServerDisks(given, UUID::randomUUID, new SystemScheduler(), this::warn);
+    Path directory = disks.home();
     if (isMinio) {
-      replaceMinio();
+      replaceMinio(disks);
     }
     if (consoleAddress != null) {
       warnings.add(
           "Warning: --console-address has no effect. The console is at /ui on the same port.");
     }
     Optional<ChosenKeys> unused = S3Options.root(environment);
-    ForeignData.ofMinio(directory)
-        .or(() -> ForeignData.ofSingleNode(directory))
-        .ifPresent(message -> warnings.add("Warning: " + message));
+    for (Path disk : disks.used().values()) {
+      ForeignData.ofMinio(disk).or(() -> ForeignData.ofSingleNode(disk)).ifPresent(this::warn);
+    }
+    if (advertise != null
+        && advertise.contains("://")
+        && !command.commandLine().getParseResult().hasMatchedOption("--advertise")) {
+      warn(
+          "KITTEN_ADVERTISE is the URL of a single node, and is ignored. serve takes only a host.");
+      advertise = null;
+    }
     Placement placement =
-        Placement.of(host, port, join, isMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
+        Placement.of(
+            host, advertise, port, join, isMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
     ServeProtection files =
         new ServeProtection(directory, environment, placement, isPlain, warnings::add);
     Home home = files.home();
@@ -231,22 +279,31 @@ public final class Serve implements Callable<Integer> {
             !files.hasSecret());
     NodeProtection protection = NodeProtection.decide(files.facts());
     NodeFlags flags = files.provide(protection);
+    disks.prepare();
+    if (placement.hasList() && placement.own().isEmpty() && !before.hadJoined()) {
+      warnings.add(
+          "This machine is in no entry of --join, so it joins those machines as a further one. If"
+              + " an entry is its address behind NAT, name that with --advertise.");
+    }
     return new Plan(
         placement,
         protection,
-        NodeSettings.of(flags, protection, placement, environment, command),
+        NodeSettings.of(flags, disks, limits, protection, placement, environment, command),
         before);
   }
 
   /** A store that exists keeps starting, with a warning. */
-  private void replaceMinio() throws IOException {
+  private void replaceMinio(ServerDisks disks) throws IOException {
+    Path directory = disks.home();
     boolean isNew = new Home(directory).isNew();
     if (isNew) {
       MinioVariables.refuseProtections(environment);
     }
-    Optional<String> old = ForeignData.ofMinio(directory);
-    if (old.isPresent() && (isNew || Files.exists(directory.resolve(".minio.sys")))) {
-      throw KittenException.invalid("Nothing was changed: " + old.get());
+    for (Path disk : disks.used().values()) {
+      Optional<String> old = ForeignData.ofMinio(disk);
+      if (old.isPresent() && (isNew || Files.exists(disk.resolve(".minio.sys")))) {
+        throw KittenException.invalid("Nothing was changed: " + old.get());
+      }
     }
     environment.putAll(MinioVariables.translate(environment, directory, warnings::add));
     environment.put(S3Options.MINIO, "true");
@@ -262,7 +319,7 @@ public final class Serve implements Callable<Integer> {
             .toList();
     if (wanted.size() != 1) {
       throw wrong(
-          directory
+          home.directory()
               + " has masters for the ports "
               + known.stream().map(Home.Node::port).toList()
               + ". Choose one with --port.");

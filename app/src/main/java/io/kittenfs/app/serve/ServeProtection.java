@@ -118,6 +118,7 @@ final class ServeProtection {
     }
     boolean hasAddress =
         placement.hasList()
+            || placement.advertise().isPresent()
             || (joinsUnencrypted && isPlain)
             || (placement.isBeyondThisMachine() && placement.hasSingleAddress());
     String address = hasAddress ? placement.address() : null;

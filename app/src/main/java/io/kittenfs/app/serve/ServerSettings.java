@@ -1,5 +1,6 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
@@ -7,6 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings of a {@link KittenServer}.
@@ -31,6 +35,14 @@ public record ServerSettings(
     if (workers.isEmpty() || (master.isEmpty() && order != Order.WORKERS_FIRST)) {
       throw new IllegalArgumentException("A server needs a worker, and a master unless it joins.");
     }
+  }
+
+  /** The ports of its nodes, as far as they are chosen. */
+  Set<Integer> ports() {
+    return Stream.concat(
+            master.stream().map(MasterSettings::http), workers.stream().map(WorkerSettings::http))
+        .map(HttpSettings::port)
+        .collect(Collectors.toSet());
   }
 
   /** The defaults: a cluster of one machine, on a free port of loopback, without tokens. */

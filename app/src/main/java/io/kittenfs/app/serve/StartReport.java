@@ -8,11 +8,14 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 
@@ -52,12 +55,16 @@ final class StartReport implements KittenServer.Listener {
    *
    * @param list the masters of {@code --join}, with commas between them
    */
-  void printReady(KittenServer server, Optional<String> list, Before before) throws IOException {
+  void printReady(KittenServer server, Placement placement, Optional<String> list, Before before)
+      throws IOException {
     String url = flags.url(server.address().port());
     out.printf("KittenFS is ready: %s/%n", url);
     out.printf(
         "Data is in %s%s%n%n",
-        home.directory().toAbsolutePath().normalize(), before.isNew() ? " (new)" : "");
+        nodes.disks().used().values().stream()
+            .map(directory -> directory.toAbsolutePath().normalize().toString())
+            .collect(Collectors.joining(", ")),
+        before.isNew() ? " (new)" : "");
     FirstSteps steps = new FirstSteps(out, nodes);
     if (list.isPresent()) {
       steps.printCopies(server.view(), url);
@@ -70,7 +77,12 @@ final class StartReport implements KittenServer.Listener {
           (!before.hadSecret() || !before.hadJoined())
               && server.role().orElseThrow().kind() == Role.Kind.ACTING
               && server.view().tokens().isEmpty();
-      steps.printUse(url, list.orElse(url), before.generatesSecret() || needsToken);
+      String local =
+          placement.advertise().isEmpty()
+              ? url
+              : new NodeUrl(server.address().scheme(), placement.inside(), server.address().port())
+                  .toString();
+      steps.printUse(url, local, list.orElse(url), before.generatesSecret() || needsToken);
     } else {
       out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
     }
@@ -100,6 +112,11 @@ final class StartReport implements KittenServer.Listener {
             + (cause.code() == ErrorCode.CONFLICT
                 ? "port " + settings.master().orElseThrow().http().port() + " is taken."
                 : cause.getMessage()));
+  }
+
+  @Override
+  public void goesOnWithout(Path worker, String reason) {
+    errors.println("Warning: " + worker + " is not in use; the other disks serve. " + reason);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.kittenfs.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.collect.ObjectArrays;
 import io.kittenfs.app.home.Home;
@@ -13,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ class FlagsOfServeTest {
   }
 
   private WorkerSettings worker(NodeSettings nodes) {
-    return nodes.worker(new Home.Node(directory, 0), "localhost:3000");
+    return nodes.worker(new Home.Node(directory, 0), "localhost:3000", List.of());
   }
 
   @Test
@@ -44,7 +46,7 @@ class FlagsOfServeTest {
                 .flatMap(List::stream)
                 .map(OptionSpec::longestName)
                 .filter(flag -> serve.getCommandSpec().findOption(flag) == null))
-        .containsOnly("--data", "--data-pool", "--master", "--advertise", "--new-cluster");
+        .containsOnly("--data", "--data-pool", "--master", "--new-cluster");
     assertThat(serve.getUsageMessage())
         .containsSubsequence("--host", "Common settings", "--keep-deleted", "Further", "--engine");
   }
@@ -73,6 +75,19 @@ class FlagsOfServeTest {
   }
 
   @Test
+  void eachDiskGetsItsCapacityAndItsPorts(@TempDir Path other) throws Exception {
+    NodeSettings nodes =
+        nodes(
+            Map.of("KITTEN_CAPACITY", other + "=2GB,1GB"),
+            "--raft-port=4002",
+            "--host=127.0.0.2",
+            other.toString());
+    assertThat(nodes.server(new Home.Node(other, 4000), Optional.empty(), true, false).workers())
+        .extracting(it -> it.http().port(), WorkerSettings::raftPort, it -> it.capacity().orElse(0))
+        .containsExactly(tuple(4001, 4002, 2_000_000_000L), tuple(4003, 4004, 1_000_000_000L));
+  }
+
+  @Test
   void theNodesKnowOfMinio() throws Exception {
     Map<String, String> root = Map.of("MINIO_ROOT_USER", "root", "MINIO_ROOT_PASSWORD", "password");
 
@@ -82,6 +97,8 @@ class FlagsOfServeTest {
   @ParameterizedTest
   @CsvSource({
     "--min-free=much, --min-free",
+    "--capacity=elsewhere=1GB, which is not among the directories",
+    "--advertise=example.org:3000, without a port",
     "--move-rate=1, --move-rate must",
     "--tls-cert=cert.pem, --tls-cert cannot be used alone",
     "--access-log=no/such/place, The access log cannot be opened: no such directory",

@@ -26,7 +26,7 @@ class PlacementTest {
           """)
   void ports(String host, Integer port, String join, int master, int worker, boolean isListed)
       throws IOException {
-    assertThat(Placement.of(host, port, join, Placement.MASTER_PORT))
+    assertThat(Placement.of(host, null, port, join, Placement.MASTER_PORT))
         .extracting(Placement::masterPort, Placement::workerPort, it -> it.own().isPresent())
         .containsExactly(master, worker, isListed);
   }
@@ -34,7 +34,7 @@ class PlacementTest {
   @ParameterizedTest
   @ValueSource(strings = {"localhost:3000", "http://127.0.0.1", "[::1]:3000", "127.0.0.2"})
   void joiningLoopbackOpensNoNetworkPort(String join) throws IOException {
-    assertThat(Placement.of(null, null, join, Placement.MASTER_PORT).address())
+    assertThat(Placement.of(null, null, null, join, Placement.MASTER_PORT).address())
         .isEqualTo("127.0.0.1");
   }
 
@@ -47,7 +47,7 @@ class PlacementTest {
         "localhost:4000,localhost:4010 | Choose one"
       })
   void aWrongListIsRefused(String join, String message) {
-    assertThatThrownBy(() -> Placement.of(null, null, join, Placement.MASTER_PORT))
+    assertThatThrownBy(() -> Placement.of(null, null, null, join, Placement.MASTER_PORT))
         .hasMessageContaining(message);
   }
 }

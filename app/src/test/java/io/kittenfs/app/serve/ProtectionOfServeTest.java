@@ -107,7 +107,7 @@ class ProtectionOfServeTest {
     for (HttpSettings http :
         List.of(
             plan.nodes().master(node, "--new-cluster").http(),
-            plan.nodes().worker(node, "localhost:3000").http())) {
+            plan.nodes().worker(node, "localhost:3000", List.of()).http())) {
       assertThat(http.secret().isPresent()).as("tokens of %s", start).isEqualTo(needsTokens);
       assertThat(http.tls().identity().isPresent()).as("TLS of %s", start).isEqualTo(needsTls);
       assertThat(plan.protection().describe(http.host()))

@@ -1,5 +1,7 @@
-package io.kittenfs.app.home;
+package io.kittenfs.app.disks;
 
+import com.google.common.collect.Streams;
+import io.kittenfs.app.home.Home;
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.worker.registration.CautiousClock;
@@ -41,7 +43,7 @@ public final class ConfirmTime implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "DIR",
       defaultValue = "kittenfs-data",
-      description = "The directory of serve, or of a worker; kittenfs-data by default.")
+      description = "A directory of serve, or that of a worker; kittenfs-data by default.")
   private Path directory;
 
   @Spec private CommandSpec command;
@@ -55,8 +57,10 @@ public final class ConfirmTime implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     List<Path> workers =
-        Stream.concat(
-                Stream.of(directory), new Home(directory).workers(0).stream().map(Home.Node::data))
+        Streams.concat(
+                Stream.of(directory),
+                new Home(directory).workers(0).stream().map(Home.Node::data),
+                ServerDisks.around(directory).stream().map(disk -> disk.resolve("worker")))
             .filter(data -> Files.exists(data.resolve("identity.json")))
             .toList();
     if (workers.isEmpty()) {

@@ -1,0 +1,167 @@
+package io.kittenfs.app.disks;
+
+import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.error.KittenException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Which directories a server uses, decided from what they have. It reads and writes nothing.
+ *
+ * @param used by rising number
+ * @param missing the disks that had data, and are not there
+ * @param home the one with the master's data, the secret and the certificates
+ * @param isHomeNew whether the master's data were on another disk until now
+ */
+record DiskChoice(
+    UUID server,
+    long generation,
+    List<DiskList.Entry> used,
+    List<DiskList.Entry> missing,
+    DiskList.Entry home,
+    boolean isHomeNew,
+    List<String> warnings) {
+
+  /**
+   * @param found the directories that can be read; not empty
+   * @throws KittenException if they do not belong together
+   */
+  static DiskChoice of(List<FoundDisk> found, Supplier<UUID> newId) {
+    requireOne(found, FoundDisk::cluster, "belong to different clusters. Serve each by itself.");
+    requireOne(
+        found,
+        disk -> disk.list().map(DiskList::server),
+        "are disks of different servers. To move one here, delete its " + DiskList.FILE + ".");
+    requireDifferent(found, FoundDisk::id, "are copies of one disk. Name only the newer one.");
+    requireDifferent(found, FoundDisk::index, "are copies of one disk. Name only the newer one.");
+    Optional<DiskList> newest =
+        found.stream()
+            .flatMap(disk -> disk.list().stream())
+            .max(Comparator.comparingLong(DiskList::generation).thenComparing(DiskList::self));
+    if (newest.isEmpty()) {
+      requireDifferent(
+          found,
+          disk -> Optional.of(true).filter(any -> disk.hasMaster()),
+          "both have a master. Move the directory master of the one that has joined the other away.");
+    }
+    List<String> warnings = new ArrayList<>();
+    List<DiskList.Entry> missing = new ArrayList<>(newest.map(DiskList::disks).orElse(List.of()));
+    missing.removeIf(entry -> isRemoved(entry.worker(), found));
+    List<DiskList.Entry> used = new ArrayList<>();
+    List<FoundDisk> unknown = new ArrayList<>();
+    for (FoundDisk disk : found) {
+      Optional<DiskList.Entry> known =
+          missing.stream().filter(entry -> disk.id().equals(Optional.of(entry.id()))).findAny();
+      if (found.size() > 1 && (disk.isRemoved() || isRemoved(disk.index().orElse(null), found))) {
+        warnings.add(
+            disk.path()
+                + " was removed from the cluster, and is not used. Take it out of the command, or"
+                + " empty it to use it as a new disk.");
+      } else if (known.isPresent() && (!disk.isEmpty() || known.get().worker() == null)) {
+        missing.remove(known.get());
+        used.add(entry(known.get().id(), known.get().number(), disk));
+      } else {
+        unknown.add(disk);
+      }
+    }
+    // The directory that has served alone keeps its ports.
+    unknown.sort(
+        Comparator.comparing((FoundDisk disk) -> !disk.hasMaster())
+            .thenComparing(FoundDisk::isEmpty)
+            .thenComparing(disk -> !disk.hasSecret()));
+    for (FoundDisk disk : unknown) {
+      Optional<DiskList.Entry> former =
+          missing.stream()
+              .filter(entry -> disk.isEmpty() && Path.of(entry.path()).equals(disk.path()))
+              .findAny();
+      if (former.isEmpty()) {
+        used.add(entry(newId.get(), freeNumber(used, missing), disk));
+      } else if (disk.isReplacement()) {
+        missing.remove(former.get());
+        used.add(entry(newId.get(), former.get().number(), disk));
+      }
+    }
+    if (used.isEmpty()) {
+      throw KittenException.invalid(
+          "None of these directories can be used. " + String.join(" ", warnings));
+    }
+    used.sort(Comparator.comparingInt(DiskList.Entry::number));
+    Optional<DiskList.Entry> home =
+        used.stream()
+            .filter(entry -> newest.map(DiskList::master).equals(Optional.of(entry.id())))
+            .findAny();
+    missing.forEach(entry -> warnings.add(describe(entry)));
+    return new DiskChoice(
+        newest.map(DiskList::server).orElseGet(newId),
+        newest.map(DiskList::generation).orElse(0L),
+        used,
+        missing,
+        // A new disk has no secret.
+        home.orElse(
+            used.stream().min(Comparator.comparing(it -> it.worker() == null)).orElseThrow()),
+        newest.isPresent() && home.isEmpty(),
+        warnings);
+  }
+
+  private static DiskList.Entry entry(UUID id, int number, FoundDisk disk) {
+    return new DiskList.Entry(id, number, disk.path().toString(), disk.index().orElse(null));
+  }
+
+  private static boolean isRemoved(Integer worker, List<FoundDisk> found) {
+    return worker != null
+        && found.stream()
+            .anyMatch(
+                disk ->
+                    disk.knowsOfRemoval(worker)
+                        || (disk.isRemoved() && disk.index().equals(Optional.of(worker))));
+  }
+
+  private static int freeNumber(List<DiskList.Entry> used, List<DiskList.Entry> missing) {
+    return IntStream.iterate(0, number -> number + 1)
+        .filter(number -> used.stream().noneMatch(entry -> entry.number() == number))
+        .filter(number -> missing.stream().noneMatch(entry -> entry.number() == number))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String describe(DiskList.Entry missing) {
+    String path = ThisProgram.quoted(Path.of(missing.path()));
+    return "the disk %s%s is missing, so nothing is written there; the other disks serve. Mount it, name it in the command, and restart. If it is lost, mount a new one there, run `kittenfs replace-disk %s`, and restart."
+        .formatted(
+            missing.path(), missing.worker() == null ? "" : " of worker " + missing.worker(), path);
+  }
+
+  private static void requireOne(
+      List<FoundDisk> found, Function<FoundDisk, Optional<?>> property, String problem) {
+    List<FoundDisk> having = found.stream().filter(it -> property.apply(it).isPresent()).toList();
+    for (FoundDisk disk : having) {
+      if (!property.apply(disk).equals(property.apply(having.get(0)))) {
+        throw refusal(having.get(0), disk, problem);
+      }
+    }
+  }
+
+  private static void requireDifferent(
+      List<FoundDisk> found, Function<FoundDisk, Optional<?>> property, String problem) {
+    Map<Object, FoundDisk> seen = new HashMap<>();
+    for (FoundDisk disk : found) {
+      FoundDisk other = property.apply(disk).map(it -> seen.put(it, disk)).orElse(null);
+      if (other != null) {
+        throw refusal(other, disk, problem);
+      }
+    }
+  }
+
+  private static KittenException refusal(FoundDisk one, FoundDisk other, String problem) {
+    return KittenException.invalid(one.path() + " and " + other.path() + " " + problem);
+  }
+}

@@ -1,0 +1,53 @@
+package io.kittenfs.app.disks;
+
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The file in each directory of a server with several disks. It lists them all, so that any one
+ * shows which are missing.
+ *
+ * @param server equal in all directories of a server
+ * @param self the id of this directory's disk
+ * @param generation rises with each change, so that a disk that was away is known to be outdated
+ * @param master the id of the disk with the master's data
+ */
+record DiskList(UUID server, UUID self, long generation, UUID master, List<Entry> disks) {
+  static final String FILE = "disks.json";
+
+  /**
+   * A disk.
+   *
+   * @param number decides its ports
+   * @param path where it was last seen
+   * @param worker the index of its worker; null while it has none
+   */
+  record Entry(UUID id, int number, String path, Integer worker) {}
+
+  DiskList {
+    Objects.requireNonNull(server, "server");
+    Objects.requireNonNull(self, "self");
+    disks = List.copyOf(disks);
+  }
+
+  static Optional<DiskList> read(Path directory) throws IOException {
+    Optional<byte[]> content = SyncedFile.read(directory.resolve(FILE));
+    try {
+      return content.isEmpty()
+          ? Optional.empty()
+          : Optional.of(WireJson.read(content.get(), DiskList.class));
+    } catch (IOException e) {
+      throw new IOException(FILE + " is damaged; delete it", e);
+    }
+  }
+
+  void write(Path directory) throws IOException {
+    SyncedFile.replace(directory.resolve(FILE), WireJson.indented(WireJson.write(this)));
+  }
+}

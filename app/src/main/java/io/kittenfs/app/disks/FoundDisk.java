@@ -1,0 +1,78 @@
+package io.kittenfs.app.disks;
+
+import io.kittenfs.app.home.Home;
+import io.kittenfs.model.Member;
+import io.kittenfs.worker.FileSystems;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What a directory of {@code kittenfs serve} has at the start.
+ *
+ * @param path absolute
+ * @param hasMaster whether it has the data of a master
+ * @param isRemoved whether its worker knows that it was removed from the cluster
+ * @param isReplacement whether {@code kittenfs replace-disk} has named it
+ * @param fileSystem as {@link FileSystems#name}
+ */
+record FoundDisk(
+    Path path,
+    Optional<DiskList> list,
+    Optional<WorkerIdentity.Saved> worker,
+    boolean hasMaster,
+    boolean hasSecret,
+    boolean isRemoved,
+    boolean isReplacement,
+    String fileSystem) {
+  /** Reads a directory, which may be missing, and changes nothing. */
+  static FoundDisk at(Path path) throws IOException {
+    Home home = new Home(path);
+    Path worker = path.resolve("worker");
+    if (Files.exists(path) && !(Files.isDirectory(path) && Files.isWritable(path))) {
+      throw new IOException("it is read-only, or no directory that this user may write");
+    }
+    return new FoundDisk(
+        path,
+        DiskList.read(path),
+        WorkerIdentity.saved(worker),
+        Files.exists(path.resolve("master")),
+        !home.facts().isEmpty(),
+        WorkerIdentity.isOfRemoved(worker),
+        Files.exists(path.resolve(ReplaceDisk.MARKER)),
+        FileSystems.OF_SYSTEM.name(existingPart(path)));
+  }
+
+  /** The path, or the nearest directory above it that exists. */
+  static Path existingPart(Path path) {
+    return Files.exists(path) || path.getParent() == null ? path : existingPart(path.getParent());
+  }
+
+  /** Whether it has no worker, as when its disk is new or not mounted. */
+  boolean isEmpty() {
+    return worker.isEmpty();
+  }
+
+  Optional<UUID> id() {
+    return list.map(DiskList::self);
+  }
+
+  Optional<UUID> cluster() {
+    return worker.map(saved -> saved.view().cluster());
+  }
+
+  Optional<Integer> index() {
+    return worker.map(WorkerIdentity.Saved::index);
+  }
+
+  /** Whether its worker has heard that another one was removed. */
+  boolean knowsOfRemoval(int index) {
+    return worker.stream()
+        .flatMap(saved -> saved.view().members().stream())
+        .filter(Member::removed)
+        .anyMatch(member -> member.index() == index);
+  }
+}

@@ -1,0 +1,48 @@
+package io.kittenfs.app.serve;
+
+import io.kittenfs.error.KittenException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The sizes in {@code --capacity} of {@code kittenfs serve}, as text that each worker checks. */
+record Capacities(Map<Path, String> byDirectory) {
+  /**
+   * Reads entries such as {@code 1TB} and {@code /mnt/a=500GB}, of which the latter wins.
+   *
+   * @throws KittenException if one names another directory
+   */
+  static Capacities parse(List<String> entries, List<Path> directories) {
+    List<Path> known = directories.stream().map(Capacities::absolute).toList();
+    Map<Path, String> sizes = new HashMap<>();
+    for (String entry : entries) {
+      int split = entry.lastIndexOf('=');
+      String size = entry.substring(split + 1).strip();
+      if (split < 0) {
+        known.forEach(directory -> sizes.putIfAbsent(directory, size));
+        continue;
+      }
+      Path directory = absolute(Path.of(entry.substring(0, split).strip()));
+      if (!known.contains(directory)) {
+        throw KittenException.invalid(
+            "--capacity names "
+                + directory
+                + ", which is not among the directories "
+                + known
+                + ".");
+      }
+      sizes.put(directory, size);
+    }
+    return new Capacities(sizes);
+  }
+
+  Optional<String> of(Path directory) {
+    return Optional.ofNullable(byDirectory.get(absolute(directory)));
+  }
+
+  private static Path absolute(Path directory) {
+    return directory.toAbsolutePath().normalize();
+  }
+}

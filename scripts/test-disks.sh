@@ -1,0 +1,247 @@
+#!/usr/bin/env bash
+# Tests kittenfs serve on several ext4 file systems of unequal size. Exit status 77: root or a program is missing.
+# usage: test-disks.sh [CASE...]     all by default
+# one, four and six fill these numbers of disks through S3; with -later, the large disks join a full store.
+# limit does so with --capacity. faults unmounts, replaces, freezes and removes disks.
+set -euo pipefail
+self=$(readlink -f "${BASH_SOURCE[0]}")
+# shellcheck source=scripts/lib.sh
+. "${self%/*}/lib.sh"
+
+help_if_asked "$@"
+PATH=$PATH:/usr/sbin:/sbin
+java=$(find_java)
+# All processes, addresses and mounts of a case end with its namespaces.
+if [ $$ -ne 1 ]; then
+  if [ "$(id -u)" -ne 0 ] || ! command -v mkfs.ext4 jq >/dev/null || ! unshare --net --mount true; then
+    say "These tests need root, namespaces of Linux, mkfs.ext4 and jq." >&2
+    exit 77
+  fi
+  build_if_needed "$java"
+  [ $# -gt 0 ] || set -- faults limit {one,four,six}{,-later}
+  for name in "$@"; do
+    scratch=$(mktemp -d)
+    timeout -s KILL 900 unshare --net --mount --pid --fork --kill-child --mount-proc "$self" "$name" "$scratch" ||
+      { rm -f "$scratch"/*.image && fail "$name has failed; the logs are in $scratch"; }
+    rm -rf "$scratch"
+  done
+  exit
+fi
+
+scratch=$2
+jar=$(jar_of app)
+UNIT_MIB=256
+MIN_FREE=$((40 << 20))
+export KITTEN_CLUSTER_SECRET=the-secret-of-the-disks-of-this-test KITTEN_MIN_FREE=$MIN_FREE
+export KITTEN_URL=https://10.99.0.1:3000 KITTEN_TOKEN=$KITTEN_CLUSTER_SECRET KITTEN_TLS_CA=$scratch/ca.pem
+pids=()
+copies=1
+rounds=0
+
+kittenfs() { "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" "$@"; }
+
+# Makes and mounts a file system, and notes how much values can get of it. Its name begins with its machine.
+disk() { # NAME UNITS
+  rm -f "$1.image"
+  truncate -s $(($2 * UNIT_MIB))M "$1.image"
+  mkfs.ext4 -q -m 0 -b 4096 "$1.image"
+  mkdir -p "$1"
+  mount -o loop "$1.image" "$1"
+  say $(($(df -B1 --output=avail "$1" | tail -n 1) - MIN_FREE)) >"$1.room"
+}
+
+start() { # MACHINE DIRECTORY...
+  local place=(--host "10.99.0.$1")
+  [ $copies -eq 1 ] || place+=(--join "10.99.0.1,10.99.0.2,10.99.0.3")
+  "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" serve "${@:2}" "${place[@]}" >"$1.log" 2>&1 &
+  pids[$1]=$!
+}
+
+stop() { kill "${pids[$1]}" && { wait "${pids[$1]}" || true; }; } # MACHINE
+
+send() { curl -q --noproxy '*' -s -m 60 --cacert "$KITTEN_TLS_CA" "$@"; }
+
+ask() { send -f -u "me:$KITTEN_TOKEN" "$KITTEN_URL$1" "${@:2}"; } # TARGET [OPTION...]
+
+await() { # WHAT COMMAND...
+  local until=$((SECONDS + 400))
+  until "${@:2}" >/dev/null 2>&1; do
+    [ "$SECONDS" -lt "$until" ] || fail "waited in vain for $1: $(ask /problems) $(ask /rebalance)"
+    sleep 0.5
+  done
+}
+
+is_idle() { # WORKERS
+  ask /workers | jq -e "map(select(.state == \"up\")) | length == $1" && ask /ready &&
+    ask /rebalance | jq -e '.state == "idle" and .members == null and .short == null'
+}
+
+# A master waits some seconds for further disks before it plans.
+await_rest() { # WORKERS
+  local calm
+  [ -f ca.pem ] || await "a certificate" cp 1a/tls/ca.pem .
+  await "$1 workers" is_idle "$1"
+  for calm in {1..6}; do sleep 1 && await "rest $calm" is_idle "$1"; done
+}
+
+# ---------------------------------------------------------------- capacity
+
+fill_until_507() {
+  local keys
+  keys=$(ask /tokens -d '{"name": "test", "rights": ["admin"]}' | jq -r '.access_key + ":" + .secret_key')
+  head -c 512K /dev/urandom >file
+  send -f --fail-early -u "$keys" --aws-sigv4 aws:amz:us-east-1:s3 -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' --retry 3 \
+    -T file -w '%{http_code}\n' "$KITTEN_URL/box/$((++rounds))-[1-99999]" >statuses || true
+  [ "$(tail -n 1 statuses)" = 507 ] || fail "the uploads ended with $(tail -n 1 statuses): $(ask /problems)"
+}
+
+# No machine can have two copies of a value, so the largest ones may not be filled.
+best_capacity() {
+  local machine
+  for machine in 1 2 3 4; do cat "$machine"?.room 2>/dev/null | jq -s 'add // 0'; done | jq -s --argjson copies $copies \
+    'sort | [range($copies) as $largest | (.[:length - $largest] | add) / ($copies - $largest)] | min | floor'
+}
+
+# Counts all copies, since a group also takes writes while one member is full.
+check_capacity() { # NAME
+  local percent
+  sleep 2
+  percent=$(ask /workers | jq "map(.space.values) | add * 100 / $copies / $(best_capacity) | floor")
+  kittenfs status || true
+  ((percent >= 90 && percent <= 101)) || fail "$1: the first 507 came at $percent % of the best capacity"
+  say "ok - $1: the first 507 came at $percent % of the best capacity, after $SECONDS seconds"
+}
+
+is_later() { [[ $1 = *-later ]]; } # NAME
+
+case_one() { # NAME
+  disk 1a 1
+  if is_later "$1"; then start 1 1a && await_rest 1 && fill_until_507 && stop 1; fi
+  disk 1b 5
+  start 1 1a 1b
+  await_rest 2
+}
+
+case_limit() {
+  disk 1a 1 && disk 1b 5
+  say $((150000000 - MIN_FREE)) >1b.room
+  start 1 1a 1b --capacity 1b=150MB
+  await_rest 2
+}
+
+case_four() { # NAME
+  copies=3
+  disk 1a 1 && disk 2a 2 && disk 3a 2
+  for n in 1 2 3; do start $n ${n}a; done
+  if is_later "$1"; then await_rest 3 && fill_until_507; fi
+  disk 4a 3
+  start 4 4a
+  await_rest 4
+}
+
+case_six() { # NAME
+  copies=3
+  for n in 1 2 3; do disk ${n}a 1; done
+  if is_later "$1"; then
+    for n in 1 2 3; do start $n ${n}a; done
+    await_rest 3
+    fill_until_507
+  fi
+  for n in 1 2 3; do
+    if is_later "$1"; then stop $n; fi
+    disk ${n}b 3
+    start $n ${n}a ${n}b
+  done
+  await_rest 6
+  ask /groups | jq -e --argjson workers "$(ask /workers)" \
+    'all(.members | map($workers[.worker].url | split(":")[1]) | unique | length == 3)' >/dev/null ||
+    fail "a machine has two copies"
+}
+
+# ---------------------------------------------------------------- faults
+
+# Prints how many of the 60 files can be read.
+readable() { send -m 3 -Z --parallel-max 60 -u "me:$KITTEN_TOKEN" "$KITTEN_URL/kv/box/[1-60]" 2>/dev/null | grep -c '^meow$' || true; }
+
+are_some_readable() { [ "$(readable)" -gt 0 ]; }
+
+expect_all() { [ "$(readable)" -eq 60 ] || fail "$1: not all files can be read"; } # WHEN
+
+worker_at() { ask /workers | jq "map(select(.directory == \"$scratch/$1/worker\")) | last.index"; } # DIRECTORY
+
+check_missing() { # DISK
+  stop 1
+  umount "$1"
+  start 1 1a 1b 1c
+  await "the other disks" are_some_readable
+  grep -q "disk $scratch/$1 of worker . is missing" 1.log || fail "$1 is not named: $(cat 1.log)"
+  [ -z "$(ls -A "$1")" ] || fail "something was written to the mount point $1"
+  [ "$(send -o /dev/null -w '%{http_code}' "$KITTEN_URL/kv")" = 401 ] || fail "without $1, the store is open"
+  if kittenfs status >/dev/null; then fail "without $1, the status is good"; fi
+  say "ok - without $1, the others serve $(readable) of 60 files"
+}
+
+case_faults() {
+  local lost
+  disk 1a 1 && disk 1b 2 && disk 1c 1
+  start 1 1a
+  await_rest 1
+  KITTEN_TOKEN=$(ask /tokens -d '{"name": "test", "rights": ["admin"]}' | jq -r .token)
+  say meow >file
+  ask '/kv/box/[1-60]' -T file >/dev/null
+  stop 1
+  start 1 1c 1b 1a
+  await_rest 3
+  expect_all "with two more disks"
+
+  # The first has the data of the master.
+  for name in 1b 1a; do
+    check_missing $name
+    stop 1
+    mount -o loop $name.image $name
+    start 1 1b 1a 1c
+    await_rest 3
+    expect_all "with $name again"
+  done
+
+  for name in 1a 1b 1c; do
+    fsfreeze --freeze $name
+    send -m 8 -Z --parallel-max 300 -u "me:$KITTEN_TOKEN" -T file "$KITTEN_URL/kv/waiting/[1-600]" >/dev/null 2>&1 || true
+    send -m 5 -Z -u "me:$KITTEN_TOKEN" -T file -w '%{http_code}\n' "$KITTEN_URL/kv/$name/[1-30]" >statuses 2>/dev/null || true
+    fsfreeze --unfreeze $name
+    [ "$(grep -c '201$' statuses)" -ge 8 ] || fail "the frozen disk $name has stopped the others"
+    await_rest 3
+  done
+  say "ok - a frozen disk does not stop the others"
+
+  kittenfs cluster rm "$(worker_at 1b)"
+  await "the notice" grep -q "1b/worker is not in use" 1.log
+  umount 1b
+  expect_all "after the removal"
+  stop 1
+  start 1 1a 1c
+  await_rest 2
+  expect_all "without the removed disk"
+  if grep Warning 1.log; then fail "a removed disk is missed"; fi
+  say "ok - a disk is removed while the server runs"
+
+  kittenfs backup saved.tar
+  lost=$(worker_at 1c)
+  stop 1
+  umount 1c
+  disk 1c 1
+  kittenfs replace-disk 1c
+  start 1 1a 1c
+  await "the new disk" eval "ask /workers/$lost | jq -e '.state == \"down\"'"
+  kittenfs cluster rm "$lost" --discard --yes
+  await_rest 2
+  kittenfs restore --missing saved.tar
+  expect_all "after the replacement"
+  say "ok - a lost disk is replaced"
+}
+
+cd "$scratch"
+ip link set lo up
+for n in 1 2 3 4; do ip address add "10.99.0.$n/32" dev lo; done
+"case_${1%-later}" "$1"
+[ "$1" = faults ] || { fill_until_507 && check_capacity "$1"; }
