@@ -408,7 +408,9 @@ final class CostedOperations {
           CostMeter meter = test.cluster().simulator().costs();
           Runnable second = () -> test.pause(Duration.ofSeconds(1));
           test.await(
-              "that pass", () -> meter.measure("store-janitor"::equals, second).rows() > 300);
+              "that pass",
+              Duration.ZERO,
+              () -> meter.measure("store-janitor"::equals, second).rows() > 300);
           test.pause(Duration.ofSeconds(20));
           batch(elements, number -> Map.of("put", folder + number, "value", VALUE, "ttl", "5s"));
           return () -> test.pause(Duration.ofSeconds(10));
