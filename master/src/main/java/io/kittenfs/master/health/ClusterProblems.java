@@ -346,7 +346,9 @@ public final class ClusterProblems {
                       + disk.use().reclaiming() / MEBIBYTE
                       + " MiB of deleted values are being freed. If that is not enough: ")
               + "Delete keys or other files until three times --min-free is free, or add a disk: data"
-              + " moves to disks with room, unless --auto-rebalance is off.");
+              + " moves to disks with room. To give this disk up, run `kittenfs cluster drain "
+              + index
+              + "`.");
     }
     if (Math.abs(disk.cautiousLagMs()) > MAX_LAG.toMillis() && needsCautiousClock()) {
       add(
