@@ -103,7 +103,7 @@ before_minio_end() { mc cat new/photos/cat.jpg | cmp - cat.jpg; }
 
 before_disks() { for n in 1 2; do mkdir -p /mnt/disk$n && mount -t tmpfs -o size=${n}G none /mnt/disk$n; done; }
 before_disks_remove_a_disk() { make_photos && kittenfs cp photos kv:photos; }
-before_disks_end() { await umount /mnt/disk2 && kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
+before_disks_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
 
 before_cluster() { machines=(10.0.0.{1,2,3}); }
 before_cluster_grow_and_shrink() {

@@ -216,9 +216,9 @@ case_faults() {
 
   kittenfs cluster rm "$(worker_at 1b)"
   await "the notice" grep -q "1b/worker is not in use" 1.log
-  umount 1b
   expect_all "after the removal"
   stop 1
+  umount 1b
   start 1 1a 1c
   await_rest 2
   expect_all "without the removed disk"
