@@ -169,6 +169,8 @@ expect_all() { [ "$(readable)" -eq 60 ] || fail "$1: not all files can be read";
 
 worker_at() { ask /workers | jq "map(select(.directory == \"$scratch/$1/worker\")) | last.index"; } # DIRECTORY
 
+is_down() { [[ $(ask "/workers/$1") = *'"state":"down"'* ]]; } # WORKER
+
 check_missing() { # DISK
   stop 1
   umount "$1"
@@ -232,7 +234,7 @@ case_faults() {
   disk 1c 1
   kittenfs replace-disk 1c
   start 1 1a 1c
-  await "the new disk" eval "ask /workers/$lost | jq -e '.state == \"down\"'"
+  await "the end of the old worker" is_down "$lost"
   kittenfs cluster rm "$lost" --discard --yes
   await_rest 2
   kittenfs restore --missing saved.tar

@@ -2,6 +2,7 @@ package io.kittenfs.app.serve;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
 import io.kittenfs.error.ErrorCode;
@@ -174,7 +175,12 @@ public final class KittenServer implements Closeable {
       return;
     }
     Scheduler scheduler = machine.base().scheduler();
-    for (WorkerSettings worker : all) {
+    List<WorkerSettings> joined = all.stream().filter(KittenServer::hasJoined).toList();
+    List<WorkerSettings> fresh = all.stream().filter(worker -> !joined.contains(worker)).toList();
+    for (WorkerSettings worker : Iterables.concat(joined, fresh)) {
+      if (!joined.isEmpty() && fresh.contains(worker) && !await(this::whyClusterIsUnknown)) {
+        return;
+      }
       CompletableFuture<Void> start =
           CompletableFuture.runAsync(() -> tryToStart(worker), scheduler.threads("start"));
       if (!scheduler.awaitUninterruptibly(start, SLOW_DISK)) {
@@ -190,6 +196,22 @@ public final class KittenServer implements Closeable {
                 workers.isEmpty() && lost.get() < all.size()
                     ? Optional.of("No disk has opened yet.")
                     : Optional.empty());
+  }
+
+  private static boolean hasJoined(WorkerSettings worker) {
+    try {
+      return WorkerIdentity.hasJoined(directory(worker));
+    } catch (IOException e) {
+      // It has data, and its start reports the cause.
+      return true;
+    }
+  }
+
+  /** A master that has lost its data would found another cluster with the worker of a new disk. */
+  private Optional<String> whyClusterIsUnknown() {
+    return master
+        .filter(running -> running.view().cluster() == null)
+        .map(running -> "New disks wait until a disk with data has reported to the master.");
   }
 
   private static void throwFailure(CompletableFuture<Void> failed) throws IOException {
