@@ -37,7 +37,7 @@ public record ClusterStatus(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long usableBytes,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedSeconds,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer fillsFirst) {
-  /** A status that does not name the disk that fills first. */
+  /** The constructor of version 1.0, for programs that call it. */
   public ClusterStatus(
       String node,
       String state,

@@ -49,6 +49,9 @@ public record GroupReport(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean renewing,
     UUID uuid) {
+  /** A new leader that is behind by more log entries than this would delay writes. */
+  public static final long MAX_LAG = 1_000;
+
   private static final String STALLED = "This copy is behind its leader and makes no progress.";
 
   /** Checks what arrives from other nodes. */

@@ -33,7 +33,7 @@ final class UsableSpace {
    */
   static Optional<Limit> of(ClusterFacts facts) {
     return facts.members().values().stream()
-        .filter(worker -> worker.disk() != null && slots(facts, worker) > 0)
+        .filter(worker -> worker.disk() != null && facts.slotsOn(worker.index()) > 0)
         .collect(Collectors.groupingBy(Disk::of))
         .values()
         .stream()
@@ -42,16 +42,9 @@ final class UsableSpace {
   }
 
   private static Limit limit(ClusterFacts facts, List<MemberFacts> workers) {
-    int slots = workers.stream().mapToInt(worker -> slots(facts, worker)).sum();
+    int slots = workers.stream().mapToInt(worker -> facts.slotsOn(worker.index())).sum();
     return new Limit(
         (long) ((double) room(workers) * SlotTable.SLOTS / slots), workers.get(0).index());
-  }
-
-  private static int slots(ClusterFacts facts, MemberFacts worker) {
-    return facts.groups().stream()
-        .filter(group -> group.members().contains(worker.index()))
-        .mapToInt(group -> facts.table().count(group.id()))
-        .sum();
   }
 
   /** Without the space of values that are kept for undo, since some of those may be held. */

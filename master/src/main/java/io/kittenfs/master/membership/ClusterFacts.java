@@ -127,6 +127,13 @@ public record ClusterFacts(
         .toList();
   }
 
+  /** How many slots a worker has a copy of. */
+  public int slotsOn(int worker) {
+    return Stream.concat(Stream.of(Group.solo(worker)), groupsWith(worker).stream())
+        .mapToInt(group -> table().count(group.id()))
+        .sum();
+  }
+
   /** The last report of a worker on its copy of this replicated group; empty before the first. */
   public Optional<GroupReport> reportOf(int worker, int group) {
     return member(worker).flatMap(known -> known.reportOf(group));

@@ -204,14 +204,9 @@ final class Balance {
     return sum;
   }
 
-  /**
-   * Whether a group has room for a slot. A disk that is in both groups needs room only during the
-   * move, and may fetch its copy afterwards if a majority has room.
-   */
   private boolean fits(int slot, List<Disk> from, Share to) {
-    List<Disk> full = to.members.stream().filter(disk -> !disk.takes(bytes[slot])).toList();
     return to.group == first[slot]
-        || (from.containsAll(full) && 2 * full.size() < to.members.size());
+        || GroupRules.hasRoom(from, to.members, disk -> !disk.takes(bytes[slot]));
   }
 
   /** The fill of the fullest disk that sheds slots. */
@@ -229,21 +224,16 @@ final class Balance {
       return;
     }
     shares.removeIf(share -> share.group == ADDED && share.slots.isEmpty());
-    List<Integer> chosen = new ArrayList<>();
-    while (chosen.size() < layout.copies()) {
-      List<String> zones = chosen.stream().map(worker -> disks.get(worker).given.zone()).toList();
-      chosen.add(
-          candidates.stream()
-              .filter(worker -> !chosen.contains(worker))
-              .min(
-                  Comparator.comparing(
-                          (Integer worker) -> zones.contains(disks.get(worker).given.zone()))
-                      .thenComparingDouble(
-                          worker -> disks.get(worker).fill() + growth / disks.get(worker).capacity))
-              .orElseThrow());
-    }
+    List<Integer> chosen =
+        GroupRules.complete(
+            List.of(),
+            layout.copies(),
+            candidates,
+            worker -> disks.get(worker).given.zone(),
+            Comparator.comparingDouble(
+                worker -> disks.get(worker).fill() + growth / disks.get(worker).capacity));
     if (shares.stream().noneMatch(share -> share.workers.containsAll(chosen))) {
-      shares.add(new Share(ADDED, List.copyOf(chosen)));
+      shares.add(new Share(ADDED, chosen));
     }
   }
 

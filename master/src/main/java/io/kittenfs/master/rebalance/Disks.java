@@ -3,6 +3,7 @@ package io.kittenfs.master.rebalance;
 import com.google.common.base.Suppliers;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.plan.GroupRules;
 import io.kittenfs.master.plan.Layout;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.Group;
@@ -91,7 +92,7 @@ final class Disks {
   }
 
   private boolean needsRelief(int worker) {
-    return facts.isUp(worker) && isTight(worker, 0) && slotsOf(worker) > 0;
+    return facts.isUp(worker) && isTight(worker, 0) && facts.slotsOn(worker) > 0;
   }
 
   private boolean isTight(int worker, double more) {
@@ -121,12 +122,11 @@ final class Disks {
   boolean lackRoomFor(Collection<Move> moves) {
     return moves.stream()
         .anyMatch(
-            move -> {
-              List<Integer> members = members(move.to());
-              List<Integer> full =
-                  members.stream().filter(it -> room(it) <= slotBytes.get()[move.slot()]).toList();
-              return 2 * full.size() > members.size() || !members(move.from()).containsAll(full);
-            });
+            move ->
+                !GroupRules.hasRoom(
+                    members(move.from()),
+                    members(move.to()),
+                    worker -> room(worker) <= slotBytes.get()[move.slot()]));
   }
 
   /** Whether a worker has no room for a further copy of some slot of this group. */
@@ -156,11 +156,6 @@ final class Disks {
 
   private List<Integer> members(int group) {
     return facts.snapshot().view().group(group).map(Group::members).orElse(List.of());
-  }
-
-  private int slotsOf(int worker) {
-    return facts.table().count(Group.solo(worker).id())
-        + facts.groupsWith(worker).stream().mapToInt(it -> facts.table().count(it.id())).sum();
   }
 
   /** The size of a group's copy. */
@@ -225,7 +220,7 @@ final class Disks {
   private double averageSlot(int worker) {
     Collection<Long> large = load(worker).orElseThrow().largeSlots().values();
     return (used(worker) - large.stream().mapToLong(Long::longValue).sum())
-        / Math.max(1, slotsOf(worker) - large.size());
+        / Math.max(1, facts.slotsOn(worker) - large.size());
   }
 
   /** The layout in which shares follow the sizes. All members of the groups must be known. */

@@ -15,9 +15,6 @@ import java.util.stream.Stream;
  * members' reports. The present leader has the last word, except in earlier releases.
  */
 final class LeaderPlacement {
-  /** A new leader that is behind by more log entries than this would delay writes. */
-  private static final long MAX_LAG = 1_000;
-
   private LeaderPlacement() {}
 
   /**
@@ -94,7 +91,7 @@ final class LeaderPlacement {
    */
   static boolean isUpToDate(Optional<GroupReport> report, Optional<GroupReport> leader) {
     long term = leader.map(GroupReport::term).orElse(0L);
-    long applied = leader.map(GroupReport::applied).orElse(0L) - MAX_LAG;
+    long applied = leader.map(GroupReport::applied).orElse(0L) - GroupReport.MAX_LAG;
     return report
         .filter(GroupReport::takesPart)
         .filter(copy -> copy.term() >= term && copy.applied() >= applied)

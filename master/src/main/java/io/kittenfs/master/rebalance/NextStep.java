@@ -285,7 +285,7 @@ sealed interface NextStep {
 
   /** Whether the disks no longer have the room that a plan has assumed. */
   private static boolean isOutgrown(Disks disks, Rebalance rebalance, List<Move> left) {
-    return disks.lackRoomFor(left) || (!rebalance.byRoom() && disks.wouldBeTight(left));
+    return rebalance.byRoom() ? disks.lackRoomFor(left) : disks.wouldBeTight(left);
   }
 
   /** Whether this is the solo group of a worker that is down, so that slots cannot move to it. */

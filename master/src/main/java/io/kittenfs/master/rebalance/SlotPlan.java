@@ -2,6 +2,7 @@ package io.kittenfs.master.rebalance;
 
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.plan.GroupRules;
 import io.kittenfs.master.plan.Layout;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.master.plan.Planner;
@@ -13,8 +14,8 @@ import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.MoveProgress.MovingSlot;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -113,25 +114,30 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       if (!findGroupsWithKnownDisks()) {
         return disks.areEqual() && isDue ? bySize(List.of()) : nothing(!disks.areEqual());
       }
-      if (groups.isEmpty()) {
-        return new SlotPlan(underway, firstGroup(), false, true);
-      }
+      return groups.isEmpty()
+          ? new SlotPlan(underway, firstGroup(), false, true)
+          : spread(isDue).orElseGet(this::relief);
+    }
+
+    /** Spreads the slots over disks that are unequal or tight; empty if that is not needed. */
+    private Optional<SlotPlan> spread(boolean isDue) {
       List<List<Integer>> further =
           disks.areEqual() ? List.of() : furtherGroups(disks.bySize(groups));
       boolean hasNewDisk =
           further.stream().flatMap(List::stream).anyMatch(it -> facts.groupsWith(it).isEmpty());
-      if (isDue || hasSlotsOutside() || hasNewDisk) {
-        SlotPlan bySize = bySize(further);
-        if (!further.isEmpty() || !disks.haveLoads()) {
-          return bySize;
-        }
-        if (disks.wouldBeTight(bySize.moves())) {
-          return byRoom(false);
-        }
-        if (bySize.moves().size() > underway.size()) {
-          return bySize;
-        }
+      if (!isDue && !hasSlotsOutside() && !hasNewDisk) {
+        return Optional.empty();
       }
+      SlotPlan bySize = bySize(further);
+      if (!further.isEmpty() || !disks.haveLoads()) {
+        return Optional.of(bySize);
+      }
+      return disks.wouldBeTight(bySize.moves())
+          ? Optional.of(byRoom(false))
+          : Optional.of(bySize).filter(plan -> plan.moves().size() > underway.size());
+    }
+
+    private SlotPlan relief() {
       return disks.isAnyTight() && disks.haveLoads() ? byRoom(true) : nothing(false);
     }
 
@@ -205,20 +211,15 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
 
     /** A group to begin with when all others must be emptied: the disks with the most room. */
     private List<List<Integer>> firstGroup() {
-      Set<String> zones = new HashSet<>();
-      List<Integer> members = new ArrayList<>();
-      List<Integer> roomiest = new ArrayList<>(candidates());
-      roomiest.sort(Comparator.comparingDouble(worker -> -disks.room(worker)));
-      for (int worker : roomiest) {
-        if (zones.add(facts.snapshot().zone(worker))) {
-          members.add(worker);
-        }
-      }
-      roomiest.stream().filter(worker -> !members.contains(worker)).forEach(members::add);
       int copies = facts.snapshot().view().copies();
-      return Stream.of(members.stream().limit(copies).toList())
-          .filter(group -> group.size() == copies && isSpread(group))
-          .toList();
+      List<Integer> members =
+          GroupRules.complete(
+              List.of(),
+              copies,
+              candidates(),
+              facts.snapshot()::zone,
+              Comparator.comparingDouble(worker -> -disks.room(worker)));
+      return members.size() == copies && isSpread(members) ? List.of(members) : List.of();
     }
 
     private List<List<Integer>> furtherGroups(Layout layout) {

@@ -1,12 +1,11 @@
 package io.kittenfs.master.registry;
 
+import io.kittenfs.master.plan.GroupRules;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -84,18 +83,14 @@ public record CreateGroups(
     for (int worker : ring) {
       memberships.put(worker, before.stream().filter(group -> group.involves(worker)).count());
     }
-    List<Integer> chosen = new ArrayList<>(List.of(leader));
-    while (chosen.size() < now.cluster().copies()) {
-      Set<String> used = now.zones(chosen);
-      chosen.add(
-          ring.stream()
-              .filter(worker -> !chosen.contains(worker))
-              .min(
-                  Comparator.comparing((Integer worker) -> used.contains(now.zone(worker)))
-                      .thenComparing(memberships::get))
-              .orElseThrow());
-    }
-    return chosen.stream().sorted();
+    return GroupRules.complete(
+            List.of(leader),
+            now.cluster().copies(),
+            ring,
+            now::zone,
+            Comparator.comparing(memberships::get))
+        .stream()
+        .sorted();
   }
 
   /** The other workers in the order of the ring, starting with the one after the leader. */

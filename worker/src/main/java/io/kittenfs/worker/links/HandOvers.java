@@ -1,5 +1,6 @@
 package io.kittenfs.worker.links;
 
+
 import io.kittenfs.model.Group;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
@@ -89,11 +90,14 @@ public final class HandOvers implements Closeable {
   private void round() {
     disk.poll();
     peers.callAll();
-    peers.groups().forEach(this::check);
+    List<Group> groups = peers.groups();
+    if (!groups.isEmpty()) {
+      groups.stream().map(peers.choices()).forEach(this::check);
+    }
   }
 
-  private void check(Group group) {
-    LeaderChoice choice = peers.choiceFor(group);
+  private void check(LeaderChoice choice) {
+    Group group = choice.group();
     if (choice.isLeaderSound()) {
       unsound.remove(group.id());
     } else if (unsound.add(group.id())) {
@@ -132,7 +136,7 @@ public final class HandOvers implements Closeable {
   }
 
   private void prefer(Group group, int member) {
-    Optional<Integer> successor = peers.choiceFor(group).ifPreferred(member);
+    Optional<Integer> successor = peers.choices().apply(group).ifPreferred(member);
     if (successor.isPresent() && leads(group) && pauses.mayTry(group.id())) {
       LOGGER.info("Asking worker {} to lead group {}", successor.get(), group.id());
       transfer.accept(group.id(), successor.get());
@@ -142,7 +146,7 @@ public final class HandOvers implements Closeable {
   /** Begins to hand over a group that this worker cannot lead; false without a successor. */
   public boolean resign(Group group) {
     Optional<Integer> successor =
-        peers.choiceFor(group).ranking().stream()
+        peers.choices().apply(group).ranking().stream()
             .filter(member -> !down.contains(member))
             .findFirst();
     successor.ifPresent(member -> transfer.accept(group.id(), member));

@@ -1,6 +1,7 @@
 package io.kittenfs.worker.links;
 
 import io.kittenfs.model.Group;
+import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Reach;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +19,6 @@ import java.util.stream.Stream;
  * @param reports the recent ones, by worker; members of early releases send none
  */
 record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
-  /** A new leader that is behind by more log entries than this would delay writes. */
-  private static final long MAX_LAG = 1_000;
-
   /** The other members, the best leader first. */
   List<Integer> ranking() {
     return others(leader).sorted(byFitness().thenComparing(member -> -applied(member))).toList();
@@ -69,7 +67,7 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   private boolean isBehind(int member) {
     long most = others(leader).mapToLong(this::applied).max().orElse(0);
     return progress(member)
-        .filter(copy -> copy.lacksFiles() || copy.applied() < most - MAX_LAG)
+        .filter(copy -> copy.lacksFiles() || copy.applied() < most - GroupReport.MAX_LAG)
         .isPresent();
   }
 

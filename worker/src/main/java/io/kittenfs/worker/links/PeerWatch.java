@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -214,12 +215,12 @@ public final class PeerWatch {
         .toList();
   }
 
-  /** What is known of the members of one of its groups, with this worker as the leader. */
-  LeaderChoice choiceFor(Group group) {
+  /** What is known now of the members of each of its groups, with this worker as the leader. */
+  Function<Group, LeaderChoice> choices() {
     PeerReport own = report().orElseThrow();
     Map<Integer, PeerReport> reports = new TreeMap<>(Map.of(own.worker(), own));
     peers.forEach((index, peer) -> peer.report().ifPresent(it -> reports.put(index, it)));
-    return new LeaderChoice(group, own.worker(), reports);
+    return group -> new LeaderChoice(group, own.worker(), reports);
   }
 
   private Optional<PeerReport> report() {
