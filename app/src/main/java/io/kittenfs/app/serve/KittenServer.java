@@ -1,35 +1,24 @@
 package io.kittenfs.app.serve;
 
-import com.google.common.base.Throwables;
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.NodeUrl;
-import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.TaskFailures;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.worker.DataDirectory;
 import io.kittenfs.worker.WorkerMachine;
-import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.WorkerSettings;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -45,37 +34,16 @@ public final class KittenServer implements Closeable {
   /** What passes sooner is not worth a message. */
   private static final Duration QUIET = Duration.ofSeconds(5);
 
-  private static final String REMOVED =
-      "Its worker was removed from the cluster, so you can take the disk out of the command.";
-
-  /** How long the start of a worker delays the others. */
-  private static final Duration SLOW_DISK = Duration.ofSeconds(10);
-
   private final ServerSettings settings;
   private final WorkerMachine machine;
   private final InstantSource clock;
   private final Listener listener;
-  private final List<WorkerServer> workers = new CopyOnWriteArrayList<>();
-
-  /** How many workers have failed to start, or had to stop. */
-  private final AtomicInteger lost = new AtomicInteger();
-
-  /** Guarded by this. */
-  private boolean isClosed;
-
+  private final ServerWorkers workers;
+  private final Closer ofMaster = Closer.create();
   private Optional<MasterServer> master = Optional.empty();
 
   /** Completes when it is closed, or when a worker must stop. */
   private final CompletableFuture<Void> end = new CompletableFuture<>();
-
-  /** Closed first: the workers report their stop. */
-  private final Closer registrations = Closer.create();
-
-  /** Then the master finishes its requests. */
-  private final Closer ofMaster = Closer.create();
-
-  /** Closed last, because those requests use their stores. */
-  private final Closer ofWorkers = Closer.create();
 
   /** Receives what an operator should know. */
   public interface Listener {
@@ -99,6 +67,9 @@ public final class KittenServer implements Closeable {
     this.machine = machine;
     this.clock = clock;
     this.listener = listener;
+    this.workers =
+        new ServerWorkers(
+            settings.workers().size(), machine, clock, listener, () -> end.complete(null));
   }
 
   /**
@@ -168,39 +139,19 @@ public final class KittenServer implements Closeable {
     }
   }
 
-  /** A disk that fails or hangs does not keep the others from serving. */
   private void startWorkers(List<WorkerSettings> all) throws IOException {
-    if (all.size() == 1) {
-      startWorker(all.get(0));
-      return;
-    }
-    Scheduler scheduler = machine.base().scheduler();
     List<WorkerSettings> joined = all.stream().filter(KittenServer::hasJoined).toList();
     List<WorkerSettings> fresh = all.stream().filter(worker -> !joined.contains(worker)).toList();
-    for (WorkerSettings worker : Iterables.concat(joined, fresh)) {
-      if (!joined.isEmpty() && fresh.contains(worker) && !await(this::whyClusterIsUnknown)) {
-        return;
-      }
-      CompletableFuture<Void> start =
-          CompletableFuture.runAsync(() -> tryToStart(worker), scheduler.threads("start"));
-      if (!scheduler.awaitUninterruptibly(start, SLOW_DISK)) {
-        listener.goesOnWithout(
-            directory(worker), "It is still opening, and joins when it is open.");
-      } else if (start.isCompletedExceptionally()) {
-        throwFailure(start);
-      }
+    workers.start(joined);
+    if (joined.isEmpty() || fresh.isEmpty() || await(this::whyClusterIsUnknown)) {
+      workers.start(fresh);
+      boolean unused = await(workers::whyNoneRuns);
     }
-    boolean unused =
-        await(
-            () ->
-                workers.isEmpty() && lost.get() < all.size()
-                    ? Optional.of("No disk has opened yet.")
-                    : Optional.empty());
   }
 
   private static boolean hasJoined(WorkerSettings worker) {
     try {
-      return WorkerIdentity.hasJoined(directory(worker));
+      return WorkerIdentity.hasJoined(ServerWorkers.directory(worker));
     } catch (IOException e) {
       // It has data, and its start reports the cause.
       return true;
@@ -214,83 +165,6 @@ public final class KittenServer implements Closeable {
         .map(running -> "New disks wait until a disk with data has reported to the master.");
   }
 
-  private static void throwFailure(CompletableFuture<Void> failed) throws IOException {
-    Throwable cause = failed.handle((none, failure) -> failure.getCause()).join();
-    if (cause instanceof UncheckedIOException failure) {
-      throw failure.getCause();
-    }
-    Throwables.throwIfUnchecked(cause);
-  }
-
-  private void tryToStart(WorkerSettings worker) {
-    try {
-      startWorker(worker);
-    } catch (IOException e) {
-      if (!goesOnWithout(worker, e.toString())) {
-        throw new UncheckedIOException(e);
-      }
-    } catch (KittenException e) {
-      // A port or a directory that another process has is a mistake in the command.
-      if (e.code() == ErrorCode.CONFLICT || !goesOnWithout(worker, e.getMessage())) {
-        throw e;
-      }
-    }
-  }
-
-  private boolean goesOnWithout(WorkerSettings worker, String reason) {
-    boolean hasOthers = lost.incrementAndGet() < settings.workers().size();
-    if (hasOthers) {
-      listener.goesOnWithout(directory(worker), reason);
-    }
-    return hasOthers;
-  }
-
-  private static Path directory(WorkerSettings worker) {
-    return ((DataDirectory.OneDirectory) worker.data()).path();
-  }
-
-  private void startWorker(WorkerSettings worker) throws IOException {
-    CompletableFuture<String> refusal = new CompletableFuture<>();
-    WorkerServer started = WorkerServer.start(worker, clock, refusal::complete, machine);
-    if (add(started)) {
-      Future<?> unused = refusal.thenAccept(reason -> mustStop(worker, started, reason));
-    } else {
-      started.close();
-    }
-  }
-
-  /** Returns false if the server was closed meanwhile. */
-  private synchronized boolean add(WorkerServer started) {
-    if (isClosed) {
-      return false;
-    }
-    ofWorkers.register(started);
-    registrations.register(started::deregister);
-    return workers.add(started);
-  }
-
-  private void mustStop(WorkerSettings worker, WorkerServer refused, String reason) {
-    if (!goesOnWithout(worker, WorkerIdentity.isOfRemoved(directory(worker)) ? REMOVED : reason)) {
-      listener.mustStop(reason);
-      end.complete(null);
-      return;
-    }
-    workers.remove(refused);
-    machine
-        .base()
-        .scheduler()
-        .threads("stop")
-        .execute(() -> TaskFailures.logging(() -> stop(refused)));
-  }
-
-  private static void stop(WorkerServer worker) {
-    try {
-      worker.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /**
    * Waits until it serves all keys or, if it joins another machine, until it is accepted.
    *
@@ -301,7 +175,7 @@ public final class KittenServer implements Closeable {
   }
 
   private Optional<String> whyNotAccepted() {
-    if (workers.stream().allMatch(worker -> worker.view().cluster() != null)) {
+    if (workers.running().stream().allMatch(worker -> worker.view().cluster() != null)) {
       return Optional.empty();
     }
     List<String> masters =
@@ -339,7 +213,7 @@ public final class KittenServer implements Closeable {
 
   /** Where other nodes reach its workers. */
   public List<NodeUrl> workerAddresses() {
-    return workers.stream().map(worker -> NodeUrl.parse(worker.url())).toList();
+    return workers.running().stream().map(worker -> NodeUrl.parse(worker.url())).toList();
   }
 
   /** What its master does; empty if it runs none. */
@@ -349,19 +223,17 @@ public final class KittenServer implements Closeable {
 
   /** What it knows of its cluster. */
   ClusterView view() {
-    return joins() ? workers.get(0).view() : master.orElseThrow().view();
+    return joins() ? workers.running().get(0).view() : master.orElseThrow().view();
   }
 
   /** Waits for the requests in flight, and frees all ports, directories and threads. Idempotent. */
   @Override
   public void close() throws IOException {
     end.complete(null);
-    synchronized (this) {
-      isClosed = true;
-    }
-    try (ofWorkers;
+    // The workers report their stop first, and close last: the master's requests use their stores.
+    try (workers;
         ofMaster) {
-      registrations.close();
+      workers.deregister();
     } finally {
       machine.base().releaseThreads();
     }

@@ -200,6 +200,7 @@ record NodeSettings(
           .map(place -> worker(place, masters, capacity(disks.home())))
           .toList();
     }
+    int raftPort = worker(new Home.Node(disks.home(), port), masters, List.of()).raftPort();
     List<WorkerSettings> workers = new ArrayList<>();
     disks
         .used()
@@ -207,7 +208,6 @@ record NodeSettings(
             (number, directory) -> {
               Path data = directory.resolve("worker");
               List<String> own = new ArrayList<>(capacity(directory));
-              int raftPort = worker(new Home.Node(data, port), masters, own).raftPort();
               own.add("--raft-port=" + portOfDisk(raftPort, number));
               workers.add(worker(new Home.Node(data, portOfDisk(port, number)), masters, own));
             });
