@@ -36,23 +36,11 @@ record DiskChoice(
    * @throws KittenException if they do not belong together
    */
   static DiskChoice of(List<FoundDisk> found, Supplier<UUID> newId) {
-    requireOne(found, FoundDisk::cluster, "belong to different clusters. Serve each by itself.");
-    requireOne(
-        found,
-        disk -> disk.list().map(DiskList::server),
-        "are disks of different servers. To move one here, delete its " + DiskList.FILE + ".");
-    requireDifferent(found, FoundDisk::id, "are copies of one disk. Name only the newer one.");
-    requireDifferent(found, FoundDisk::index, "are copies of one disk. Name only the newer one.");
+    requireTogether(found);
     Optional<DiskList> newest =
         found.stream()
             .flatMap(disk -> disk.list().stream())
             .max(Comparator.comparingLong(DiskList::generation).thenComparing(DiskList::self));
-    if (newest.isEmpty()) {
-      requireDifferent(
-          found,
-          disk -> Optional.of(true).filter(any -> disk.hasMaster()),
-          "both have a master. Move the directory master of the one that has joined the other away.");
-    }
     List<String> warnings = new ArrayList<>();
     List<DiskList.Entry> missing = new ArrayList<>(newest.map(DiskList::disks).orElse(List.of()));
     missing.removeIf(entry -> isRemoved(entry.worker(), found));
@@ -73,23 +61,7 @@ record DiskChoice(
         unknown.add(disk);
       }
     }
-    // The directory that has served alone keeps its ports.
-    unknown.sort(
-        Comparator.comparing((FoundDisk disk) -> !disk.hasMaster())
-            .thenComparing(FoundDisk::isEmpty)
-            .thenComparing(disk -> !disk.hasSecret()));
-    for (FoundDisk disk : unknown) {
-      Optional<DiskList.Entry> former =
-          missing.stream()
-              .filter(entry -> disk.isEmpty() && Path.of(entry.path()).equals(disk.path()))
-              .findAny();
-      if (former.isEmpty()) {
-        used.add(entry(newId.get(), freeNumber(used, missing), disk));
-      } else if (disk.isReplacement()) {
-        missing.remove(former.get());
-        used.add(entry(newId.get(), former.get().number(), disk));
-      }
-    }
+    addNewDisks(unknown, used, missing, newId);
     if (used.isEmpty()) {
       throw KittenException.invalid(
           "None of these directories can be used. " + String.join(" ", warnings));
@@ -110,6 +82,47 @@ record DiskChoice(
             used.stream().min(Comparator.comparing(it -> it.worker() == null)).orElseThrow()),
         newest.isPresent() && home.isEmpty(),
         warnings);
+  }
+
+  private static void requireTogether(List<FoundDisk> found) {
+    requireOne(found, FoundDisk::cluster, "belong to different clusters. Serve each by itself.");
+    requireOne(
+        found,
+        disk -> disk.list().map(DiskList::server),
+        "are disks of different servers. To move one here, delete its " + DiskList.FILE + ".");
+    requireDifferent(found, FoundDisk::id, "are copies of one disk. Name only the newer one.");
+    requireDifferent(found, FoundDisk::index, "are copies of one disk. Name only the newer one.");
+    if (found.stream().allMatch(disk -> disk.list().isEmpty())) {
+      requireDifferent(
+          found,
+          disk -> Optional.of(true).filter(any -> disk.hasMaster()),
+          "both have a master. Move the directory master of the one that has joined the other away.");
+    }
+  }
+
+  /** An empty directory in the place of a missing disk is used only if it was declared new. */
+  private static void addNewDisks(
+      List<FoundDisk> unknown,
+      List<DiskList.Entry> used,
+      List<DiskList.Entry> missing,
+      Supplier<UUID> newId) {
+    // The directory that has served alone keeps its ports.
+    unknown.sort(
+        Comparator.comparing((FoundDisk disk) -> !disk.hasMaster())
+            .thenComparing(FoundDisk::isEmpty)
+            .thenComparing(disk -> !disk.hasSecret()));
+    for (FoundDisk disk : unknown) {
+      Optional<DiskList.Entry> former =
+          missing.stream()
+              .filter(entry -> disk.isEmpty() && Path.of(entry.path()).equals(disk.path()))
+              .findAny();
+      if (former.isEmpty()) {
+        used.add(entry(newId.get(), freeNumber(used, missing), disk));
+      } else if (disk.isReplacement()) {
+        missing.remove(former.get());
+        used.add(entry(newId.get(), former.get().number(), disk));
+      }
+    }
   }
 
   private static DiskList.Entry entry(UUID id, int number, FoundDisk disk) {
