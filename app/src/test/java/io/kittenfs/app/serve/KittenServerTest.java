@@ -8,6 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -61,6 +62,23 @@ class KittenServerTest {
   private static List<String> threadsOf(ThreadGroup group) {
     Thread[] threads = new Thread[1000];
     return Arrays.stream(threads, 0, group.enumerate(threads)).map(Thread::getName).toList();
+  }
+
+  @Test
+  void aNewDiskFoundsNoClusterBesideOneWithData() throws IOException {
+    try (KittenServer server = start("old", firstPort)) {
+      assertThat(client(server).sendText("PUT", "/kv/box/cat", "Tom").status()).isEqualTo(201);
+    }
+    // The master's data were lost with a disk. It would accept the first worker as the founder.
+    ServerSettings fresh = ServerSettings.of(directory.resolve("new"), firstPort, Map.of());
+    WorkerSettings old = ServerSettings.of(directory.resolve("old")).workers().get(0);
+    ServerSettings both =
+        new ServerSettings(fresh.order(), fresh.master(), List.of(fresh.workers().get(0), old));
+
+    try (KittenServer server = KittenServer.start(both)) {
+      assertThat(client(server).send("GET", "/kv/box/cat").text()).isEqualTo("Tom");
+      assertThat(server.workerAddresses()).hasSize(2);
+    }
   }
 
   @Test
