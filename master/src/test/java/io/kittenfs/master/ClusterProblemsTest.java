@@ -86,7 +86,9 @@ class ClusterProblemsTest {
 
   @Test
   void aDiskThatStalls() {
-    one.disk = Samples.diskSpace(50, 900, false).withStalled(true);
+    one.disk =
+        Samples.diskSpace(50, 900, false)
+            .with(null, null, null, /* hasStalled= */ true, /* isEncrypted= */ false, 0);
     cluster.heartbeat(0);
     assertThat(sentences("disk-slow"))
         .singleElement()

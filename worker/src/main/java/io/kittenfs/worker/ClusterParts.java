@@ -415,11 +415,11 @@ final class ClusterParts implements Closeable {
         NodeVersion.text(),
         space
             .with(corrupt(own), hasFailed(own))
-            .with(use)
-            .with(load(use))
-            .with(cache.stats())
-            .withStalled(latency.hasStalled())
-            .withProtection(
+            .with(
+                use,
+                load(use),
+                cache.stats(),
+                latency.hasStalled(),
                 isEncrypted,
                 cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis()),
         traffic.get(),

@@ -67,8 +67,14 @@ public record DiskSpace(
         load);
   }
 
-  /** This state with these figures. */
-  public DiskSpace with(SpaceUse figures) {
+  /** This state with what a worker reports beside it. */
+  public DiskSpace with(
+      SpaceUse figures,
+      DiskLoad shares,
+      CacheStats counts,
+      boolean hasStalled,
+      boolean isEncrypted,
+      long lagMillis) {
     return new DiskSpace(
         free,
         total,
@@ -78,82 +84,10 @@ public record DiskSpace(
         failed,
         figures,
         minFree,
-        stalled,
-        cache,
-        encrypted,
-        cautiousLagMs,
-        load);
-  }
-
-  /** This state with these figures for the shares. */
-  public DiskSpace with(DiskLoad figures) {
-    return new DiskSpace(
-        free,
-        total,
-        nearlyFull,
-        corrupt,
-        full,
-        failed,
-        use,
-        minFree,
-        stalled,
-        cache,
-        encrypted,
-        cautiousLagMs,
-        figures);
-  }
-
-  /** This state with the counts of the cache. */
-  public DiskSpace with(CacheStats counts) {
-    return new DiskSpace(
-        free,
-        total,
-        nearlyFull,
-        corrupt,
-        full,
-        failed,
-        use,
-        minFree,
-        stalled,
-        counts,
-        encrypted,
-        cautiousLagMs,
-        load);
-  }
-
-  /** This state with or without a recent stall. */
-  public DiskSpace withStalled(boolean hasStalled) {
-    return new DiskSpace(
-        free,
-        total,
-        nearlyFull,
-        corrupt,
-        full,
-        failed,
-        use,
-        minFree,
         hasStalled,
-        cache,
-        encrypted,
-        cautiousLagMs,
-        load);
-  }
-
-  /** This state with what protects the data. */
-  public DiskSpace withProtection(boolean isEncrypted, long lagMillis) {
-    return new DiskSpace(
-        free,
-        total,
-        nearlyFull,
-        corrupt,
-        full,
-        failed,
-        use,
-        minFree,
-        stalled,
-        cache,
+        counts,
         isEncrypted,
         lagMillis,
-        load);
+        shares);
   }
 }
