@@ -16,7 +16,6 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -24,7 +23,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,8 @@ public final class BlobKeeper implements AutoCloseable {
    */
   private final Set<BlobId> lost = ConcurrentHashMap.newKeySet();
 
+  private final Queue<BlobContent> lostToRetry = new LinkedBlockingQueue<>();
+
   /** The waiting readers, in the order of their arrival. */
   private final Queue<Reader> awaiting = new ConcurrentLinkedQueue<>();
 
@@ -76,7 +79,6 @@ public final class BlobKeeper implements AutoCloseable {
 
   // Used only by the task.
   private final BlobScan scan;
-  private final Queue<BlobContent> lostToRetry = new ArrayDeque<>();
   private Duration pause = Duration.ZERO;
   private Instant pausedAt = Instant.MIN;
 
@@ -384,28 +386,36 @@ public final class BlobKeeper implements AutoCloseable {
     if (!now.isBefore(pausedAt) && now.isBefore(pausedAt.plus(pause))) {
       return;
     }
-    int fetched = 0;
-    int failed = 0;
-    for (BlobContent blob : missing.all()) {
-      if (task.isClosed() || failed == MAX_FAILURES) {
-        break;
-      }
-      if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
-        missing.remove(blob.id());
-        fetched++;
-      } else if (reaper.isLocked(blob.id()) && peers.isLost(blob.id(), /* exceptOne= */ true)) {
-        if (!lost.contains(blob.id())) {
-          lostToRetry.add(blob);
+    AtomicInteger fetched = new AtomicInteger();
+    AtomicInteger failed = new AtomicInteger();
+    try (Fetches fetches = new Fetches(scheduler)) {
+      for (BlobContent blob : missing.all()) {
+        if (task.isClosed() || failed.get() >= MAX_FAILURES) {
+          break;
         }
-        noteLost(blob.id());
-        missing.remove(blob.id());
-      } else {
-        missing.postpone(blob);
-        failed++;
+        fetches.start(blob, () -> (settle(blob) ? fetched : failed).incrementAndGet());
       }
     }
-    pause = failed > 0 && fetched == 0 ? longer(pause) : Duration.ZERO;
+    pause = failed.get() > 0 && fetched.get() == 0 ? longer(pause) : Duration.ZERO;
     pausedAt = now;
+  }
+
+  /** Fetches a missing file; returns whether it no longer counts as missing. */
+  private boolean settle(BlobContent blob) {
+    if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
+      missing.remove(blob.id());
+      return true;
+    }
+    if (reaper.isLocked(blob.id()) && peers.isLost(blob.id(), /* exceptOne= */ true)) {
+      if (!lost.contains(blob.id())) {
+        lostToRetry.add(blob);
+      }
+      noteLost(blob.id());
+      missing.remove(blob.id());
+      return true;
+    }
+    missing.postpone(blob);
+    return false;
   }
 
   private static Duration longer(Duration pause) {

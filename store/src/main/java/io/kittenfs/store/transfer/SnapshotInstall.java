@@ -22,17 +22,17 @@ import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
  * Replaces the content of a store with a {@link StoreSnapshot} of another copy. The large values
  * come first, one by one, so that an interrupted transfer can continue. Then all rows are written
  * to a new database beside the one in use. At the end the store switches to the new database,
- * without interrupting reads. If anything fails before that, the store is unchanged. Not
- * thread-safe.
+ * without interrupting reads. If anything fails before that, the store is unchanged. Used by one
+ * thread, but the files may be received on many.
  */
 public final class SnapshotInstall implements Closeable {
   private static final int BATCH_BYTES = 1 << 20;
@@ -45,7 +45,7 @@ public final class SnapshotInstall implements Closeable {
   private final Runnable ended;
 
   /** Large values whose files are not needed, see {@link #doWithout}. */
-  private final Set<BlobId> dropped = new HashSet<>();
+  private final Set<BlobId> dropped = ConcurrentHashMap.newKeySet();
 
   private StoreDatabases.Next next;
   private boolean closed;

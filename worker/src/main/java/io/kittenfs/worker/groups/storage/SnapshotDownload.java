@@ -7,6 +7,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.CancellableStream;
+import io.kittenfs.store.blob.Fetches;
 import io.kittenfs.store.transfer.SnapshotInstall;
 import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.tasks.Scheduler;
@@ -115,22 +116,30 @@ final class SnapshotDownload implements SnapshotSource {
   /** Requests each missing file once; returns how many did not arrive. */
   private long missing(SnapshotInstall install, BooleanSupplier isCancelled) {
     AtomicLong missing = new AtomicLong();
-    install.forEachMissing(
-        blob -> {
-          if (isCancelled.getAsBoolean()) {
-            throw new CancellationException();
-          }
-          if (fetch(install, blob, isCancelled)) {
-            return;
-          }
-          if (peers.isDropped(blob.id(), install.position())
-              || (install.isLocked(blob) && peers.isLost(blob.id(), /* exceptOne= */ true))) {
-            install.doWithout(blob);
-          } else {
-            missing.incrementAndGet();
-          }
-        });
+    try (Fetches fetches = new Fetches(scheduler)) {
+      install.forEachMissing(
+          blob -> {
+            if (isCancelled.getAsBoolean()) {
+              throw new CancellationException();
+            }
+            fetches.start(
+                blob, () -> missing.addAndGet(settle(install, blob, isCancelled) ? 0 : 1));
+          });
+    }
     return missing.get();
+  }
+
+  /** Returns whether the file has arrived, or is not needed. */
+  private boolean settle(SnapshotInstall install, BlobContent blob, BooleanSupplier isCancelled) {
+    if (fetch(install, blob, isCancelled)) {
+      return true;
+    }
+    if (peers.isDropped(blob.id(), install.position())
+        || (install.isLocked(blob) && peers.isLost(blob.id(), /* exceptOne= */ true))) {
+      install.doWithout(blob);
+      return true;
+    }
+    return false;
   }
 
   private boolean fetch(SnapshotInstall install, BlobContent blob, BooleanSupplier isCancelled) {

@@ -1,0 +1,69 @@
+package io.kittenfs.tasks;
+
+import com.google.common.base.Throwables;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Runs tasks side by side, up to a total weight. Closing it waits for all, and throws the first
+ * failure. Used by one thread.
+ */
+public final class TaskGroup implements AutoCloseable {
+  private final Scheduler scheduler;
+  private final Executor threads;
+  private final int capacity;
+  private final AtomicInteger running = new AtomicInteger();
+  private final AtomicReference<Throwable> failure = new AtomicReference<>();
+  private final Signal ended = new Signal();
+
+  /**
+   * @param name that of its threads
+   */
+  public TaskGroup(Scheduler scheduler, String name, int capacity) {
+    this.scheduler = scheduler;
+    this.threads = scheduler.threads(name);
+    this.capacity = capacity;
+  }
+
+  /**
+   * Begins a task as soon as there is room for it. Throws instead if an earlier one has failed.
+   *
+   * @param weight from 1 to the capacity
+   */
+  public void start(int weight, Runnable task) {
+    ended.awaitUninterruptibly(scheduler, () -> running.get() + weight <= capacity);
+    throwFailure();
+    running.addAndGet(weight);
+    try {
+      threads.execute(() -> run(weight, task));
+    } catch (RuntimeException e) {
+      running.addAndGet(-weight);
+      throw e;
+    }
+  }
+
+  private void run(int weight, Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | Error e) {
+      failure.compareAndSet(null, e);
+    } finally {
+      running.addAndGet(-weight);
+      ended.raise();
+    }
+  }
+
+  private void throwFailure() {
+    Throwable first = failure.getAndSet(null);
+    if (first != null) {
+      Throwables.throwIfUnchecked(first);
+    }
+  }
+
+  @Override
+  public void close() {
+    ended.awaitUninterruptibly(scheduler, () -> running.get() == 0);
+    throwFailure();
+  }
+}

@@ -1,0 +1,30 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskGroup;
+
+/**
+ * Fetches of files that run side by side: enough to fill a long line with small files, but only two
+ * large ones, which leaves clients their share of it. Used by one thread.
+ */
+public final class Fetches implements AutoCloseable {
+  private static final int PLACES = 16;
+  private static final long BYTES_PER_PLACE = 256 << 10;
+
+  private final TaskGroup tasks;
+
+  public Fetches(Scheduler scheduler) {
+    this.tasks = new TaskGroup(scheduler, "blob-fetch", PLACES);
+  }
+
+  /** As {@link TaskGroup#start}. */
+  public void start(BlobContent blob, Runnable fetch) {
+    tasks.start((int) Math.min(PLACES / 2, 1 + blob.size() / BYTES_PER_PLACE), fetch);
+  }
+
+  /** As {@link TaskGroup#close}. */
+  @Override
+  public void close() {
+    tasks.close();
+  }
+}
