@@ -136,7 +136,7 @@ public record ValueHandler(KeyOperations keys) {
     ValuePart[] parts =
         JsonBodies.read(
             exchange, ValuePart[].class, MAX_LIST_BYTES, "Send a list of parts with ETags.");
-    KvResponses.written(exchange, key, keys.join(key, options, List.of(parts), -1));
+    KvResponses.written(exchange, key, keys.join(key, options, List.of(parts)));
   }
 
   /** Deletes a key: 204, or 404 when there is no value. */

@@ -146,7 +146,7 @@ class UsageOfBucketsTest {
   /** Joins the parts, checks that they no longer count as an upload, and deletes them. */
   private static long complete(Store store) {
     List<ValuePart> parts = list(store, ListScope.of(UPLOAD)).stream().map(ValuePart::of).toList();
-    keys(store).join(Key.of("box/a"), PutOptions.ofType("a/b"), parts, -1);
+    keys(store).join(Key.of("box/a"), PutOptions.ofType("a/b"), parts);
     if (store.parts.view.counted().isComplete()) {
       assertThat(store.buckets().usage("box", 1).of("box").uploadBytes()).isZero();
     }

@@ -468,11 +468,12 @@ final class ClusterParts implements Closeable {
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
     new KeyProtocols(client, rules, s3, data, clock, random).addTo(routes, S3Routes::addTo);
-    new PeerRoutes(keys, identity, maps).addTo(routes);
-    new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND)).addTo(routes);
+    new PeerRoutes(keys, identity, maps, scheduler).addTo(routes);
+    new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND))
+        .addTo(routes.reportingProgress(scheduler));
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(routes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
-    new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes);
+    new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes.reportingProgress(scheduler));
     peers.addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);

@@ -45,9 +45,8 @@ final class HttpBlobPeers implements BlobPeers {
   private static final Logger LOGGER = LoggerFactory.getLogger(HttpBlobPeers.class);
   private static final Duration QUESTION = Duration.ofSeconds(2);
 
-  /** Without a deadline: only silence ends it, sooner before the answer has begun. */
-  private static final Timeouts STREAM =
-      Timeouts.idle(Duration.ofSeconds(10)).withHead(Duration.ofSeconds(2));
+  /** A member that does not begin to answer soon is passed over. */
+  private static final Timeouts STREAM = Timeouts.TRANSFER.withHead(Duration.ofSeconds(2));
 
   private static final int BUFFER_BYTES = 64 << 10;
 

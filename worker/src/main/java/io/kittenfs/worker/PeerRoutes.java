@@ -17,6 +17,7 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
+import io.kittenfs.http.ProgressReports;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyCall;
@@ -33,6 +34,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.Removal;
 import io.kittenfs.store.keys.StoreAccess;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
@@ -68,9 +70,11 @@ final class PeerRoutes {
   private final KeysOfWorker keys;
   private final WorkerIdentity identity;
   private final MapCache maps;
+  private final Scheduler scheduler;
   private final Bulkhead pages = Bulkhead.forPages();
 
-  PeerRoutes(KeysOfWorker keys, WorkerIdentity identity, MapCache maps) {
+  PeerRoutes(KeysOfWorker keys, WorkerIdentity identity, MapCache maps, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.keys = keys;
     this.identity = identity;
     this.maps = maps;
@@ -214,10 +218,12 @@ final class PeerRoutes {
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
-    if (exchange.query().flag(KvProtocol.JOINED)) {
-      values(key).putJoined(exchange, key);
-    } else {
-      values(key).put(exchange, key);
+    try (ProgressReports reporting = new ProgressReports(exchange, scheduler)) {
+      if (exchange.query().flag(KvProtocol.JOINED)) {
+        values(key).putJoined(reporting, key);
+      } else {
+        values(key).put(reporting, key);
+      }
     }
   }
 

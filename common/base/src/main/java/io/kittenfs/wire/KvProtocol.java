@@ -128,5 +128,11 @@ public final class KvProtocol {
   /** Beside it: whether a period in the mode governance does not hold. */
   public static final String BYPASS = "bypass";
 
+  /**
+   * Header field between nodes: asks for a {@code 102 Processing} as a sign of progress. Earlier
+   * releases send none, and would take one for the answer.
+   */
+  public static final String REPORT_PROGRESS = "Kitten-Report-Progress";
+
   private KvProtocol() {}
 }

@@ -83,10 +83,10 @@ final class KvRequests {
     return request("PUT", key, parameters(options), headers(options));
   }
 
-  static KvRequest join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+  static KvRequest join(Key key, PutOptions options, List<ValuePart> parts) {
     Map<String, String> parameters = parameters(options);
     parameters.put(KvProtocol.JOINED, "true");
-    return request("PUT", key, parameters, headers(options)).withBody(new PartList(parts, bytes));
+    return request("PUT", key, parameters, headers(options)).withBody(new PartList(parts));
   }
 
   /**

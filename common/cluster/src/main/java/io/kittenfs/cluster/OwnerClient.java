@@ -26,7 +26,7 @@ public final class OwnerClient {
   /** The HTTP status of a worker that refers to another one. */
   private static final int MISDIRECTED_REQUEST = ErrorCode.NOT_OWNER.status();
 
-  /** The limits for reads: the longest silence before the response and within it. */
+  /** For reads, until the response begins. */
   private static final Timeouts READ = Timeouts.idle(Duration.ofSeconds(5));
 
   /**
@@ -39,17 +39,9 @@ public final class OwnerClient {
   /** Longer than an owner lets a write wait for a moving slot. */
   private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
 
-  /** A large value must first reach the disks of its owner and of other members. */
-  private static final Duration LARGE_WRITE = Duration.ofSeconds(60);
-
-  /** The lowest rate at which larger ones do, in bytes per second. */
-  private static final long SLOW_COPYING = 16 << 20;
-
-  /** The limit for the largest values: the owner may have crashed. */
-  private static final Duration MAX_SILENCE = Duration.ofHours(1);
-
-  /** For values of unknown size. */
-  private static final Duration DEFAULT_SILENCE = Duration.ofMinutes(5);
+  /** Twice the usual limit, so that an owner whose members are silent can say so first. */
+  private static final Timeouts LARGE_WRITE =
+      Timeouts.idle(Timeouts.TRANSFER.silence().multipliedBy(2));
 
   /** The longest problem that is read, in bytes. */
   static final int MAX_PROBLEM_BYTES = 64 << 10;
@@ -91,6 +83,15 @@ public final class OwnerClient {
 
   private AttemptResult attempt(NodeAddress worker, KvRequest request, Timeouts timeouts) {
     Request sent = request(worker, request);
+    if (request.reads()) {
+      sent.onResponseHeaders(
+          response -> {
+            if (response.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH)
+                > ReplayableBody.SMALL_BYTES) {
+              NodeHttp.allowSilence(sent, Timeouts.TRANSFER.silence());
+            }
+          });
+    }
     try {
       NodeStream response = http.send(sent, timeouts);
       // That answer of an earlier release does not name its cluster.
@@ -110,12 +111,9 @@ public final class OwnerClient {
   }
 
   /** The time limits of a request. */
-  static Timeouts timeouts(KvRequest request) {
+  private static Timeouts timeouts(KvRequest request) {
     if (request.expectContinue()) {
-      long bytes = request.body().map(ReplayableBody::storedLength).orElse(0L);
-      Duration silence =
-          bytes < 0 ? DEFAULT_SILENCE : LARGE_WRITE.plusSeconds(bytes / SLOW_COPYING);
-      return Timeouts.idle(silence.compareTo(MAX_SILENCE) < 0 ? silence : MAX_SILENCE);
+      return LARGE_WRITE;
     }
     return request.reads() ? READ : WRITE;
   }

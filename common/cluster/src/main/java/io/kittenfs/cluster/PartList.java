@@ -10,14 +10,9 @@ import java.util.List;
 /** The list of parts that the owner of a key joins. */
 final class PartList extends ReplayableBody {
   private final byte[] list;
-  private final long bytes;
 
-  /**
-   * @param bytes how many the parts have together
-   */
-  PartList(List<ValuePart> parts, long bytes) {
+  PartList(List<ValuePart> parts) {
     this.list = WireJson.write(parts);
-    this.bytes = bytes;
   }
 
   @Override
@@ -25,12 +20,7 @@ final class PartList extends ReplayableBody {
     return list.length;
   }
 
-  @Override
-  public long storedLength() {
-    return bytes;
-  }
-
-  /** The owner needs as long as for an upload of all parts. */
+  /** The owner may need long, and reports its progress only for such a body. */
   @Override
   public boolean expectContinue() {
     return true;

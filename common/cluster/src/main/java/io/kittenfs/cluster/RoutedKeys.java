@@ -111,10 +111,10 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
-  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts) {
     return write(
-        store -> store.join(key, options, parts, bytes),
-        KvRequests.join(key, options, parts, bytes),
+        store -> store.join(key, options, parts),
+        KvRequests.join(key, options, parts),
         OwnerResponse::written);
   }
 

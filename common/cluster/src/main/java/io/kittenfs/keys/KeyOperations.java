@@ -62,10 +62,9 @@ public interface KeyOperations {
    * Stores values of the key's slot, one after the other, as one value.
    *
    * @param options with a content type
-   * @param bytes the size of all parts together, or -1 if it is unknown
    * @throws KittenException UNAVAILABLE when a part has changed or is gone
    */
-  WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes);
+  WriteResult join(Key key, PutOptions options, List<ValuePart> parts);
 
   /** Deletes a key, or removes entries of its history. Empty if there was nothing to remove. */
   Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal);

@@ -25,11 +25,6 @@ public abstract class ReplayableBody {
   /** How many bytes it has, or -1 when that is not known. */
   public abstract long contentLength();
 
-  /** How many bytes its receiver has to store, or -1 when that is not known. */
-  public long storedLength() {
-    return contentLength();
-  }
-
   /**
    * Its SHA-256, if {@link #writeTo} fails unless the bytes have it. The receiver need not compute
    * it then.

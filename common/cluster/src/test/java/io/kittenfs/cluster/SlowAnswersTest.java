@@ -1,7 +1,5 @@
 package io.kittenfs.cluster;
 
-import static java.time.Duration.ofHours;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -14,7 +12,6 @@ import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.transport.TestClients;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -60,34 +57,6 @@ class SlowAnswersTest {
                   () -> client.attemptBriefly(worker.address(), request),
                   AttemptResult.Answered.class::isInstance);
       assertThat(read(((AttemptResult.Answered) attempt).answer())).isEqualTo("ab");
-    }
-  }
-
-  /** Its owner sends it to other members first. */
-  @Test
-  void aLargerBodyMayBeStoredForLonger() {
-    KvRequest larger = KvRequest.of("PUT", Key.of("a")).withBody(new Gigabytes(2));
-    assertThat(OwnerClient.timeouts(LARGE_PUT).silence()).isEqualTo(ofSeconds(60));
-    assertThat(OwnerClient.timeouts(larger).silence()).isEqualTo(ofSeconds(60 + 128));
-    KvRequest largest = KvRequest.of("PUT", Key.of("a")).withBody(new Gigabytes(1 << 20));
-    assertThat(OwnerClient.timeouts(largest).silence()).isEqualTo(ofHours(1));
-  }
-
-  private static final class Gigabytes extends ReplayableBody {
-    private final long count;
-
-    Gigabytes(long count) {
-      this.count = count;
-    }
-
-    @Override
-    public long contentLength() {
-      return count << 30;
-    }
-
-    @Override
-    public void writeTo(OutputStream out) {
-      throw new UnsupportedOperationException();
     }
   }
 

@@ -255,8 +255,8 @@ public abstract class ClusterKeysContract {
   @Test
   void partsAreJoinedOnlyAsTheyWereChosen() {
     ValuePart part = new ValuePart(key.text(), put(key, TEXT, "tom").etag());
-    keys().join(key, TEXT, List.of(part, part), 6);
-    assertFails(ErrorCode.UNAVAILABLE, () -> keys().join(key, TEXT, List.of(part), 3));
+    keys().join(key, TEXT, List.of(part, part));
+    assertFails(ErrorCode.UNAVAILABLE, () -> keys().join(key, TEXT, List.of(part)));
     assertThat(read()).contains("tomtom");
   }
 

@@ -188,7 +188,7 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts) {
     ByteArrayOutputStream joined = new ByteArrayOutputStream();
     for (ValuePart part : parts) {
       joined.writeBytes(

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * One request and the response to it, as far as routes need them. Keeps routes independent of the
@@ -88,6 +89,14 @@ public interface Exchange extends RequestHeaders {
    * refuse what can be refused before.
    */
   InputStream body() throws IOException;
+
+  /**
+   * Sends a {@code 102 Processing}, if there is a connection. Any thread may call this, but only
+   * after the body has begun, and the response must wait for the result.
+   */
+  default CompletableFuture<?> sendProcessing() {
+    return CompletableFuture.completedFuture(null);
+  }
 
   /** Sets the status of the response. */
   void status(int status);

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** An exchange that leaves everything to another one, but for what a subclass overrides. */
 public abstract class ForwardingExchange implements Exchange {
@@ -82,6 +83,11 @@ public abstract class ForwardingExchange implements Exchange {
   @Override
   public long contentLength() {
     return exchange.contentLength();
+  }
+
+  @Override
+  public CompletableFuture<?> sendProcessing() {
+    return exchange.sendProcessing();
   }
 
   @Override

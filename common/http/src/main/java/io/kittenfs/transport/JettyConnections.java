@@ -17,11 +17,13 @@ import org.eclipse.jetty.client.ContinueProtocolHandler;
 import org.eclipse.jetty.client.Destination;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Origin;
+import org.eclipse.jetty.client.ProcessingProtocolHandler;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpCookieStore;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
@@ -131,6 +133,7 @@ public final class JettyConnections implements Connections {
     client.getContentDecoderFactories().clear();
     client.getProtocolHandlers().clear();
     client.getProtocolHandlers().put(new Accepted());
+    client.getProtocolHandlers().put(new Progressed());
     started.add(client);
     return client;
   }
@@ -143,6 +146,16 @@ public final class JettyConnections implements Connections {
         body.want();
       }
       return null;
+    }
+  }
+
+  /** Like any byte, such a report ends the silence of its connection. */
+  private static final class Progressed extends ProcessingProtocolHandler {
+    @Override
+    protected void onProcessing(Request request, HttpFields fields) {
+      if (request.getBody() instanceof StreamedBody body) {
+        body.progressed();
+      }
     }
   }
 

@@ -1,7 +1,7 @@
 package io.kittenfs.transport;
 
 import io.kittenfs.tasks.Scheduler;
-import java.io.BufferedOutputStream;
+import io.kittenfs.wire.KvProtocol;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -16,10 +16,10 @@ import org.eclipse.jetty.http.HttpStatus;
 
 /** The body of a request, which the thread that waits for the response writes. */
 public final class StreamedBody extends OutputStreamRequestContent {
-  private static final int BUFFER_BYTES = 16 << 10;
 
   private final long length;
   private final Writer writer;
+  private final Runnable onProgress;
   private final CompletableFuture<Void> decided = new CompletableFuture<>();
   private volatile boolean isWanted;
   private volatile boolean isRefused;
@@ -28,7 +28,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
   @FunctionalInterface
   public interface Writer {
     /**
-     * Writes all of it.
+     * Writes all of it. Each write leaves at once.
      *
      * @throws IOException when the receiver fails
      */
@@ -41,7 +41,15 @@ public final class StreamedBody extends OutputStreamRequestContent {
    * @param length in bytes; -1 when it is not known
    */
   public StreamedBody(long length, Writer writer) {
+    this(length, writer, () -> {});
+  }
+
+  /**
+   * @param onProgress runs when the other node reports progress; must not block
+   */
+  public StreamedBody(long length, Writer writer, Runnable onProgress) {
     super(null);
+    this.onProgress = onProgress;
     this.length = length;
     this.writer = writer;
   }
@@ -57,6 +65,11 @@ public final class StreamedBody extends OutputStreamRequestContent {
     decided.complete(null);
   }
 
+  /** Called when the other node reports progress. */
+  public void progressed() {
+    onProgress.run();
+  }
+
   /** Whether some of it may have left this node. */
   boolean isWanted() {
     return isWanted;
@@ -67,6 +80,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
    * is over, or answered, without the body.
    */
   void watch(Request request) {
+    request.headers(fields -> fields.put(KvProtocol.REPORT_PROGRESS, "true"));
     if (!request.getHeaders().contains(HttpHeader.EXPECT)) {
       want();
     }
@@ -90,7 +104,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
       return;
     }
     try {
-      OutputStream out = new BufferedOutputStream(new UntilRefused(), BUFFER_BYTES);
+      OutputStream out = new UntilRefused();
       writer.writeTo(out);
       // Not after a failure: the body would look complete.
       out.close();

@@ -11,6 +11,12 @@ import java.time.Duration;
  *     the body; zero for no limit
  */
 public record Timeouts(Duration silence, Duration deadline, Duration head) {
+  /**
+   * The one limit for transfers of any size, which is also that of servers for a silent client. The
+   * receiver of a {@link StreamedBody} reports its progress, so a slow line is never silent.
+   */
+  public static final Timeouts TRANSFER = idle(Duration.ofSeconds(30));
+
   /** Only a deadline. */
   public static Timeouts within(Duration deadline) {
     return new Timeouts(deadline, deadline, Duration.ZERO);

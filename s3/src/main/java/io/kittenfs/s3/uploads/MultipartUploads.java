@@ -289,7 +289,7 @@ public final class MultipartUploads {
                 PutOptions options =
                     PutOptions.of(sums.isEmpty() ? all : Iterables.getLast(sums).addTo(all))
                         .with(change);
-                WriteResult stored = join(cluster, parts, bytes, target.key(), options);
+                WriteResult stored = join(cluster, parts, target.key(), options);
                 finish(id, ObjectFields.etag(stored) + target.text(), uploaded);
                 return stored;
               });
@@ -356,10 +356,9 @@ public final class MultipartUploads {
   }
 
   /** Stores parts under a key, one after the other. */
-  private WriteResult join(
-      ClusterKeys cluster, List<Part> parts, long bytes, Key key, PutOptions options) {
+  private WriteResult join(ClusterKeys cluster, List<Part> parts, Key key, PutOptions options) {
     if (parts.stream().allMatch(part -> part.key().slot() == key.slot())) {
-      return cluster.join(key, options, parts.stream().map(Part::listed).toList(), bytes);
+      return cluster.join(key, options, parts.stream().map(Part::listed).toList());
     }
     // An upload that an earlier release began: its parts are anywhere.
     return cluster.put(key, options, read(parts));

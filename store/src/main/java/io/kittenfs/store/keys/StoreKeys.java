@@ -159,7 +159,7 @@ public final class StoreKeys implements KeyOperations {
   }
 
   @Override
-  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts, long bytes) {
+  public WriteResult join(Key key, PutOptions options, List<ValuePart> parts) {
     boolean needsBytes =
         options.wantsMd5()
             || options.fields().wantedChecksum().isPresent()

@@ -14,6 +14,9 @@ import io.kittenfs.transport.StreamedBody;
 import io.kittenfs.transport.Timeouts;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +30,7 @@ import org.eclipse.jetty.client.Request;
 public final class HttpDestination implements Destination {
   private static final Timeouts STEP = Timeouts.within(Duration.ofSeconds(5));
 
-  /** Without a deadline, unless the caller sets one: only silence ends it. */
-  private static final Timeouts STREAM = Timeouts.idle(Duration.ofSeconds(60));
+  private static final int BUFFER_BYTES = 16 << 10;
 
   private final NodeHttp http;
   private final NodeAddress address;
@@ -66,13 +68,14 @@ public final class HttpDestination implements Destination {
 
   @Override
   public void receive(SlotArrival arrival, Records records) {
-    byte[] unused = call(stream(arrival, "records", records), STREAM);
+    byte[] unused = call(stream(arrival, "records", records), Timeouts.TRANSFER);
   }
 
   @Override
   public SlotDigest receiveLast(SlotArrival arrival, Records records, Duration deadline) {
     Request request = stream(arrival, "last-records", records);
-    return http.read(request, call(request, STREAM.withDeadline(deadline)), SlotDigest.class);
+    return http.read(
+        request, call(request, Timeouts.TRANSFER.withDeadline(deadline)), SlotDigest.class);
   }
 
   @Override
@@ -129,7 +132,13 @@ public final class HttpDestination implements Destination {
 
   private Request stream(SlotArrival arrival, String step, Records records) {
     return http.command(address, target(arrival.slot() + "/" + step, parameters(arrival)))
-        .body(new StreamedBody(-1, records::writeTo));
+        .body(new StreamedBody(-1, out -> write(records, out)));
+  }
+
+  private static void write(Records records, OutputStream out) throws IOException {
+    OutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
+    records.writeTo(buffered);
+    buffered.flush();
   }
 
   private RequestTarget target(String path, Map<String, Long> parameters) {

@@ -31,6 +31,9 @@ final class SlotMove {
   /** With fewer changes outstanding than this the slot is frozen and the last ones are sent. */
   private static final int FEW_CHANGES = 64;
 
+  /** The same for their bytes, which a slow line must carry while the slot is frozen. */
+  private static final long FEW_BYTES = 1 << 20;
+
   private static final int CATCH_UP_CHANGES = 10_000;
   private static final int CATCH_UP_ROUNDS = 32;
 
@@ -142,7 +145,7 @@ final class SlotMove {
         }
         destination.receive(arrival, changes(export));
       }
-      if (!sent.more() && sent.records() <= FEW_CHANGES) {
+      if (!sent.more() && sent.records() <= FEW_CHANGES && sent.bytes() <= FEW_BYTES) {
         return;
       }
     }

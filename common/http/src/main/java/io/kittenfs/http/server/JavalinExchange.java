@@ -14,9 +14,11 @@ import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpStatus;
 
 /** An exchange on Javalin's context: the only class, besides the bootstrap, that knows Javalin. */
 final class JavalinExchange implements Exchange {
@@ -103,6 +105,14 @@ final class JavalinExchange implements Exchange {
   public InputStream body() throws IOException {
     request.setAttribute(ASKED, true);
     return new ClientStream(request.getInputStream());
+  }
+
+  @Override
+  public CompletableFuture<?> sendProcessing() {
+    return jetty()
+        .getServletContextResponse()
+        .getWrapped()
+        .writeInterim(HttpStatus.PROCESSING_102, HttpFields.EMPTY);
   }
 
   @Override

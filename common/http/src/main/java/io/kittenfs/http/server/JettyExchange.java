@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -234,6 +235,11 @@ final class JettyExchange implements ServedExchange {
     return arrived.length == 0
         ? more
         : new SequenceInputStream(new ByteArrayInputStream(arrived), more);
+  }
+
+  @Override
+  public CompletableFuture<?> sendProcessing() {
+    return response.writeInterim(HttpStatus.PROCESSING_102, HttpFields.EMPTY);
   }
 
   @Override

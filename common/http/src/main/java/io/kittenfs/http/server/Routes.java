@@ -13,11 +13,13 @@ import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
+import io.kittenfs.http.ProgressReports;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.Accept;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
@@ -87,6 +89,17 @@ public final class Routes {
   /** Declares routes without a key that are wrapped, after all checks of their requests. */
   public Routes wrappedBy(UnaryOperator<Route> wrapping) {
     return new Routes(others, keys, metrics, control, access, wrapping);
+  }
+
+  /** The same for routes that tell the calling node of their progress. */
+  public Routes reportingProgress(Scheduler scheduler) {
+    return wrappedBy(
+        route ->
+            exchange -> {
+              try (ProgressReports reporting = new ProgressReports(exchange, scheduler)) {
+                route.handle(reporting);
+              }
+            });
   }
 
   /** Sets what learns of requests that are meant for another node. It must not wait. */

@@ -1,0 +1,111 @@
+package io.kittenfs.http;
+
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.KvProtocol;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.ReadableByteChannel;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * An exchange that tells another node each second that its request makes progress: while bytes of
+ * the body arrive, and from its end until the answer. That node cannot see this by itself, because
+ * the buffers of a slow line hold many seconds of data. So it needs no limit but that on silence. A
+ * route that uses this must limit its own waits.
+ */
+public final class ProgressReports extends ForwardingExchange implements AutoCloseable {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final Scheduler scheduler;
+
+  private volatile boolean hasRead;
+  private volatile boolean hasReadAll;
+
+  // Guarded by this.
+  private Scheduler.Timer timer = () -> {};
+  private CompletableFuture<?> sending = CompletableFuture.completedFuture(null);
+  private boolean isOver;
+
+  /** Close it before anything else answers the request. */
+  public ProgressReports(Exchange exchange, Scheduler scheduler) {
+    super(exchange);
+    this.scheduler = scheduler;
+  }
+
+  @Override
+  public InputStream body() throws IOException {
+    InputStream body = super.body();
+    if (header(KvProtocol.REPORT_PROGRESS).isEmpty()) {
+      return body;
+    }
+    schedule();
+    return new FilterInputStream(body) {
+      @Override
+      public int read() throws IOException {
+        return noted(super.read());
+      }
+
+      @Override
+      public int read(byte[] bytes, int offset, int length) throws IOException {
+        return noted(super.read(bytes, offset, length));
+      }
+    };
+  }
+
+  private int noted(int result) {
+    hasRead = true;
+    hasReadAll = result < 0;
+    return result;
+  }
+
+  private synchronized void schedule() {
+    timer.cancel();
+    timer = scheduler.after(INTERVAL, this::report);
+  }
+
+  private synchronized void report() {
+    if (!isOver) {
+      if ((hasRead || hasReadAll) && sending.isDone()) {
+        hasRead = false;
+        sending = sendProcessing();
+      }
+      schedule();
+    }
+  }
+
+  @Override
+  public OutputStream output() throws IOException {
+    close();
+    return super.output();
+  }
+
+  @Override
+  public void send(ReadableByteChannel body) throws IOException {
+    close();
+    super.send(body);
+  }
+
+  @Override
+  public void reset() {
+    close();
+    super.reset();
+  }
+
+  /** Ends the reports. Idempotent. */
+  @Override
+  public void close() {
+    CompletableFuture<?> last;
+    synchronized (this) {
+      isOver = true;
+      timer.cancel();
+      last = sending;
+    }
+    if (!last.isDone()) {
+      // The idle timeout of the connection ends it.
+      boolean unused = scheduler.awaitUninterruptibly(last, Scheduler.FOREVER);
+    }
+  }
+}
