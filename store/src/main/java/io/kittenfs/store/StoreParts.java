@@ -139,7 +139,8 @@ final class StoreParts implements Closeable {
             bytes -> space.makeRoom(bytes, scheduler),
             time,
             random,
-            peers);
+            peers,
+            scheduler);
 
     this.keeper =
         new BlobKeeper(peers, values, reaper, new BlobScan(database, files), damage, time, upkeep);

@@ -10,7 +10,6 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.BlobFiles;
-import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.PutCommand;
@@ -27,14 +26,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,14 +81,7 @@ class CommandSizeTest {
     long bytes = records.stream().mapToLong(record -> record.value().size()).sum();
     TransferFormat.writeEnd(out, new TransferFormat.End(records.size(), bytes));
     List<Integer> sizes = new ArrayList<>();
-    StagedValues values =
-        new StagedValues(
-            StoreOptions.DEFAULT_INLINE_MAX,
-            new BlobFiles(directory),
-            more -> {},
-            InstantSource.system(),
-            new Random(),
-            BlobPeers.NONE);
+    StagedValues values = TestStores.receiver(new BlobFiles(directory));
     try (RecordReceiver receiver =
         new RecordReceiver(
             values, batch -> sizes.add(checkedSize(new MoveInCommand.Write(0, 1, 1, batch))))) {

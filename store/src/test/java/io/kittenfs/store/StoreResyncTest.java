@@ -13,6 +13,7 @@ import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.SnapshotInstall;
 import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.store.transfer.StoreSnapshot;
+import io.kittenfs.tasks.SystemScheduler;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +49,8 @@ class StoreResyncTest {
             engine(),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
             InstantSource.system(),
-            new Random(1));
+            new Random(1),
+            new SystemScheduler());
     try (Store store = open()) {
       TestStores.put(store, "old", "as it was");
     }

@@ -1,5 +1,6 @@
 package io.kittenfs.store;
 
+import com.google.common.hash.Hashing;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
@@ -11,6 +12,7 @@ import io.kittenfs.log.LogFactory;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.StagedValues;
@@ -20,6 +22,7 @@ import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.SystemScheduler;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -137,10 +140,14 @@ public final class TestStores {
 
   /** Creates a blob of one byte with this id. */
   static void makeBlob(BlobFiles files, BlobId id) {
-    try (ValueWriter writer =
-        new ValueWriter(0, files, () -> id, InstantSource.system(), more -> {})) {
-      writer.write(0);
-      writer.finish();
+    byte[] bytes = {0};
+    try {
+      receiver(files)
+          .receive(
+              new BlobContent(id, Hashing.sha256().hashBytes(bytes), 1),
+              () -> new ByteArrayInputStream(bytes));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -152,7 +159,8 @@ public final class TestStores {
         more -> {},
         InstantSource.system(),
         new Random(),
-        BlobPeers.NONE);
+        BlobPeers.NONE,
+        new SystemScheduler());
   }
 
   /** The value's bytes, if the key exists. */

@@ -2,6 +2,7 @@ package io.kittenfs.store.blob;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.io.ByteStreams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.Directories;
@@ -46,17 +47,44 @@ public final class BlobFiles {
   }
 
   /**
-   * Creates the directories, and removes files that were incomplete when the store last ended. Call
-   * this first.
+   * Creates the directories, and completes or removes the files that were staged when the store
+   * last ended. Call this first.
    *
    * @throws IOException when the directories cannot be created
    */
   public void open() throws IOException {
     Directories.create(directory);
     Directories.create(staging);
-    files(staging).forEach(BlobFiles::discard);
+    for (Path staged : files(staging)) {
+      recover(staged);
+    }
     if (Files.isDirectory(damaged)) {
       files(damaged).forEach(BlobFiles::discard);
+    }
+  }
+
+  /** After a loss of power, a complete file may have its first name again. */
+  private void recover(Path staged) throws IOException {
+    String name = staged.getFileName().toString();
+    if (BlobId.isHex(name) && Files.isRegularFile(staged) && isWhole(staged, new BlobId(name))) {
+      // The process may have been killed before it had synced them.
+      try (FileChannel file = FileChannel.open(staged, StandardOpenOption.WRITE)) {
+        file.force(true);
+      }
+      completeDurably(new BlobId(name));
+    } else {
+      discard(staged);
+    }
+  }
+
+  private static boolean isWhole(Path staged, BlobId id) throws IOException {
+    try (BlobFile file = BlobFile.open(staged, id)) {
+      return file.hasChecksums() && ByteStreams.exhaust(file.stream()) == file.size();
+    } catch (IOException e) {
+      if (BlobReader.isDamage(e)) {
+        return false;
+      }
+      throw e;
     }
   }
 
@@ -70,19 +98,37 @@ public final class BlobFiles {
         staging.resolve(id.hex()), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
   }
 
+  /** Makes the names of staged files durable. */
+  void syncStaged() throws IOException {
+    Directories.sync(staging);
+  }
+
   /**
-   * Gives a staged, synced file its final name, durably.
-   *
-   * @throws IOException when the disk fails
+   * Gives a staged file its final name. Its bytes and its first name must be durable. The rename
+   * needs no sync: a crash leaves one of the two names, and {@link #open} repeats it.
    */
   void complete(BlobId id) throws IOException {
     Path target = path(id);
-    makeDurable(target.getParent());
+    if (!Files.isDirectory(target.getParent())) {
+      Files.createDirectories(target.getParent());
+    }
     if (Files.isDirectory(target)) {
       // It has lost its index, and a rename cannot replace a directory.
       delete(id);
     }
-    Directories.moveInto(staging.resolve(id.hex()), target);
+    Files.move(
+        staging.resolve(id.hex()),
+        target,
+        StandardCopyOption.ATOMIC_MOVE,
+        StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /** The same for a blob whose first name may not be durable. */
+  private void completeDurably(BlobId id) throws IOException {
+    Path fanOut = path(id).getParent();
+    makeDurable(fanOut);
+    complete(id);
+    Directories.sync(fanOut);
   }
 
   /**
@@ -180,7 +226,7 @@ public final class BlobFiles {
       if (JoinedBlob.create(staging.resolve(blob.id().hex()), parts, this::path) != blob.size()) {
         throw new IOException("the parts do not have " + blob.size() + " bytes");
       }
-      complete(blob.id());
+      completeDurably(blob.id());
     } finally {
       discardStaged(blob.id());
     }

@@ -8,6 +8,7 @@ import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.TransferFormat;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,7 @@ public final class StagedValues {
   private final InstantSource clock;
   private final RandomGenerator random;
   private final BlobPeers peers;
+  private final Scheduler scheduler;
 
   /** The blobs that were sent to other copies, and that no record names yet. */
   private final Set<BlobId> replicated = ConcurrentHashMap.newKeySet();
@@ -57,7 +60,9 @@ public final class StagedValues {
       ValueWriter.Room room,
       InstantSource clock,
       RandomGenerator random,
-      BlobPeers peers) {
+      BlobPeers peers,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.inlineMax = inlineMax;
     this.files = files;
     this.room = room;
@@ -73,7 +78,7 @@ public final class StagedValues {
 
   /** Starts a value. */
   public ValueWriter newValue() {
-    return new ValueWriter(inlineMax, files, () -> BlobId.random(random), clock, room);
+    return writer(inlineMax, () -> BlobId.random(random));
   }
 
   /** Names a large value whose file is lost. */
@@ -83,7 +88,11 @@ public final class StagedValues {
 
   /** Starts a value that gets a file even if it is small. */
   public ValueWriter newBlob() {
-    return new ValueWriter(0, files, () -> BlobId.random(random), clock, room);
+    return writer(0, () -> BlobId.random(random));
+  }
+
+  private ValueWriter writer(int inMemory, Supplier<BlobId> id) {
+    return new ValueWriter(inMemory, () -> new StagedFile(files, id.get(), scheduler), clock, room);
   }
 
   /**
@@ -163,7 +172,7 @@ public final class StagedValues {
 
   private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
     try (InputStream bytes = sent.open();
-        ValueWriter writer = new ValueWriter(0, files, blob::id, clock, room)) {
+        ValueWriter writer = writer(0, blob::id)) {
       byte[] buffer = new byte[COPY_BYTES];
       long left = blob.size();
       for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {

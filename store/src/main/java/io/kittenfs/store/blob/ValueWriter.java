@@ -4,20 +4,16 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Digests;
-import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.TransferFormat;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /**
  * Receives the bytes of a new value with constant memory: a small value stays in memory, a larger
@@ -34,17 +30,16 @@ public final class ValueWriter extends OutputStream {
   private static final long SPACE_CHECK_BYTES = 1 << 20;
 
   private final int inlineMax;
-  private final BlobFiles files;
-  private final Supplier<BlobId> ids;
+  private final NewFile newFile;
   private final InstantSource clock;
   private final Room room;
   private final MessageDigest digest;
 
   private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
   private int buffered;
-  private BlobId blob;
-  private FileChannel channel;
-  private BlobTrailer trailer;
+
+  /** Null while the value is in memory. */
+  private StagedFile file;
 
   /** Null while it is computed. */
   private byte[] knownDigest;
@@ -52,7 +47,6 @@ public final class ValueWriter extends OutputStream {
   private long size;
   private long nextSpaceCheck;
   private LongConsumer sizeCheck = any -> {};
-  private boolean finished;
 
   /** The space on the disk. */
   @FunctionalInterface
@@ -65,15 +59,18 @@ public final class ValueWriter extends OutputStream {
     void require(long bytes);
   }
 
+  /** Creates the file of a value that needs one. */
+  @FunctionalInterface
+  interface NewFile {
+    StagedFile create() throws IOException;
+  }
+
   /**
    * @param inlineMax the maximum number of bytes that are kept in memory
-   * @param ids provides the name of the file, if one is needed
    */
-  public ValueWriter(
-      int inlineMax, BlobFiles files, Supplier<BlobId> ids, InstantSource clock, Room room) {
+  ValueWriter(int inlineMax, NewFile newFile, InstantSource clock, Room room) {
     this.inlineMax = inlineMax;
-    this.files = files;
-    this.ids = ids;
+    this.newFile = newFile;
     this.clock = clock;
     this.room = room;
 
@@ -86,7 +83,7 @@ public final class ValueWriter extends OutputStream {
       digest.update(bytes, offset, length);
     }
     size += length;
-    if (channel == null && size <= inlineMax) {
+    if (file == null && size <= inlineMax) {
       keep(bytes, offset, length);
     } else {
       spill(bytes, offset, length);
@@ -147,27 +144,14 @@ public final class ValueWriter extends OutputStream {
         room.require(length);
         nextSpaceCheck = size + SPACE_CHECK_BYTES;
       }
-      if (channel == null) {
-        blob = ids.get();
-        channel = files.stage(blob);
-        trailer = new BlobTrailer();
-        append(buffer, 0, buffered);
+      if (file == null) {
+        file = newFile.create();
+        file.append(buffer, 0, buffered);
         buffer = new byte[0];
       }
-      append(bytes, offset, length);
+      file.append(bytes, offset, length);
     } catch (IOException e) {
       throw failed(e);
-    }
-  }
-
-  private void append(byte[] bytes, int offset, int length) throws IOException {
-    trailer.update(bytes, offset, length);
-    writeFully(ByteBuffer.wrap(bytes, offset, length));
-  }
-
-  private void writeFully(ByteBuffer bytes) throws IOException {
-    while (bytes.hasRemaining()) {
-      channel.write(bytes);
     }
   }
 
@@ -195,17 +179,12 @@ public final class ValueWriter extends OutputStream {
   }
 
   private StagedValue finish(byte[] sha256) {
-    if (channel == null) {
-      finished = true;
+    if (file == null) {
       return new InlineValue(buffer, 0, buffered, sha256);
     }
     try {
-      writeFully(trailer.finish(blob));
-      channel.force(true);
-      channel.close();
-      files.complete(blob);
-      finished = true;
-      return new BlobValue(blob, size, sha256, clock.millis());
+      file.complete();
+      return new BlobValue(file.id(), size, sha256, clock.millis());
     } catch (IOException e) {
       throw failed(e);
     }
@@ -222,14 +201,8 @@ public final class ValueWriter extends OutputStream {
   /** Discards the value unless it was finished. Idempotent. */
   @Override
   public void close() {
-    if (channel == null || finished) {
-      return;
+    if (file != null) {
+      file.close();
     }
-    try {
-      channel.close();
-    } catch (IOException e) {
-      // The file is removed in any case.
-    }
-    files.discardStaged(blob);
   }
 }

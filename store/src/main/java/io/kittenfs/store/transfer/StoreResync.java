@@ -7,6 +7,7 @@ import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.database.StoreDatabases;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -22,6 +23,7 @@ public final class StoreResync {
   private final SpaceGuard space;
   private final InstantSource clock;
   private final RandomGenerator random;
+  private final Scheduler scheduler;
 
   /**
    * @param directory the directory of the store
@@ -32,7 +34,9 @@ public final class StoreResync {
       Engine engine,
       SpaceGuard space,
       InstantSource clock,
-      RandomGenerator random) {
+      RandomGenerator random,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.directory = directory;
     this.databases = new StoreDatabases(directory, engine);
     this.space = space;
@@ -60,7 +64,8 @@ public final class StoreResync {
     BlobFiles files = new BlobFiles(directory.resolve("blobs"));
     files.open();
     databases.removeOthers();
-    StagedValues values = new StagedValues(0, files, space::check, clock, random, BlobPeers.NONE);
+    StagedValues values =
+        new StagedValues(0, files, space::check, clock, random, BlobPeers.NONE, scheduler);
     return new SnapshotInstall(
         databases,
         files,

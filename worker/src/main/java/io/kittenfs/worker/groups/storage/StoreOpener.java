@@ -95,7 +95,7 @@ public record StoreOpener(
 
   /** Replaces the database of a copy that is not open. */
   StoreResync resync(int group) {
-    return new StoreResync(place(group), engine, space, clock, random);
+    return new StoreResync(place(group), engine, space, clock, random, scheduler);
   }
 
   private Store open(Path directory, StoreOptions options, String log) throws IOException {

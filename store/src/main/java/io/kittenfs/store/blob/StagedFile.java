@@ -1,0 +1,107 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.files.IoAction;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * The file of a large value while it is written. Its name and most of its bytes are synced on
+ * another thread meanwhile, so that one short sync is left at the end. Used by one thread at a
+ * time.
+ */
+final class StagedFile implements AutoCloseable {
+  private static final long BYTES_PER_SYNC = 16 << 20;
+
+  private final BlobFiles files;
+  private final Scheduler scheduler;
+  private final FileChannel channel;
+  private final BlobTrailer trailer = new BlobTrailer();
+
+  private BlobId id;
+  private CompletableFuture<Void> sync = CompletableFuture.completedFuture(null);
+  private long unsynced;
+  private boolean isComplete;
+
+  StagedFile(BlobFiles files, BlobId id, Scheduler scheduler) throws IOException {
+    this.files = files;
+    this.scheduler = scheduler;
+    this.id = id;
+    this.channel = files.stage(id);
+    syncMeanwhile(files::syncStaged);
+  }
+
+  BlobId id() {
+    return id;
+  }
+
+  void append(byte[] bytes, int offset, int length) throws IOException {
+    trailer.update(bytes, offset, length);
+    write(ByteBuffer.wrap(bytes, offset, length));
+    unsynced += length;
+    if (unsynced >= BYTES_PER_SYNC) {
+      unsynced = 0;
+      syncMeanwhile(() -> channel.force(false));
+    }
+  }
+
+  private void write(ByteBuffer bytes) throws IOException {
+    while (bytes.hasRemaining()) {
+      channel.write(bytes);
+    }
+  }
+
+  /** The system reports a failed write to only one sync, so each result is awaited. */
+  private void syncMeanwhile(IoAction action) throws IOException {
+    awaitSync();
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    scheduler
+        .threads("blob-sync")
+        .execute(
+            () -> {
+              try {
+                action.run();
+                result.complete(null);
+              } catch (IOException | RuntimeException | Error e) {
+                result.completeExceptionally(e);
+              }
+            });
+    sync = result;
+  }
+
+  private void awaitSync() throws IOException {
+    try {
+      scheduler.join(sync);
+    } catch (CompletionException e) {
+      throw new IOException("the file could not be synced", e.getCause());
+    }
+  }
+
+  /** Ends the file, and makes it a blob that survives a loss of power. */
+  void complete() throws IOException {
+    write(trailer.finish(id));
+    channel.force(true);
+    awaitSync();
+    channel.close();
+    files.complete(id);
+    isComplete = true;
+  }
+
+  /** Removes the file unless it is complete. Idempotent. */
+  @Override
+  public void close() {
+    if (isComplete) {
+      return;
+    }
+    try {
+      channel.close();
+    } catch (IOException e) {
+      // The file is removed in any case.
+    }
+    files.discardStaged(id);
+  }
+}
