@@ -12,7 +12,8 @@ import java.time.Instant;
  * @param size the size of its value in bytes
  * @param etag the entity tag of its value, with quotes; null for a deleted key
  * @param contentType the type of its value
- * @param digest the digest of its value: {@code sha-256:} and 64 hex digits
+ * @param digest the digest of its value: {@code sha-256:} and 64 hex digits. A part of an
+ *     unfinished upload below {@code .s3/} may have {@code crc32c:} and 8
  * @param md5 the MD5 of its value in hex; null if its PUT did not ask for it
  * @param partsMd5 that of its parts; null unless it was uploaded in parts
  * @param modifiedAt when its value was stored

@@ -1007,7 +1007,7 @@ components:
         size: {type: integer}
         etag: {type: string}
         content_type: {type: string}
-        digest: {type: string, pattern: "^sha-256:[0-9a-f]{64}$"}
+        digest: {type: string, pattern: "^(sha-256:[0-9a-f]{64}|crc32c:[0-9a-f]{8})$"}
         md5: {type: string, pattern: "^[0-9a-f]{32}$"}
         parts_md5: {type: string, description: the ETag for S3 of a value that was uploaded in parts}
         modified_at: {type: string, format: date-time}

@@ -11,6 +11,7 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.StagedValues;
@@ -177,6 +178,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     try (OpenValue value =
             commands.reader().get(key.hash(), same).orElseThrow(RestoreCommand::changedMeanwhile);
         ValueWriter copy = values.newValue()) {
+      copy.useSha256(ValueDigests.isSha256(old.metadata().digest()));
       value.writeTo(copy, 0, old.metadata().size());
       return copy.finish(old.metadata().digest());
     } catch (IOException e) {

@@ -120,6 +120,11 @@ public final class Store implements Closeable {
     return parts.writer.begin(key, request);
   }
 
+  /** Whether all workers know parts without a SHA-256. */
+  public boolean knowsPartsWithCrc() {
+    return parts.writer.knowsPartsWithCrc();
+  }
+
   /** Whether a value of this many bytes can be stored now without blocking. */
   public boolean canTryPut(int bytes) {
     return bytes <= parts.values.inlineMax() && parts.submitter.isClockReady();

@@ -87,6 +87,11 @@ final class StoreWriter {
     }
   }
 
+  /** As {@link Store#knowsPartsWithCrc}. */
+  boolean knowsPartsWithCrc() {
+    return commonFormat.getAsInt() >= WorkerFormat.PARTS_WITH_CRC;
+  }
+
   /** As {@link Store#remembers}. */
   boolean remembers(Key key, IdempotencyKey once) {
     int slot = key.hash().slot(slots);

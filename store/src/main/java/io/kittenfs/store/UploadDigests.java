@@ -1,6 +1,8 @@
 package io.kittenfs.store;
 
 import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Digests;
@@ -18,7 +20,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,11 +82,8 @@ final class UploadDigests implements AutoCloseable {
     private final AtomicBoolean isQueued = new AtomicBoolean();
     private final MessageDigest value = Digests.of("SHA-256");
 
-    /**
-     * Of the digests of the parts that {@link #value} has. The client may complete the upload with
-     * others.
-     */
-    private final MessageDigest seen = Digests.of("SHA-256");
+    /** The parts that {@link #value} has. The client may complete the upload with others. */
+    private Hasher seen = Hashing.sha256().newHasher();
 
     private int count;
     private boolean isComplete;
@@ -102,7 +100,8 @@ final class UploadDigests implements AutoCloseable {
           if (next.isEmpty()) {
             return;
           }
-          add(next.get(0));
+          note(seen, next.get(0));
+          read(next.get(0));
         }
       } catch (KittenException e) {
         LOGGER.debug("The digest of {} is computed later", prefix, e);
@@ -112,23 +111,27 @@ final class UploadDigests implements AutoCloseable {
 
     void complete(List<Metadata> parts) {
       isComplete = true;
-      MessageDigest wanted = Digests.of("SHA-256");
-      parts.stream().limit(count).forEach(part -> wanted.update(part.digest().asBytes()));
-      if (!Arrays.equals(wanted.digest(), seen.digest())) {
+      Hasher wanted = Hashing.sha256().newHasher();
+      parts.stream().limit(count).forEach(part -> note(wanted, part));
+      if (!wanted.hash().equals(seen.hash())) {
         reset();
       }
-      parts.subList(count, parts.size()).forEach(this::add);
+      parts.subList(count, parts.size()).forEach(this::read);
+    }
+
+    private static void note(Hasher list, Metadata part) {
+      list.putBytes(part.key().hash().bytes())
+          .putLong(part.version())
+          .putBytes(part.digest().asBytes());
     }
 
     private void reset() {
       value.reset();
-      seen.reset();
+      seen = Hashing.sha256().newHasher();
       count = 0;
     }
 
-    private void add(Metadata part) {
-      // First, so that a part that was read only in part matches no list.
-      seen.update(part.digest().asBytes());
+    private void read(Metadata part) {
       try (OpenValue found =
           reader.get(part.key().hash()).orElseThrow(ValuePart.of(part)::changed)) {
         ValuePart.of(part).require(found.metadata());

@@ -1,7 +1,6 @@
 package io.kittenfs.app.backup;
 
 import com.google.common.collect.Maps;
-import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
 import com.google.common.io.ByteStreams;
@@ -17,6 +16,7 @@ import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.ValueDigests;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -113,8 +113,7 @@ record SavedValue(
 
   /** Compares {@code Repr-Digest} with the digest in a list. */
   private static boolean isDigestOf(String field, ListingEntry listed) {
-    HashCode sha256 = HashCode.fromString(listed.digest().replaceFirst("^sha-256:", ""));
-    return Metadata.reprDigestOf(sha256).equals(field);
+    return listed.digest().equals(ValueDigests.text(Metadata.parseReprDigest(field)));
   }
 
   /** Whether the header of a response shows this value, with its fields and its expiry. */

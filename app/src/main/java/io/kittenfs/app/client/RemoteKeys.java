@@ -1,6 +1,7 @@
 package io.kittenfs.app.client;
 
 import com.google.common.base.Strings;
+import com.google.common.hash.HashCode;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.api.internal.NodeInfo;
@@ -16,6 +17,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
@@ -82,11 +84,18 @@ public final class RemoteKeys {
   /**
    * A key in a list, with the properties of its value.
    *
-   * @param digest SHA-256 of the value as hex digits
+   * @param digest SHA-256 of the value as hex digits; for a part of an upload, maybe another digest
+   *     after its name
    * @param version its id, if the value may not be the present one; otherwise null
    */
   public record Entry(
       String key, long size, String etag, String digest, GivenTimes times, String version) {
+    /** Whether its value has the SHA-256 in this {@code Repr-Digest}. */
+    public boolean hasDigest(String field) {
+      return !digest.contains(":")
+          && Metadata.reprDigestOf(HashCode.fromString(digest)).equals(field);
+    }
+
     /** A request for its value. */
     public Call call(String method) {
       return version == null ? Call.ofKey(method, key) : Call.ofVersion(method, key, version);

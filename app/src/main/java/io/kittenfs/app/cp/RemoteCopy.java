@@ -1,6 +1,5 @@
 package io.kittenfs.app.cp;
 
-import com.google.common.hash.HashCode;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StoredFields;
@@ -8,7 +7,6 @@ import io.kittenfs.client.Value;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
-import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -104,10 +102,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
   private boolean isThere(Optional<Present> present) throws IOException {
     Optional<Instant> expires = isMove ? source.times().expires() : Optional.empty();
     return present.isPresent()
-        && present
-            .get()
-            .digest()
-            .equals(Metadata.reprDigestOf(HashCode.fromString(source.digest())))
+        && source.hasDigest(present.get().digest())
         && present.get().expires().equals(expires.map(RemoteCopy::inSeconds))
         && present.get().fields().equals(fieldsOfSource())
         && (!isMove || isListed());

@@ -1,7 +1,6 @@
 package io.kittenfs.app.mirror;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.hash.HashCode;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.StoredFields;
@@ -12,7 +11,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -75,10 +73,7 @@ final class ClusterTarget implements MirrorTarget {
     boolean withModified = setsModified();
     Optional<Value> present = head(key);
     if (present
-        .filter(
-            it ->
-                Metadata.reprDigestOf(HashCode.fromString(entry.digest()))
-                    .equals(it.header(ValueHeaders.DIGEST).orElse("")))
+        .filter(it -> entry.hasDigest(it.header(ValueHeaders.DIGEST).orElse("")))
         .isPresent()) {
       try (Value wanted = source.send("HEAD", entry.key())) {
         return fields(wanted, withModified).equals(fields(present.get(), withModified));

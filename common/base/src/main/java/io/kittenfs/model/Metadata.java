@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param modified when this value was stored
  * @param fields as they were put; they include a type
  * @param size the size of the value in bytes
- * @param digest the SHA-256 of the value
+ * @param digest nearly always the SHA-256 of the value; see {@link ValueDigests}
  * @param expires when the key expires; empty for never
  */
 public record Metadata(
@@ -98,6 +98,11 @@ public record Metadata(
   /** The same with another expiry time; empty for never. */
   public Metadata withExpiry(Optional<Instant> other) {
     return new Metadata(key, version, created, modified, fields, size, digest, other, origin);
+  }
+
+  /** The same with another digest. */
+  public Metadata withDigest(HashCode other) {
+    return new Metadata(key, version, created, modified, fields, size, other, expires, origin);
   }
 
   /** The same with other fields. */

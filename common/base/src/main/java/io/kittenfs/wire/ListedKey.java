@@ -10,6 +10,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +101,7 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
         metadata.size(),
         isFormer ? null : metadata.etag(),
         metadata.contentType(),
-        "sha-256:" + metadata.digest(),
+        ValueDigests.text(metadata.digest()),
         metadata.md5().orElse(null),
         metadata.fields().values().get(RepresentationFields.PARTS_MD5),
         metadata.modified(),

@@ -29,6 +29,9 @@ public final class WorkerFormat {
   /** Versions, the origins of values, and several held values of a key. */
   public static final int HISTORY = 5;
 
+  /** Parts of uploads without a SHA-256 of their own. */
+  public static final int PARTS_WITH_CRC = 5;
+
   private WorkerFormat() {}
 
   /** The refusal of something that needs a later format. */

@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import com.google.common.hash.HashCode;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionTag;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public record ValueInfo(
         stored.expires().map(ValueInfo::inSeconds),
         stored.fields(),
         stored.size(),
-        Optional.of(stored.digest()),
+        Optional.of(stored.digest()).filter(ValueDigests::isSha256),
         stored.versionTag());
   }
 

@@ -43,7 +43,7 @@ const details = (value, caller, isPublic, steps) => {
       Type: value.content_type,
       Modified: time(value.modified_at),
       Expires: time(value.expires_at) ?? 'Never',
-      'SHA-256': h('code', {}, value.digest.replace('sha-256:', '')),
+      [value.digest.split(':')[0].toUpperCase()]: h('code', {}, value.digest.split(':')[1]),
     }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
     history(value, caller, () => box.close()),
     h('div.row', {},

@@ -3,6 +3,7 @@ package io.kittenfs.store.blob;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.IoAction;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.StagedValue;
@@ -173,6 +174,7 @@ public final class StagedValues {
   private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
     try (InputStream bytes = sent.open();
         ValueWriter writer = writer(0, blob::id)) {
+      writer.useSha256(ValueDigests.isSha256(blob.digest()));
       byte[] buffer = new byte[COPY_BYTES];
       long left = blob.size();
       for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {

@@ -3,16 +3,16 @@ package io.kittenfs.store.blob;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.Digests;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.TransferFormat;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
 
 /**
@@ -33,13 +33,18 @@ public final class ValueWriter extends OutputStream {
   private final NewFile newFile;
   private final InstantSource clock;
   private final Room room;
-  private final MessageDigest digest;
 
   private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
   private int buffered;
 
   /** Null while the value is in memory. */
   private StagedFile file;
+
+  private boolean hasSha256 = true;
+  private Semaphore cores = new Semaphore(0);
+
+  /** Null before the first byte. */
+  private ParallelDigest digest;
 
   /** Null while it is computed. */
   private byte[] knownDigest;
@@ -73,14 +78,12 @@ public final class ValueWriter extends OutputStream {
     this.newFile = newFile;
     this.clock = clock;
     this.room = room;
-
-    this.digest = Digests.of("SHA-256");
   }
 
   @Override
   public void write(byte[] bytes, int offset, int length) {
     if (knownDigest == null) {
-      digest.update(bytes, offset, length);
+      begunDigest().update(bytes, offset, length);
     }
     size += length;
     if (file == null && size <= inlineMax) {
@@ -118,13 +121,34 @@ public final class ValueWriter extends OutputStream {
    * again.
    */
   public void useCheckedDigest(HashCode sha256) {
-    knownDigest = sha256.asBytes();
+    if (hasSha256) {
+      knownDigest = sha256.asBytes();
+    }
   }
 
-  /** The SHA-256 of the value, after its last bytes. */
-  public byte[] sha256() {
+  /** Chooses the kind of its digest, first of all; see {@link ValueDigests}. */
+  public void useSha256(boolean isWanted) {
+    hasSha256 = isWanted;
+  }
+
+  /** Lets the SHA-256 of a large value take one of these cores, before the first byte. */
+  public void digestOn(Semaphore others) {
+    cores = others;
+  }
+
+  private ParallelDigest begunDigest() {
+    if (digest == null) {
+      digest =
+          new ParallelDigest(ValueDigests.begin(hasSha256), hasSha256 ? cores : new Semaphore(0));
+    }
+    return digest;
+  }
+
+  /** The digest of the value, after its last bytes. */
+  public byte[] digest() {
     if (knownDigest == null) {
-      knownDigest = digest.digest();
+      knownDigest = begunDigest().digest();
+      digest.release();
     }
     return knownDigest;
   }
@@ -162,32 +186,27 @@ public final class ValueWriter extends OutputStream {
    * @throws KittenException DISK_FULL or INTERNAL when the disk fails
    */
   public StagedValue finish() {
-    return finish(sha256());
+    if (file == null) {
+      return new InlineValue(buffer, 0, buffered, digest());
+    }
+    try {
+      file.complete();
+      return new BlobValue(file.id(), size, digest(), clock.millis());
+    } catch (IOException e) {
+      throw failed(e);
+    }
   }
 
   /**
-   * As {@link #finish()}, for a value that must have this SHA-256.
+   * As {@link #finish()}, for a value that must have this digest.
    *
    * @throws KittenException BAD_GATEWAY when it has a different one; nothing is stored then
    */
   public StagedValue finish(HashCode expected) {
-    byte[] sha256 = sha256();
-    if (!expected.equals(HashCode.fromBytes(sha256))) {
+    if (!expected.equals(HashCode.fromBytes(digest()))) {
       throw TransferFormat.damaged();
     }
-    return finish(sha256);
-  }
-
-  private StagedValue finish(byte[] sha256) {
-    if (file == null) {
-      return new InlineValue(buffer, 0, buffered, sha256);
-    }
-    try {
-      file.complete();
-      return new BlobValue(file.id(), size, sha256, clock.millis());
-    } catch (IOException e) {
-      throw failed(e);
-    }
+    return finish();
   }
 
   private KittenException failed(IOException cause) {
@@ -201,6 +220,9 @@ public final class ValueWriter extends OutputStream {
   /** Discards the value unless it was finished. Idempotent. */
   @Override
   public void close() {
+    if (digest != null) {
+      digest.release();
+    }
     if (file != null) {
       file.close();
     }

@@ -42,8 +42,9 @@ public final class BodyRules {
   /** Where such files are; if empty, they are refused. */
   private final Optional<ImportDirectory> imports;
 
-  /** For the MD5s of large values. */
-  private final Semaphore cores = new Semaphore(Runtime.getRuntime().availableProcessors() - 1);
+  /** For the MD5 and the SHA-256 of large values, on all cores but the receiver's. */
+  private final Semaphore cores =
+      new Semaphore(2 * (Runtime.getRuntime().availableProcessors() - 1));
 
   private BodyRules(long maximumBytes, boolean hasImports, Optional<ImportDirectory> imports) {
     this.hasImports = hasImports;
@@ -79,6 +80,7 @@ public final class BodyRules {
       throws IOException {
     RepresentationFields fields = options.fields();
     String contentType = fields.contentType().orElse("");
+    writer.digestOn(cores);
     body.checkedSha256().ifPresent(writer::useCheckedDigest);
     try (DigestCheck digests = new DigestCheck(options, writer, body.checkedMd5(), cores)) {
       GuessedType guess = new GuessedType(writer);

@@ -9,6 +9,7 @@ import io.kittenfs.keys.PutOptions;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.blob.ParallelDigest;
 import io.kittenfs.store.blob.ValueWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -77,7 +78,7 @@ final class DigestCheck implements AutoCloseable {
     OutputStream watched = checksum.map(sum -> sum.watching(value)).orElse(value);
     for (DigestClaims.Claim claim : claims.ofValue()) {
       if (claim.algorithm().equals("SHA-256")) {
-        digests.put(claim, writer::sha256);
+        digests.put(claim, writer::digest);
       } else {
         watched = new DigestOutputStream(watched, begin(claim));
       }
@@ -85,8 +86,8 @@ final class DigestCheck implements AutoCloseable {
     if (!wantsMd5 || knownMd5.isPresent()) {
       return watched;
     }
-    md5 = new ParallelDigest(watched, Digests.of("MD5"), cores);
-    return md5;
+    md5 = new ParallelDigest(Digests.of("MD5"), cores);
+    return new Checksum(md5::update, md5::digest).watching(watched);
   }
 
   private MessageDigest begin(DigestClaims.Claim claim) {

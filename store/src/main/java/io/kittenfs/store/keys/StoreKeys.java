@@ -25,6 +25,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.store.Admission;
@@ -90,7 +91,7 @@ public final class StoreKeys implements KeyOperations {
           }
           return options.wantsContent()
               ? store.get(key).map(found -> open(found, options))
-              : store.metadata(key).map(found -> describe(found, options));
+              : store.metadata(key).flatMap(found -> head(store, found, options));
         });
   }
 
@@ -107,18 +108,26 @@ public final class StoreKeys implements KeyOperations {
     }
     return value
         .map(found -> open(found, options))
-        .or(() -> metadata.map(found -> describe(found, options)));
+        .or(() -> metadata.map(found -> describe(ValueInfo.of(found), options)));
   }
 
-  private static Value describe(Metadata found, ReadOptions options) {
-    ValueInfo info = ValueInfo.of(found);
+  private static Optional<Value> head(Store store, Metadata found, ReadOptions options) {
+    if (ValueDigests.isSha256(found.digest())) {
+      return Optional.of(describe(ValueInfo.of(found), options));
+    }
+    try (OpenValue part = store.get(found.key()).orElse(null)) {
+      return Optional.ofNullable(part).map(it -> describe(PartDigests.describe(it), options));
+    }
+  }
+
+  private static Value describe(ValueInfo info, ReadOptions options) {
     var unused = options.select(info);
     return Value.withoutContent(info);
   }
 
   static Value open(OpenValue found, ReadOptions options) {
     try {
-      ValueInfo info = ValueInfo.of(found.metadata());
+      ValueInfo info = PartDigests.describe(found);
       Optional<ByteRange.Part> range = options.select(info);
       return new Value(
           info,
@@ -194,6 +203,7 @@ public final class StoreKeys implements KeyOperations {
     // worker.
     checkPut(store, key, options.change());
     try (ValueWriter writer = store.newValue()) {
+      writer.useSha256(PartDigests.needsSha256(store, key, options, body.contentLength()));
       store
           .buckets()
           .quotas()

@@ -1,13 +1,12 @@
 package io.kittenfs.store.maintenance;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.RateLimiter;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobKeeper;
@@ -31,6 +30,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -355,9 +355,9 @@ public final class Verification implements AutoCloseable {
       return;
     }
     try (BlobReader file = opened) {
-      Hasher digest = Hashing.sha256().newHasher();
-      read(file, digest::putBytes);
-      if (!task.isClosed() && !Arrays.equals(digest.hash().asBytes(), blob.digest().asBytes())) {
+      MessageDigest digest = ValueDigests.begin(ValueDigests.isSha256(blob.digest()));
+      read(file, digest::update);
+      if (!task.isClosed() && !Arrays.equals(digest.digest(), blob.digest().asBytes())) {
         blobs.damaged(record);
       }
     } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.kittenfs.store.transfer;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.IncomingRecord;
@@ -101,6 +102,7 @@ public final class RecordReceiver implements Closeable {
       throws IOException {
     long size = header.metadata().size();
     try (ValueWriter value = values.newValue()) {
+      value.useSha256(ValueDigests.isSha256(header.metadata().digest()));
       byte[] buffer = new byte[(int) Math.min(64 << 10, Math.max(1, size))];
       long left = size;
       while (left > 0) {

@@ -1,17 +1,14 @@
-package io.kittenfs.store.keys;
+package io.kittenfs.store.blob;
 
-import java.io.FilterOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Semaphore;
 
 /**
- * Computes the digest of what is written, for a large value on another core: an MD5 takes as long
- * as receiving and storing. If no core is free, the writer computes it. Used by one thread.
+ * Computes a digest, for a large value on another core: it takes as long as receiving and storing.
+ * If no core is free, the writer computes it. Used by one thread.
  */
-final class ParallelDigest extends FilterOutputStream {
+public final class ParallelDigest {
   /** So much is digested in one task. The first block is digested at once, without a buffer. */
   private static final int BLOCK_BYTES = 256 << 10;
 
@@ -31,19 +28,13 @@ final class ParallelDigest extends FilterOutputStream {
   /**
    * @param cores limits how many values have buffers at a time; see {@link #release}
    */
-  ParallelDigest(OutputStream out, MessageDigest digest, Semaphore cores) {
-    super(out);
+  public ParallelDigest(MessageDigest digest, Semaphore cores) {
     this.cores = cores;
     this.digest = digest;
   }
 
-  @Override
-  public void write(int value) throws IOException {
-    write(new byte[] {(byte) value}, 0, 1);
-  }
-
-  @Override
-  public void write(byte[] bytes, int offset, int length) throws IOException {
+  /** Adds the next bytes. */
+  public void update(byte[] bytes, int offset, int length) {
     if (filling == null && digestedAtOnce >= BLOCK_BYTES && cores.tryAcquire()) {
       filling = new byte[BLOCK_BYTES];
       digesting = new byte[BLOCK_BYTES];
@@ -54,7 +45,6 @@ final class ParallelDigest extends FilterOutputStream {
     } else {
       collect(bytes, offset, length);
     }
-    out.write(bytes, offset, length);
   }
 
   private void collect(byte[] bytes, int offset, int length) {
@@ -82,7 +72,7 @@ final class ParallelDigest extends FilterOutputStream {
   }
 
   /** The digest, after the last write. */
-  byte[] digest() {
+  public byte[] digest() {
     awaitTask();
     if (filling != null) {
       digest.update(filling, 0, filled);
@@ -90,9 +80,10 @@ final class ParallelDigest extends FilterOutputStream {
     return digest.digest();
   }
 
-  /** Leaves the core to another value. Call it once at the end, also after a failure. */
-  void release() {
+  /** Leaves the core to another value. Call it at the end, also after a failure. Idempotent. */
+  public void release() {
     if (filling != null) {
+      filling = null;
       cores.release();
     }
   }

@@ -1,8 +1,7 @@
-package io.kittenfs.store.keys;
+package io.kittenfs.store.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
@@ -29,16 +28,12 @@ class ParallelDigestTest {
     Semaphore cores = new Semaphore(freeCores);
     byte[] value = new byte[size];
     new Random(size).nextBytes(value);
-    ByteArrayOutputStream written = new ByteArrayOutputStream();
-    try (ParallelDigest md5 =
-        new ParallelDigest(written, MessageDigest.getInstance("MD5"), cores)) {
-      for (int done = 0; done < size; done += piece) {
-        md5.write(value, done, Math.min(piece, size - done));
-      }
-      assertThat(md5.digest()).isEqualTo(MessageDigest.getInstance("MD5").digest(value));
-      md5.release();
+    ParallelDigest md5 = new ParallelDigest(MessageDigest.getInstance("MD5"), cores);
+    for (int done = 0; done < size; done += piece) {
+      md5.update(value, done, Math.min(piece, size - done));
     }
+    assertThat(md5.digest()).isEqualTo(MessageDigest.getInstance("MD5").digest(value));
+    md5.release();
     assertThat(cores.availablePermits()).isEqualTo(freeCores);
-    assertThat(written.toByteArray()).isEqualTo(value);
   }
 }

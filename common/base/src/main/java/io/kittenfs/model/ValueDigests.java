@@ -1,0 +1,70 @@
+package io.kittenfs.model;
+
+import com.google.common.hash.HashCode;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * The 32 bytes by which a record checks its value. They are its SHA-256, except for a part of an
+ * upload: its bytes are hashed with the whole value, so it has 28 zeros and a CRC-32C.
+ */
+public final class ValueDigests {
+  public static final int BYTES = 32;
+
+  private static final int ZEROS = BYTES - Integer.BYTES;
+
+  private ValueDigests() {}
+
+  public static boolean isSha256(HashCode digest) {
+    return !Arrays.equals(digest.asBytes(), 0, ZEROS, new byte[ZEROS], 0, ZEROS);
+  }
+
+  /** Begins a digest of one of the two kinds. */
+  public static MessageDigest begin(boolean isSha256) {
+    return isSha256 ? Digests.of("SHA-256") : new Crc();
+  }
+
+  /** A digest as lists show it: its algorithm, a colon, and hex digits. */
+  public static String text(HashCode digest) {
+    return isSha256(digest)
+        ? "sha-256:" + digest
+        : "crc32c:" + digest.toString().substring(2 * ZEROS);
+  }
+
+  private static final class Crc extends MessageDigest {
+    private final CRC32C crc = new CRC32C();
+
+    Crc() {
+      super("CRC-32C");
+    }
+
+    @Override
+    protected void engineUpdate(byte input) {
+      crc.update(input);
+    }
+
+    @Override
+    protected void engineUpdate(byte[] input, int offset, int length) {
+      crc.update(input, offset, length);
+    }
+
+    @Override
+    protected void engineUpdate(ByteBuffer input) {
+      crc.update(input);
+    }
+
+    @Override
+    protected byte[] engineDigest() {
+      byte[] digest = ByteBuffer.allocate(BYTES).putInt(ZEROS, (int) crc.getValue()).array();
+      crc.reset();
+      return digest;
+    }
+
+    @Override
+    protected void engineReset() {
+      crc.reset();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.kittenfs.store.keys;
+
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.ValueDigests;
+import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.OpenValue;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/**
+ * A part of an upload is stored without a SHA-256 of its own; see {@link ValueDigests}. It gets one
+ * when it is read as a key, as by a backup.
+ */
+final class PartDigests {
+  /** A reader waits for the SHA-256 of such a part, for about a second at most. */
+  private static final long MAX_BYTES = 128 << 20;
+
+  private PartDigests() {}
+
+  /**
+   * @param length of the value; negative if unknown
+   */
+  static boolean needsSha256(Store store, Key key, PutOptions options, long length) {
+    return length <= ReplayableBody.SMALL_BYTES
+        || length > MAX_BYTES
+        || !options.wantsMd5()
+        || !options.digests().ofValue().isEmpty()
+        || PartKey.of(key).isEmpty()
+        || !store.knowsPartsWithCrc();
+  }
+
+  /** Describes a value with its SHA-256. */
+  static ValueInfo describe(OpenValue value) {
+    Metadata metadata = value.metadata();
+    if (ValueDigests.isSha256(metadata.digest())) {
+      return ValueInfo.of(metadata);
+    }
+    HashingOutputStream sha256 =
+        new HashingOutputStream(Hashing.sha256(), OutputStream.nullOutputStream());
+    try {
+      value.writeTo(sha256, 0, metadata.size());
+    } catch (IOException e) {
+      throw new KittenException(
+          ErrorCode.INTERNAL,
+          "The part " + metadata.key() + " cannot be read. Upload it again.",
+          e);
+    }
+    return ValueInfo.of(metadata.withDigest(sha256.hash()));
+  }
+}
