@@ -17,6 +17,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.kv.ForwardedPuts;
 import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Key;
@@ -177,7 +178,7 @@ final class FailingOwner implements AutoCloseable {
     ValueHandler values = new ValueHandler(worker.keys(key.slot()));
     switch (operation) {
       case "put" -> values.put(exchange, key);
-      case "join" -> values.putJoined(exchange, key);
+      case "join" -> new ForwardedPuts(values.keys()).put(exchange, key);
       case "undo" -> values.undo(exchange, key);
       case "delete" -> values.delete(exchange, key);
       default -> values.get(exchange, key);

@@ -5,10 +5,12 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.ValueSource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /**
  * The body of a client's request. It is read only when needed. A small one is then kept, so that it
@@ -20,10 +22,16 @@ final class ClientBody extends ReplayableBody {
 
   private final Exchange exchange;
   private final boolean isSmall;
+  private final Optional<ValueSource> source;
   private byte[] kept;
   private boolean consumed;
 
   ClientBody(Exchange exchange) {
+    this(exchange, Optional.empty());
+  }
+
+  ClientBody(Exchange exchange, Optional<ValueSource> source) {
+    this.source = source;
     this.exchange = exchange;
     long length = exchange.contentLength();
     this.isSmall = length >= 0 && length <= SMALL_BYTES;
@@ -66,6 +74,11 @@ final class ClientBody extends ReplayableBody {
   @Override
   public long contentLength() {
     return exchange.contentLength();
+  }
+
+  @Override
+  public Optional<ValueSource> source() {
+    return source;
   }
 
   @Override

@@ -98,10 +98,7 @@ final class KeyCopy {
                     .withTimes(times)
                     .withDigest(source.digest());
             result =
-                cluster.put(
-                    to,
-                    options,
-                    new CopiedValues(cluster).from(which).add(from, source.etag(), source.size()));
+                cluster.put(to, options, new CopiedValues(cluster).from(which).add(from, source));
           } catch (KittenException e) {
             result = CopySteps.earlierResult(cluster, to, change, e);
           }

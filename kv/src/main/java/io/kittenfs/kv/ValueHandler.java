@@ -3,12 +3,10 @@ package io.kittenfs.kv;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.NotModifiedException;
-import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.Value;
@@ -20,10 +18,8 @@ import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
-import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,9 +29,6 @@ import java.util.concurrent.CompletionException;
  * for {@code /kv}, {@code /local/kv} and node-local keys. Safe for use by many threads.
  */
 public record ValueHandler(KeyOperations keys) {
-  /** The longest list of parts, in bytes: ten thousand of the longest keys that S3 gives them. */
-  private static final int MAX_LIST_BYTES = 4 << 20;
-
   /** Answers GET and HEAD with the current value or a part of it. */
   public void get(Exchange exchange, Key key) throws IOException {
     get(exchange, key, ReadSource.CURRENT);
@@ -128,15 +121,6 @@ public record ValueHandler(KeyOperations keys) {
 
   private static Throwable cause(Throwable failure) {
     return failure instanceof CompletionException ? failure.getCause() : failure;
-  }
-
-  /** Joins values of the same slot, which the body lists, under a key. */
-  public void putJoined(Exchange exchange, Key key) throws IOException {
-    PutOptions options = PutHead.ofRaw(exchange);
-    ValuePart[] parts =
-        JsonBodies.read(
-            exchange, ValuePart[].class, MAX_LIST_BYTES, "Send a list of parts with ETags.");
-    KvResponses.written(exchange, key, keys.join(key, options, List.of(parts)));
   }
 
   /** Deletes a key: 204, or 404 when there is no value. */

@@ -75,6 +75,12 @@ final class RandomRun {
     int workers = Math.max(hasStandbys ? 3 : copies, simulator.random().nextInt(2, 5));
     IntStream.range(0, workers).forEach(worker -> cluster.addWorker());
     cluster.awaitRest();
+    if (simulator.random().nextInt(3) == 0) {
+      faults.add("slow lines");
+      cluster
+          .workers()
+          .forEach(host -> cluster.network().lineOf(host).limit(simulator.random().nextInt(5, 50)));
+    }
     BucketCounters counters = new BucketCounters(cluster);
     counters.limit("archive");
     HealthOfFiles files = new HealthOfFiles(cluster);

@@ -114,6 +114,13 @@ public final class SimulatedClient implements KeySender {
     return putAt(host, "/kv/" + key, value, headers);
   }
 
+  /** The same for a large one, for as long as it takes. */
+  Reply upload(Host host, String key, byte[] value) {
+    return exchange(
+        request(host.url(), "PUT", "/kv/" + key).body(new BytesRequestContent(value)),
+        Timeouts.idle(Duration.ZERO));
+  }
+
   Reply post(Host host, String target, String json) {
     return ask(
         request(host.url(), "POST", target)
@@ -150,7 +157,11 @@ public final class SimulatedClient implements KeySender {
       String[] parts = header.split(": ", 2);
       request.headers(fields -> fields.put(parts[0], parts[1]));
     }
-    try (NodeStream response = http.send(request, TIMEOUT)) {
+    return exchange(request, TIMEOUT);
+  }
+
+  private Reply exchange(org.eclipse.jetty.client.Request request, Timeouts timeouts) {
+    try (NodeStream response = http.send(request, timeouts)) {
       return new Reply(
           response.status(),
           new String(response.body().readAllBytes(), StandardCharsets.UTF_8),

@@ -15,6 +15,8 @@ final class SimulatedNetwork {
   private final Simulator simulator;
   private final Map<Integer, Host> byPort = new HashMap<>();
 
+  private final Map<Host, SimulatedLine> lines = new HashMap<>();
+
   /** Until when each link carries nothing. */
   private final Map<Link, Long> cuts = new HashMap<>();
 
@@ -62,6 +64,10 @@ final class SimulatedNetwork {
     byPort.put(port, host);
   }
 
+  SimulatedLine lineOf(Host host) {
+    return lines.computeIfAbsent(host, first -> new SimulatedLine(simulator));
+  }
+
   Host hostAt(int port) {
     return byPort.get(port);
   }
@@ -107,7 +113,7 @@ final class SimulatedNetwork {
   void sendOnce(Host from, int port, Runnable arrival) {
     Host to = hostAt(port);
     if (outage(from, to).isZero() && !isClosed(from, port)) {
-      simulator.after(latency(0), to.process(), arrival);
+      simulator.after(latency(0).plus(lineOf(from).delay()), to.process(), arrival);
     }
   }
 
@@ -120,7 +126,7 @@ final class SimulatedNetwork {
     if (outage.isZero() || simulator.random().nextBoolean()) {
       SimulatedProcess sender = from.process();
       simulator.after(
-          outage.plus(latency(bytes)),
+          outage.plus(latency(bytes)).plus(lineOf(from).delay()),
           receiver,
           () -> {
             if (bytes <= LARGE_BYTES || sender.isAlive()) {

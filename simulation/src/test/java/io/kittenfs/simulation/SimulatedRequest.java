@@ -5,16 +5,21 @@ import io.kittenfs.http.server.ExchangeInMemory;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.Signal;
 import io.kittenfs.transport.StreamedBody;
 import io.kittenfs.transport.Timeouts;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
-import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.channels.AsynchronousCloseException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
@@ -35,14 +40,30 @@ final class SimulatedRequest extends HttpRequest {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   static final Duration SERVER_IDLE_TIMEOUT = Duration.ofSeconds(30);
 
+  /**
+   * What the system buffers for a connection. A writer sees no progress until half of it is free.
+   */
+  private static final int SEND_BUFFER_BYTES = 1 << 20;
+
+  private static final int PIECE_BYTES = 64 << 10;
+
   private final SimulatedNetwork network;
   private final Host client;
   private final SimulatedProcess sender;
   private final Host server;
   private final HttpResponse response = new HttpResponse(this);
 
-  /** The body as the server has it. */
-  private final CompletableFuture<byte[]> arrived = new CompletableFuture<>();
+  /** The body as the server has it; null while there is no connection. */
+  private ArrivingBody arriving;
+
+  /** The pieces of the body that wait for the line. */
+  private final Queue<byte[]> buffer = new ArrayDeque<>();
+
+  private final ByteArrayOutputStream unlimited = new ByteArrayOutputStream();
+  private final Signal drained = new Signal();
+  private long buffered;
+  private long sent;
+  private boolean isWritten;
 
   private Timeouts timeouts;
   private Runnable countEnd = () -> {};
@@ -95,10 +116,13 @@ final class SimulatedRequest extends HttpRequest {
     deadline = timeout(timeouts.deadline());
     // Also without a connection: the writer of a body would wait for its reader outside the
     // scheduler.
-    CompletableFuture<byte[]> written =
+    // A body in memory arrives with its head.
+    boolean takesTurns = getBody() instanceof StreamedBody && network.lineOf(client).isLimited();
+    CompletableFuture<Void> written =
         getBody() == null
-            ? CompletableFuture.completedFuture(new byte[0])
-            : ExchangeInMemory.readAll(getBody());
+            ? CompletableFuture.completedFuture(null)
+            : ExchangeInMemory.readEach(
+                getBody(), takesTurns ? this::buffer : unlimited::writeBytes);
     boolean isSilent =
         !server.hasPower()
             || network.isClosed(client, getPort())
@@ -120,18 +144,76 @@ final class SimulatedRequest extends HttpRequest {
     return limit.isZero() ? () -> {} : sender.after(limit, () -> end(new TimeoutException()));
   }
 
-  private void connect(CompletableFuture<byte[]> written) {
+  private void connect(CompletableFuture<Void> written) {
     receiver = server.process();
+    arriving = new ArrivingBody(receiver, SERVER_IDLE_TIMEOUT);
     network.openRequests().add(this);
     ExchangeInMemory.Head head = head(getBody());
-
     if (written.isDone()) {
-      arrived.complete(written.join());
+      Duration unused = network.lineOf(client).send(unlimited.size());
+      arriving.arrive(0, unlimited.toByteArray(), true);
     } else {
-      Future<?> unused =
-          written.thenAccept(bytes -> toServer(bytes.length, () -> arrived.complete(bytes)));
+      Future<?> unused = written.thenRun(this::endBody);
     }
     toServer(0, () -> server.answer(new ExchangeInMemory(head, new Client())));
+  }
+
+  private void endBody() {
+    isWritten = true;
+    if (buffer.isEmpty()) {
+      byte[] bytes = unlimited.toByteArray();
+      Duration unused = network.lineOf(client).send(bytes.length);
+      toServer(bytes.length, () -> arriving.arrive(sent, bytes, true));
+    }
+  }
+
+  /** Takes a piece from the writer, which waits while the buffer is full. */
+  private void buffer(byte[] bytes) {
+    if (arriving == null || isOver) {
+      return;
+    }
+    noteActivity();
+    boolean wasIdle = buffer.isEmpty();
+    for (int start = 0; start < bytes.length; start += PIECE_BYTES) {
+      buffer.add(Arrays.copyOfRange(bytes, start, Math.min(bytes.length, start + PIECE_BYTES)));
+    }
+    buffered += bytes.length;
+    if (wasIdle && !buffer.isEmpty()) {
+      sendNextPiece();
+    }
+    if (buffered > SEND_BUFFER_BYTES) {
+      drained.awaitUninterruptibly(sender, () -> isOver || buffered <= SEND_BUFFER_BYTES / 2);
+    }
+  }
+
+  /** The sender sees nothing of this. */
+  private void sendNextPiece() {
+    sender.after(
+        network.lineOf(client).send(buffer.element().length).plus(network.outage(client, server)),
+        () -> {
+          byte[] piece = buffer.remove();
+          long offset = sent;
+          boolean isLast = isWritten && buffer.isEmpty();
+          sent += piece.length;
+          buffered -= piece.length;
+          drained.raise();
+          if (!isOver && !network.isClosed(client, getPort())) {
+            network.send(client, server, receiver, 0, () -> arriving.arrive(offset, piece, isLast));
+          }
+          if (!isOver && !buffer.isEmpty()) {
+            sendNextPiece();
+          }
+        });
+  }
+
+  /** A response arrives in one piece, but takes its share of the line afterwards. */
+  private void occupyLine(int bytes) {
+    SimulatedLine line = network.lineOf(server);
+    int piece = line.isLimited() ? Math.min(bytes, PIECE_BYTES) : bytes;
+    Duration time = line.send(piece);
+    if (piece < bytes) {
+      receiver.after(time, () -> occupyLine(bytes - piece));
+    }
   }
 
   private ExchangeInMemory.Head head(Request.Content body) {
@@ -177,24 +259,32 @@ final class SimulatedRequest extends HttpRequest {
   private final class Client implements ExchangeInMemory.Client {
     @Override
     public Optional<byte[]> arrivedBody() {
-      return arrived.isCompletedExceptionally()
-          ? Optional.empty()
-          : Optional.ofNullable(arrived.getNow(null));
+      return arriving.whole();
     }
 
     @Override
-    public byte[] awaitBody() throws IOException {
+    public InputStream body() {
       if (getBody() instanceof StreamedBody upload) {
         toClient(0, upload::want);
       }
-      if (!receiver.awaitUninterruptibly(arrived, SERVER_IDLE_TIMEOUT)) {
-        throw new IOException(new TimeoutException());
-      }
-      return arrivedBody().orElseThrow(EOFException::new);
+      return arriving;
+    }
+
+    @Override
+    public void reportProgress() {
+      toClient(
+          0,
+          () -> {
+            if (!isOver && getBody() instanceof StreamedBody upload) {
+              noteActivity();
+              upload.progressed();
+            }
+          });
     }
 
     @Override
     public void reply(ExchangeInMemory.Reply reply) {
+      occupyLine(reply.body().length);
       toClient(reply.body().length, () -> receive(reply));
     }
 
@@ -219,6 +309,7 @@ final class SimulatedRequest extends HttpRequest {
   private void succeed() {
     if (!isOver) {
       isOver = true;
+      drained.raise();
       getResponseListeners().notifySuccess(response);
       getResponseListeners().notifyComplete(new Result(this, response));
     }
@@ -247,15 +338,15 @@ final class SimulatedRequest extends HttpRequest {
     countEnd.run();
     deadline.cancel();
     silence.cancel();
-    if (network.openRequests().remove(this) && !arrived.isDone()) {
-      network.send(
-          client, server, receiver, 0, () -> arrived.completeExceptionally(new EOFException()));
+    if (network.openRequests().remove(this) && !arriving.hasEnded()) {
+      network.send(client, server, receiver, 0, arriving::breakOff);
     }
   }
 
   private void end(Throwable cause) {
     if (!isOver) {
       isOver = true;
+      drained.raise();
       close();
       if (getBody() != null) {
         getBody().fail(cause);

@@ -3,10 +3,10 @@ package io.kittenfs.store;
 import com.google.common.collect.Iterables;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.StoredRecord;
@@ -35,7 +35,7 @@ final class PartJoiner {
   /** As {@link Store#join}. */
   Optional<StagedValue> join(List<ValuePart> parts, LongConsumer checkSize) throws IOException {
     List<Metadata> found = new ArrayList<>();
-    List<BlobId> blobs = new ArrayList<>();
+    List<BlobContent> blobs = new ArrayList<>();
     for (ValuePart part : parts) {
       if (blobs.size() < found.size()) {
         // Clients of S3 make only the last part small.
@@ -45,7 +45,7 @@ final class PartJoiner {
       part.require(record.metadata());
       if (record.metadata().size() > 0) {
         found.add(record.metadata());
-        record.blob().ifPresent(blobs::add);
+        BlobContent.of(record).ifPresent(blobs::add);
       }
     }
     if (blobs.isEmpty()) {
@@ -60,7 +60,7 @@ final class PartJoiner {
     BlobValue last = asBlob(Iterables.getLast(found));
     try {
       values.replicate(last);
-      blobs.add(last.id());
+      blobs.add(BlobContent.of(last));
       return values.join(blobs, size, digest);
     } finally {
       values.discard(last);

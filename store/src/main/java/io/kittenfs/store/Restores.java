@@ -13,6 +13,7 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
@@ -165,8 +166,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
 
   private StagedValue stage(HistoryEntry old) {
     Metadata metadata = old.metadata();
-    return old.record()
-        .blob()
+    return BlobContent.of(old.record())
         .flatMap(blob -> values.join(List.of(blob), metadata.size(), metadata.digest().asBytes()))
         .orElseGet(() -> copyOfBytes(old));
   }

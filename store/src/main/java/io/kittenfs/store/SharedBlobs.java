@@ -1,16 +1,15 @@
 package io.kittenfs.store;
 
-import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.BatchApplier;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Key;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
-import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.blob.BlobReaper;
-import io.kittenfs.store.blob.StagedValues;
+import io.kittenfs.store.blob.IncomingBlobs;
+import io.kittenfs.store.blob.PartAssembly;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.StoredRecord;
 import java.io.IOException;
@@ -25,16 +24,19 @@ import java.util.Optional;
 public final class SharedBlobs {
   private final Database database;
   private final BlobFiles files;
-  private final StagedValues receiver;
+  private final IncomingBlobs receiver;
   private final BlobReaper reaper;
   private final StoreReader reader;
+  private final PartAssembly assembly;
 
   SharedBlobs(
       Database database,
       BlobFiles files,
-      StagedValues receiver,
+      IncomingBlobs receiver,
       BlobReaper reaper,
-      StoreReader reader) {
+      StoreReader reader,
+      PartAssembly assembly) {
+    this.assembly = assembly;
     this.database = database;
     this.files = files;
     this.receiver = receiver;
@@ -50,22 +52,14 @@ public final class SharedBlobs {
     return reader.copyOf(key.hash()).flatMap(StoredRecord::blob).map(files::has);
   }
 
-  /**
-   * Stores a file durably, which another copy sends. Does nothing if it is here already.
-   *
-   * @param sent the bytes of the file; opened at most once, and only if they can be stored; read to
-   *     the end and closed
-   * @throws KittenException BAD_GATEWAY when the bytes are damaged, DISK_FULL when there is no
-   *     room, CONFLICT while another thread receives the same file; nothing is stored then
-   * @throws IOException when the transfer breaks off
-   */
-  public void receive(BlobContent blob, BlobPeers.Source sent) throws IOException {
-    receiver.receive(blob, sent);
+  /** Creates the files that the leader names. */
+  public IncomingBlobs incoming() {
+    return receiver;
   }
 
-  /** As {@link StagedValues#join(BlobContent, List)}. */
-  public boolean join(BlobContent blob, List<BlobId> parts) {
-    return receiver.join(blob, parts);
+  /** As {@link PartAssembly#join}. */
+  public boolean join(BlobContent whole, List<BlobContent> parts) {
+    return assembly.join(whole, parts);
   }
 
   /**

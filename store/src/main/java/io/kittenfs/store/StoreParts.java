@@ -18,6 +18,7 @@ import io.kittenfs.store.blob.BlobKeeper;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReaper;
 import io.kittenfs.store.blob.BlobScan;
+import io.kittenfs.store.blob.PartAssembly;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.StoreStateMachine;
@@ -143,7 +144,8 @@ final class StoreParts implements Closeable {
             scheduler);
 
     this.keeper =
-        new BlobKeeper(peers, values, reaper, new BlobScan(database, files), damage, time, upkeep);
+        new BlobKeeper(
+            peers, values.incoming(), reaper, new BlobScan(database, files), damage, time, upkeep);
     this.verification =
         new Verification(
             database,
@@ -190,7 +192,14 @@ final class StoreParts implements Closeable {
     this.submitter = new Submitter(log, clock, janitor::wake);
     this.reader =
         new StoreReader(options.slots(), slotStates, database, view, keeper, log, clock, damage);
-    this.blobs = new SharedBlobs(database, files, values, reaper, reader);
+    this.blobs =
+        new SharedBlobs(
+            database,
+            files,
+            values.incoming(),
+            reaper,
+            reader,
+            new PartAssembly(files, values.incoming(), peers, reaper, scheduler));
     this.uploads = new UploadDigests(reader, scheduler);
     Commands commands = new Commands(options, view, reader, submitter, clock);
     SafeWrites safeWrites = new SafeWrites(options.slots(), view, reader, submitter);
@@ -278,7 +287,7 @@ final class StoreParts implements Closeable {
           ErrorCode.CONFLICT, "This copy is already being replaced. Wait until that is done.");
     }
     return new SnapshotInstall(
-        databases, files, space, values, this::goOnWith, () -> isInstalling.set(false));
+        databases, files, space, values.incoming(), this::goOnWith, () -> isInstalling.set(false));
   }
 
   /** Switches to the database of another copy, and drops what was known about the old one. */

@@ -170,9 +170,12 @@ class LinkedPartsTest {
   }
 
   @Test
-  void aCopyWithoutThePartsGetsTheWholeValue() throws IOException {
+  void aCopyWithoutThePartsFetchesThemFromTheWholeValue() throws IOException {
     copies.loseFiles(1);
     complete();
+    assertThat(copies.files(1))
+        .as("linked, not sent whole")
+        .anyMatch(file -> file.endsWith("index"));
     assertThat(copies.store(1).blobs().has(WHOLE)).contains(true);
     assertThat(read(copies.store(1))).isEqualTo(expected());
   }

@@ -47,7 +47,7 @@ class OrphansOfCopiesTest {
     BlobContent blob =
         new BlobContent(
             BlobId.random(new Random()), Hashing.sha256().hashBytes(LARGE), LARGE.length);
-    copies.store(copy).blobs().receive(blob, () -> new ByteArrayInputStream(LARGE));
+    copies.store(copy).blobs().incoming().receive(blob, () -> new ByteArrayInputStream(LARGE));
     assertThat(copies.files(copy)).hasSize(1);
   }
 

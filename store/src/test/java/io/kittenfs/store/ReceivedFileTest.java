@@ -60,6 +60,7 @@ class ReceivedFileTest {
   private void receive(BlobContent blob, byte[] bytes) throws IOException {
     store
         .blobs()
+        .incoming()
         .receive(
             blob,
             () -> {
@@ -129,6 +130,7 @@ class ReceivedFileTest {
   void aSecondStreamOfTheSameFileIsRefusedMeanwhile() throws IOException {
     store
         .blobs()
+        .incoming()
         .receive(
             BLOB,
             () -> {

@@ -126,7 +126,7 @@ class ReplicaEqualityTest {
                   databases,
                   files,
                   new SpaceGuard(() -> Long.MAX_VALUE, 0),
-                  TestStores.receiver(files),
+                  TestStores.receiver(files).incoming(),
                   (next, check) -> {
                     check.run();
                     databases.goOnWith(next, database);

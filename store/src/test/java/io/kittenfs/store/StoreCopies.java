@@ -1,5 +1,6 @@
 package io.kittenfs.store;
 
+import com.google.common.base.Suppliers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
@@ -11,9 +12,11 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.Leadership;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReader;
+import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreClock;
@@ -38,9 +41,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import okio.Source;
 
 /**
  * Three copies of one store. The first one leads, and each command that it submits is applied on
@@ -225,20 +229,32 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
-    public void replicate(BlobContent blob, List<BlobId> parts, Source file) {
+    public Replication replicate(OutgoingBlob outgoing) {
+      Supplier<Boolean> once =
+          Suppliers.memoize(() -> send(outgoing, outgoing.content().orElseThrow()));
+      return once::get;
+    }
+
+    private boolean send(OutgoingBlob outgoing, BlobContent blob) {
       replications.computeIfAbsent(blob.id(), unused -> new AtomicInteger()).incrementAndGet();
       beforeReplication.run();
       others()
-          .filter(copy -> parts.isEmpty() || !stores[copy].blobs().join(blob, parts))
-          .forEach(copy -> give(copy, blob, file));
+          .filter(copy -> !joins(copy, outgoing, blob))
+          .forEach(copy -> give(copy, blob, outgoing::open));
       if (others().findAny().isEmpty()) {
         throw new KittenException(ErrorCode.UNAVAILABLE, "Nothing was stored.");
       }
+      return true;
+    }
+
+    private boolean joins(int copy, OutgoingBlob outgoing, BlobContent blob) {
+      return outgoing.source().orElse(null) instanceof ValueSource.Joined joined
+          && stores[copy].blobs().join(blob, joined.parts().stream().map(BlobContent::of).toList());
     }
 
     private void give(int copy, BlobContent blob, Source file) {
       try {
-        stores[copy].blobs().receive(blob, file);
+        stores[copy].blobs().incoming().receive(blob, file);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -254,15 +270,25 @@ public final class StoreCopies implements AutoCloseable {
 
     @Override
     public boolean fetch(BlobId id, Receiver receiver) {
-      fetches.incrementAndGet();
-      return others().anyMatch(copy -> fetch(copy, id, receiver));
+      return fetch(id, file -> {}, receiver);
     }
 
-    private boolean fetch(int copy, BlobId id, Receiver receiver) {
+    @Override
+    public boolean fetch(BlobId id, long offset, long length, Receiver receiver) {
+      return fetch(id, file -> file.select(offset, length), receiver);
+    }
+
+    private boolean fetch(BlobId id, Consumer<BlobReader> select, Receiver receiver) {
+      fetches.incrementAndGet();
+      return others().anyMatch(copy -> fetch(copy, id, select, receiver));
+    }
+
+    private boolean fetch(int copy, BlobId id, Consumer<BlobReader> select, Receiver receiver) {
       try (BlobReader file = stores[copy].blobs().open(id).orElse(null)) {
         if (file == null) {
           return false;
         }
+        select.accept(file);
         whileFetched.run();
         receiver.receive(damaged.contains(copy) ? otherBytes(file) : file.stream());
         return true;

@@ -143,6 +143,7 @@ public final class TestStores {
     byte[] bytes = {0};
     try {
       receiver(files)
+          .incoming()
           .receive(
               new BlobContent(id, Hashing.sha256().hashBytes(bytes), 1),
               () -> new ByteArrayInputStream(bytes));

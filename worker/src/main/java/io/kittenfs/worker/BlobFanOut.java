@@ -2,165 +2,198 @@ package io.kittenfs.worker;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.ValueSource;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.Signal;
-import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.worker.BlobTransfer.State;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiConsumer;
-import java.util.function.LongPredicate;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
- * Sends one file to all other members of a group at once and waits until a majority, this member
- * included, has it. Used by one thread; the uploads run on others.
+ * Sends one file to all other members of a group at once. If that is too much for the line, only
+ * those that make a majority with this one get it; the others then fetch it from them. It has no
+ * deadline: each transfer ends by silence. Used by one thread at a time; the transfers run on
+ * others.
  */
-final class BlobFanOut {
+final class BlobFanOut implements BlobPeers.Replication {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  private final ReplicationLimits limits;
-  private final long bytes;
-  private final int needed;
-  private final Scheduler scheduler;
-  private final Signal ended = new Signal();
-  private final List<Sending> uploads = new ArrayList<>();
+  /** The file grows at most this far beyond what has left for a majority. */
+  private static final long MAX_LEAD = 1 << 20;
 
-  /** Uploads to copies that do not count towards the majority. */
-  private final List<Sending> further = new ArrayList<>();
+  /** The line is too slow if the file has waited for it a second longer than at this rate. */
+  private static final double SLOW_BYTES_PER_SECOND = 20e6;
+
+  private final OutgoingBlob blob;
+  private final BlobSender sender;
+  private final Supplier<ReplicaAddresses> others;
+  private final BooleanSupplier leads;
+  private final SenderPlaces places;
+  private final Scheduler scheduler;
+  private final Map<NodeAddress, BlobTransfer> transfers = new LinkedHashMap<>();
+  private final Signal changed = new Signal();
+  private final AtomicLong changes = new AtomicLong();
+
+  private ReplicaAddresses copies;
+  private long waitedForLineNanos;
+  private boolean hasMajority;
 
   /**
-   * @param bytes size of the file
-   * @param needed how many other members must store the file to make a majority with this one
+   * @param others returns the present addresses of the other copies
+   * @param leads whether this worker leads the group
    */
-  BlobFanOut(ReplicationLimits limits, long bytes, int needed, Scheduler scheduler) {
-    this.scheduler = scheduler;
-    this.limits = limits;
-    this.bytes = bytes;
-    this.needed = needed;
+  BlobFanOut(
+      BlobSender sender,
+      Supplier<ReplicaAddresses> others,
+      BooleanSupplier leads,
+      SenderPlaces places) {
+    this.sender = sender;
+    this.blob = sender.blob();
+    this.others = others;
+    this.leads = leads;
+    this.places = places;
+    this.scheduler = sender.http().scheduler();
+    learnMembers();
   }
 
-  private enum State {
-    RUNNING,
-    /** The member has the file durably. */
-    STORED,
-    /** The member's disk is nearly full. */
-    FULL,
-    FAILED
+  private void learnMembers() {
+    copies = others.get();
+    for (NodeAddress worker : copies.copies()) {
+      transfers.computeIfAbsent(
+          worker, first -> new BlobTransfer(worker, sender, places, this::noteChange));
+    }
   }
 
-  /** The upload to one worker. */
-  private final class Sending {
-    private final CancellableCalls calls = new CancellableCalls();
-    private volatile State state = State.RUNNING;
-    private volatile long movedAt = scheduler.nanoTime();
+  private void noteChange() {
+    changes.incrementAndGet();
+    changed.raise();
+  }
 
-    void run(BiConsumer<Runnable, CancellableCalls> call) {
-      State end = State.FAILED;
-      try {
-        call.accept(() -> movedAt = scheduler.nanoTime(), calls);
-        end = State.STORED;
-      } catch (KittenException e) {
-        end = e.code() == ErrorCode.DISK_FULL ? State.FULL : State.FAILED;
-      } finally {
-        state = end;
-        ended.raise();
+  /** A transfer that has begun anew is far behind, and must not stop the client. */
+  @Override
+  public void keepPace() {
+    while (true) {
+      long seen = changes.get();
+      long unsent = steer();
+      if (unsent <= MAX_LEAD || unsent > 2 * MAX_LEAD || blob.content().isPresent()) {
+        return;
+      }
+      awaitChange(seen, unsent);
+    }
+  }
+
+  @Override
+  public void awaitMajority() {
+    if (hasMajority) {
+      return;
+    }
+    boolean isUpload =
+        blob.source().filter(source -> !(source instanceof ValueSource.Relayed)).isEmpty();
+    if (!isUpload && !places.waiters().tryAcquire()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "Too many large values are being copied. Nothing was stored; try again.");
+    }
+    try {
+      for (long seen = changes.get(); !checkMajority(); seen = changes.get()) {
+        awaitChange(seen, steer());
+      }
+      hasMajority = true;
+      transfers.values().stream().filter(it -> !isWorthFinishing(it)).forEach(BlobTransfer::defer);
+    } finally {
+      if (!isUpload) {
+        places.waiters().release();
       }
     }
   }
 
-  /**
-   * Starts an upload.
-   *
-   * @param isMember false for a worker that is joining: its upload is cancelled when the wait for
-   *     the members ends
-   * @param call sends the file and returns when the worker has it; runs its first argument whenever
-   *     bytes were sent
-   */
-  void start(Executor executor, boolean isMember, BiConsumer<Runnable, CancellableCalls> call) {
-    Sending upload = new Sending();
-    (isMember ? uploads : further).add(upload);
-    try {
-      executor.execute(() -> upload.run(call));
-    } catch (RejectedExecutionException e) {
-      // Too many files are being sent.
-      upload.state = State.FAILED;
-    }
+  /** Otherwise its member fetches the file from the beginning. */
+  private boolean isWorthFinishing(BlobTransfer transfer) {
+    return transfer.unsent() <= Math.max(MAX_LEAD, blob.written() / 2) && places.areSpare();
   }
 
-  /**
-   * Waits for a majority and briefly for the rest, then cancels all running uploads.
-   *
-   * @throws KittenException as {@link io.kittenfs.store.blob.BlobPeers#replicate}
-   */
-  void await() {
-    try {
-      await(this::hasMajority);
-      await(this::isRestOver);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("a thread of a request was interrupted", e);
-    } finally {
-      uploads.forEach(upload -> upload.calls.cancelAll());
-      further.forEach(upload -> upload.calls.cancelAll());
-    }
-  }
-
-  /** Waits for a condition, which gets the time at which the wait began. */
-  private void await(LongPredicate condition) throws InterruptedException {
-    long start = scheduler.nanoTime();
-    while (!ended.await(scheduler, () -> condition.test(start), POLL_INTERVAL)) {
-      // The limits depend on the time, so they are checked again.
-    }
-  }
-
-  private boolean hasMajority(long start) {
-    if (count(State.STORED) >= needed) {
+  /** The members may have changed, and a majority of the present ones must have the file. */
+  private boolean checkMajority() {
+    learnMembers();
+    if (count(State.STORED) >= copies.needed()) {
       return true;
     }
-    int full = count(State.FULL);
-    if (full > 0 && uploads.size() - full < needed) {
+    long withRoom = copies.members().size() - count(State.FULL);
+    if (count(State.FULL) > 0 && withRoom < copies.needed()) {
       throw new KittenException(
           ErrorCode.DISK_FULL,
           "The disks of too many copies are nearly full, so no majority can store this value."
               + " Nothing was stored.");
     }
-    boolean isOver =
-        uploads.size() - full - count(State.FAILED) < needed
-            || isOver(start, limits.deadline(bytes))
-            || isOver(lastMoved(), limits.silence(bytes));
-    if (isOver) {
+    if (withRoom - count(State.FAILED) < copies.needed() || !leads.getAsBoolean()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "No majority of the copies confirmed this value in time. Nothing was stored; try"
-              + " again.");
+          "No majority of the copies could store this value. Nothing was stored; try again.");
     }
     return false;
   }
 
-  private boolean isRestOver(long start) {
-    return count(State.RUNNING) == 0
-        || isOver(start, limits.rest())
-        || isOver(lastMoved(), limits.restSilence());
+  private long count(State state) {
+    return copies.members().stream().filter(it -> transfers.get(it).state() == state).count();
   }
 
-  private int count(State state) {
-    return (int) uploads.stream().filter(upload -> upload.state == state).count();
+  /**
+   * Starts and defers transfers.
+   *
+   * @return how many bytes have yet to leave for a majority; 0 while none is in sight
+   */
+  private long steer() {
+    List<Rank> sound =
+        copies.members().stream()
+            .map(transfers::get)
+            .filter(BlobTransfer::isSound)
+            .map(it -> new Rank(it, it.unsent()))
+            .sorted(Comparator.comparingLong(Rank::unsent))
+            .toList();
+    long unsent = 0;
+    if (sound.size() < copies.needed()) {
+      copies.members().forEach(member -> transfers.get(member).resume());
+    } else if (copies.needed() > 0) {
+      List<Rank> majority = sound.subList(0, copies.needed());
+      unsent = majority.get(majority.size() - 1).unsent();
+      if (unsent > 0 && isLineFull(blob.written() - unsent)) {
+        transfers.values().stream()
+            .filter(it -> it.isSound() && it.unsent() > 0)
+            .filter(it -> majority.stream().noneMatch(rank -> rank.transfer().equals(it)))
+            .forEach(BlobTransfer::defer);
+      }
+    }
+    transfers.values().forEach(BlobTransfer::startIfDue);
+    return unsent;
   }
 
-  /** When bytes were last sent to a member that does not have the file yet. */
-  private long lastMoved() {
-    long now = scheduler.nanoTime();
-    long shortest =
-        uploads.stream()
-            .filter(upload -> upload.state == State.RUNNING)
-            .mapToLong(upload -> now - upload.movedAt)
-            .min()
-            .orElse(0);
-    return now - shortest;
+  private record Rank(BlobTransfer transfer, long unsent) {}
+
+  private boolean isLineFull(long sent) {
+    return waitedForLineNanos / 1e9 > 1 + sent / SLOW_BYTES_PER_SECOND;
   }
 
-  private boolean isOver(long since, Duration length) {
-    return scheduler.nanoTime() - since > length.toNanos();
+  private void awaitChange(long seen, long unsent) {
+    long start = scheduler.nanoTime();
+    try {
+      boolean unused = changed.await(scheduler, () -> changes.get() != seen, POLL_INTERVAL);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("a thread of a request was interrupted", e);
+    }
+    waitedForLineNanos += unsent > 0 ? scheduler.nanoTime() - start : 0;
+  }
+
+  @Override
+  public void cancel() {
+    transfers.values().forEach(BlobTransfer::defer);
   }
 }

@@ -14,6 +14,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.http.ProgressReports;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.RuleChanges;
@@ -22,7 +23,6 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SpaceUse;
-import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;
@@ -71,17 +71,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The components that make a worker part of the cluster, wired together. */
 final class ClusterParts implements Closeable {
-  /** Each file is sent to both other members of its group at once. */
-  private static final int BLOB_SENDERS = 2 * ThreadBudget.REPLICATION;
-
   private final WorkerIdentity identity;
   private final InstantSource clock;
   private final Optional<MasterChoice> masters;
@@ -115,7 +110,7 @@ final class ClusterParts implements Closeable {
   private final RandomGenerator random;
   private final NodeTls tls;
   private final Scheduler scheduler;
-  private final Semaphore blobSenders = new Semaphore(BLOB_SENDERS);
+  private final SenderPlaces senders = new SenderPlaces();
 
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
@@ -192,8 +187,8 @@ final class ClusterParts implements Closeable {
                         group.id(),
                         () -> addresses(group),
                         () -> replicas.leaderElsewhere(group.id()),
-                        this::sendBlob,
-                        ReplicationLimits.DEFAULT,
+                        () -> leads(group.id()),
+                        senders,
                         () -> fullGroups.contains(group.id())),
                 tellMaster),
             settings.bodies().withoutImports(),
@@ -232,7 +227,7 @@ final class ClusterParts implements Closeable {
             scheduler,
             random);
     this.cacheSweep = new TaskQueue(scheduler, "cache-sweep");
-    this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers, cache);
+    this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers, cache, latency);
     this.tellMaster = tellMaster;
     this.mover =
         new SlotMover(
@@ -269,23 +264,6 @@ final class ClusterParts implements Closeable {
         && !isFull
         && group.leaving().filter(peer -> identity.hasIndex(peer.worker())).isEmpty()
         && own.skew().filter(skew -> skew.isApart(!leads)).isEmpty();
-  }
-
-  /** Refuses more files at a time, because their requests would wait for each other. */
-  private void sendBlob(Runnable sending) {
-    if (!blobSenders.tryAcquire()) {
-      throw new RejectedExecutionException("too many files are being sent");
-    }
-    scheduler
-        .threads("blob-sender")
-        .execute(
-            () -> {
-              try {
-                sending.run();
-              } finally {
-                blobSenders.release();
-              }
-            });
   }
 
   /** The present addresses of a group's other copies. */
@@ -468,12 +446,19 @@ final class ClusterParts implements Closeable {
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
     new KeyProtocols(client, rules, s3, data, clock, random).addTo(routes, S3Routes::addTo);
-    new PeerRoutes(keys, identity, maps, scheduler).addTo(routes);
-    new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND))
-        .addTo(routes.reportingProgress(scheduler));
+    new PeerRoutes(
+            keys,
+            identity,
+            maps,
+            local,
+            exchange -> new ProgressReports(exchange, scheduler, senders::areAnyTaken))
+        .addTo(routes);
+    new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND), local)
+        .addTo(routes.reportingProgress(scheduler, () -> false));
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(routes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
-    new MoveRoutes(replicas::ofGroup, tellMaster).addTo(routes.reportingProgress(scheduler));
+    new MoveRoutes(replicas::ofGroup, tellMaster)
+        .addTo(routes.reportingProgress(scheduler, senders::areAnyTaken));
     peers.addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);

@@ -4,6 +4,7 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -13,16 +14,19 @@ import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.log.LogPosition;
+import io.kittenfs.model.ValueSource;
+import io.kittenfs.store.SharedBlobs;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobReader;
+import io.kittenfs.store.blob.CancellableStream;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.wire.CommandCount;
 import io.kittenfs.worker.groups.ReplicaReports;
 import java.io.IOException;
-import java.util.List;
+import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -30,21 +34,23 @@ import java.util.stream.Stream;
 /**
  * The routes by which the other members of a replicated group read this worker's copy: files of
  * large values, all rows, the number of commands and the state. They are a 404 without a copy of
- * the group. They never call another node, so that nodes cannot wait for each other in a circle.
- * Safe for many threads.
+ * the group. Only a join calls another node, for a file, and that route calls none: so nodes cannot
+ * wait for each other in a circle. Safe for many threads.
  */
 final class GroupBlobRoutes {
   private static final int SHA256_DIGITS = 64;
 
-  /** Enough for the ids of 10,000 parts. */
-  private static final int MAX_LIST_BYTES = 1 << 20;
+  /** Enough for 10,000 parts. */
+  private static final int MAX_LIST_BYTES = 2 << 20;
 
   private final IntFunction<StoreAccess> copies;
+  private final LocalWorkers local;
 
   /**
    * @param copies returns this worker's copy of a group by the group's id, or refuses
    */
-  GroupBlobRoutes(IntFunction<StoreAccess> copies) {
+  GroupBlobRoutes(IntFunction<StoreAccess> copies, LocalWorkers local) {
+    this.local = local;
     this.copies = copies;
   }
 
@@ -53,6 +59,10 @@ final class GroupBlobRoutes {
     routes
         .put("/local/groups/{group}/blobs/{id}", this::receive, "size", "sha256")
         .post("/local/groups/{group}/blobs/{id}", this::join, "size", "sha256")
+        .put("/local/groups/{group}/blobs/{id}/growing", this::receiveGrowing, "size", "crc")
+        .post("/local/groups/{group}/blobs/{id}/relayed", this::takeRelayed, "size", "sha256")
+        .post("/local/groups/{group}/blobs/{id}/copied", this::copyLocally, "size", "sha256")
+        .post("/local/groups/{group}/blobs/{id}/joined", this::joinParts, "size", "sha256")
         .get("/local/groups/{group}/blobs/{id}", this::send)
         .delete("/local/groups/{group}/blobs/{id}", this::discard)
         .delete("/local/groups/{group}/kept", this::forgetDeleted, "up_to")
@@ -71,28 +81,99 @@ final class GroupBlobRoutes {
     if (exchange.contentLength() >= 0 && exchange.contentLength() != blob.size()) {
       throw invalid("The length of the body is not that of the parameter ?size=.");
     }
-    copy.with(store -> store.blobs().receive(blob, exchange::body));
+    copy.with(store -> store.blobs().incoming().receive(blob, () -> body(exchange, copy)));
     exchange.status(204);
   }
 
   /**
-   * Joins the files that the body lists: 204 when the result is durable, 409 when it must be sent
-   * instead.
+   * The same for a file that the leader is still writing. Its digest follows its bytes, and is a
+   * CRC with {@code ?crc}. {@code ?size=} is 0 if it is unknown.
    */
-  private void join(Exchange exchange) throws IOException {
+  private void receiveGrowing(Exchange exchange) throws IOException {
+    StoreAccess copy = copy(exchange);
+    BlobId id = id(exchange);
+    long size = exchange.query().requiredNumber("size", 0);
+    boolean hasSha256 = !exchange.query().flag("crc");
+    copy.with(
+        store ->
+            store
+                .blobs()
+                .incoming()
+                .receiveGrowing(id, hasSha256, size, () -> body(exchange, copy)));
+    exchange.status(204);
+  }
+
+  /** It may take hours, for which the copy must not be kept from closing. */
+  private static InputStream body(Exchange exchange, StoreAccess copy) throws IOException {
+    return new CancellableStream(exchange.body(), () -> isClosing(copy));
+  }
+
+  private static boolean isClosing(StoreAccess copy) {
+    try {
+      copy.with(store -> {});
+      return false;
+    } catch (IOException | KittenException e) {
+      return true;
+    }
+  }
+
+  private void takeRelayed(Exchange exchange) throws IOException {
+    make(
+        exchange,
+        ValueSource.Relayed.class,
+        (blobs, blob, source) -> blobs.incoming().takeRelayed(blob, id(source.name())));
+  }
+
+  private void copyLocally(Exchange exchange) throws IOException {
+    make(
+        exchange,
+        ValueSource.Copied.class,
+        (blobs, blob, source) -> {
+          try (InputStream bytes = local.open(source).orElse(null)) {
+            if (bytes != null) {
+              blobs.incoming().receive(blob, () -> bytes);
+            }
+            return bytes != null;
+          }
+        });
+  }
+
+  private void joinParts(Exchange exchange) throws IOException {
+    make(
+        exchange,
+        ValueSource.Joined.class,
+        (blobs, blob, source) -> {
+          source.parts().forEach(part -> id(part.name()));
+          return blobs.join(blob, source.parts().stream().map(BlobContent::of).toList());
+        });
+  }
+
+  private interface Maker<T> {
+    boolean make(SharedBlobs blobs, BlobContent blob, T source) throws IOException;
+  }
+
+  /**
+   * Makes a file from what this machine has, as the body says: 204 when it is durable, 409 when it
+   * must be sent instead.
+   */
+  private <T> void make(Exchange exchange, Class<T> kind, Maker<T> maker) throws IOException {
     StoreAccess copy = copy(exchange);
     BlobContent blob = content(exchange);
-    List<BlobId> parts =
-        Stream.of(
-                JsonBodies.read(
-                    exchange, String[].class, MAX_LIST_BYTES, "Send a list of the names of files."))
-            .map(GroupBlobRoutes::id)
-            .toList();
-    if (!copy.call(store -> store.blobs().join(blob, parts))) {
+    T source = JsonBodies.read(exchange, kind, MAX_LIST_BYTES, "Send the source of the file.");
+    if (!copy.call(store -> maker.make(store.blobs(), blob, source))) {
       throw new KittenException(
-          ErrorCode.CONFLICT, "This worker cannot join these files. Send the whole value.");
+          ErrorCode.CONFLICT, "This worker cannot make this file. Send the whole value.");
     }
     exchange.status(204);
+  }
+
+  /** For leaders of version 1.0, which list only the names of the parts. */
+  private void join(Exchange exchange) throws IOException {
+    make(
+        exchange,
+        String[].class,
+        (blobs, blob, names) ->
+            blobs.incoming().join(blob, Stream.of(names).map(GroupBlobRoutes::id).toList()));
   }
 
   private static BlobContent content(Exchange exchange) {
@@ -101,8 +182,8 @@ final class GroupBlobRoutes {
   }
 
   /**
-   * Sends a file: 404 when it is not here, 410 when this copy has applied the log entry {@code
-   * ?term=&index=} and no record refers to the file any more.
+   * Sends a file, or {@code ?offset=&length=} of it: 404 when it is not here, 410 when this copy
+   * has applied the log entry {@code ?term=&index=} and no record refers to the file any more.
    */
   private void send(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
@@ -114,9 +195,15 @@ final class GroupBlobRoutes {
   private static void send(Exchange exchange, Store store, BlobId id, Optional<LogPosition> named)
       throws IOException {
     try (BlobReader file = store.blobs().open(id).orElseThrow(() -> notHere(store, id, named))) {
+      long offset = exchange.query().wholeNumber("offset").orElse(0L);
+      long length = exchange.query().wholeNumber("length").orElse(file.size() - offset);
+      if (offset > file.size() || length > file.size() - offset) {
+        throw invalid("The file has only " + file.size() + " bytes.");
+      }
+      file.select(offset, length);
       exchange.status(200);
       exchange.header("Content-Type", "application/octet-stream");
-      exchange.header("Content-Length", Long.toString(file.size()));
+      exchange.header("Content-Length", Long.toString(length));
       file.stream().transferTo(exchange.output());
     }
   }

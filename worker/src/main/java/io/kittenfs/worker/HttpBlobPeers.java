@@ -4,20 +4,15 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.NodeAddress;
-import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.store.record.BlobId;
-import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.transport.RequestTarget;
-import io.kittenfs.transport.StreamedBody;
 import io.kittenfs.transport.Timeouts;
 import io.kittenfs.wire.CommandCount;
-import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -25,15 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import okio.Source;
-import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.Request;
-import org.eclipse.jetty.http.HttpHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,14 +38,12 @@ final class HttpBlobPeers implements BlobPeers {
   /** A member that does not begin to answer soon is passed over. */
   private static final Timeouts STREAM = Timeouts.TRANSFER.withHead(Duration.ofSeconds(2));
 
-  private static final int BUFFER_BYTES = 64 << 10;
-
   private final NodeHttp http;
   private final int group;
   private final Supplier<ReplicaAddresses> others;
   private final Supplier<Optional<NodeAddress>> leader;
-  private final Executor executor;
-  private final ReplicationLimits limits;
+  private final BooleanSupplier leads;
+  private final SenderPlaces places;
   private final BooleanSupplier areFull;
 
   /** Members that did not answer when they were last asked for a file. They are asked last. */
@@ -65,8 +53,8 @@ final class HttpBlobPeers implements BlobPeers {
    * @param group its id
    * @param others returns the present addresses of the other copies
    * @param leader returns the member that leads the group; empty while it is unknown or this worker
-   * @param executor runs uploads and requests, also of other groups. It may refuse them, which
-   *     limits how many requests of this node wait for uploads
+   * @param leads whether this worker leads the group
+   * @param places shared with the worker's other groups
    * @param areFull as {@link #areFull}
    */
   HttpBlobPeers(
@@ -74,16 +62,16 @@ final class HttpBlobPeers implements BlobPeers {
       int group,
       Supplier<ReplicaAddresses> others,
       Supplier<Optional<NodeAddress>> leader,
-      Executor executor,
-      ReplicationLimits limits,
+      BooleanSupplier leads,
+      SenderPlaces places,
       BooleanSupplier areFull) {
     this.areFull = areFull;
     this.http = http;
     this.group = group;
     this.others = others;
     this.leader = leader;
-    this.executor = executor;
-    this.limits = limits;
+    this.leads = leads;
+    this.places = places;
   }
 
   @Override
@@ -97,66 +85,8 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   @Override
-  public void replicate(BlobContent blob, List<BlobId> parts, Source file) {
-    ReplicaAddresses copies;
-    do {
-      copies = others.get();
-      send(copies, blob, parts, file);
-      // The members may have changed, and a majority of the present ones must have the file.
-    } while (!copies.members().equals(others.get().members()));
-  }
-
-  private void send(ReplicaAddresses copies, BlobContent blob, List<BlobId> parts, Source file) {
-    BlobFanOut fanOut = new BlobFanOut(limits, blob.size(), copies.needed(), http.scheduler());
-    for (NodeAddress worker : copies.copies()) {
-      fanOut.start(
-          executor,
-          copies.members().contains(worker),
-          (moved, running) -> {
-            if (parts.isEmpty() || !join(worker, blob, parts, running)) {
-              upload(worker, blob, file, moved, running);
-            }
-          });
-    }
-    fanOut.await();
-  }
-
-  /** Returns false if the member lacks a part, or runs a release that cannot join. */
-  private boolean join(
-      NodeAddress member, BlobContent blob, List<BlobId> parts, CancellableCalls running) {
-    byte[] ids = WireJson.write(parts.stream().map(BlobId::hex).toList());
-    Request request =
-        http.request(member, "POST", target(blob))
-            .body(new BytesRequestContent("application/json", ids));
-    try {
-      byte[] unused = http.call(request, Timeouts.idle(limits.silence(blob.size())), running);
-      return true;
-    } catch (KittenException e) {
-      LOGGER.debug("{} did not join blob {}", member, blob.id().hex(), e);
-      return false;
-    }
-  }
-
-  private void upload(
-      NodeAddress member, BlobContent blob, Source file, Runnable moved, CancellableCalls running) {
-
-    Request request =
-        http.request(member, "PUT", target(blob))
-            // Lets the member refuse before the file is sent; its answer could be lost during the
-            // upload.
-            .headers(fields -> fields.put(HttpHeader.EXPECT, "100-continue"))
-            .body(new StreamedBody(blob.size(), out -> write(file, out, moved)));
-    byte[] unused = http.call(request, Timeouts.idle(limits.silence(blob.size())), running);
-  }
-
-  private static void write(Source file, OutputStream out, Runnable moved) throws IOException {
-    byte[] buffer = new byte[BUFFER_BYTES];
-    try (InputStream in = file.open()) {
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        out.write(buffer, 0, read);
-        moved.run();
-      }
-    }
+  public Replication replicate(OutgoingBlob blob) {
+    return new BlobFanOut(new BlobSender(http, group, blob), others, leads, places);
   }
 
   @Override
@@ -166,33 +96,39 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   private void deleteSoon(NodeAddress member, RequestTarget target) {
-    try {
-      executor.execute(() -> delete(member, target));
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("DELETE {} was not sent to {}", target, member, e);
-    }
-  }
-
-  private void delete(NodeAddress member, RequestTarget target) {
-    try {
-      byte[] unused = http.call(http.request(member, "DELETE", target), QUESTION);
-    } catch (KittenException e) {
-      LOGGER.debug("DELETE {} failed at {}", target, member, e);
-    }
+    http.send(
+        http.request(member, "DELETE", target),
+        Timeouts.within(QUESTION),
+        result -> LOGGER.debug("DELETE {} at {}: {}", target, member, result));
   }
 
   @Override
   public boolean fetch(BlobId id, Receiver receiver) {
-    ReplicaAddresses workers = others.get();
-    silent.retainAll(workers.copies());
-    return Stream.concat(
-            workers.copies().stream().sorted(Comparator.comparing(silent::contains)),
-            workers.others().stream())
-        .anyMatch(worker -> fetch(worker, id, receiver));
+    return fetch(id, target(id), receiver);
   }
 
-  private boolean fetch(NodeAddress member, BlobId id, Receiver receiver) {
-    try (NodeStream response = ask(member, target(id))) {
+  @Override
+  public boolean fetch(BlobId id, long offset, long length, Receiver receiver) {
+    return fetch(id, target(id).with("offset", offset).with("length", length), receiver);
+  }
+
+  /** The leader is asked after the others, since new files need its line. */
+  private boolean fetch(BlobId id, RequestTarget target, Receiver receiver) {
+    ReplicaAddresses workers = others.get();
+    Set<NodeAddress> passedOver = Set.copyOf(silent);
+    Optional<NodeAddress> busiest = leader.get();
+    silent.retainAll(workers.copies());
+    return Stream.concat(
+            workers.copies().stream()
+                .sorted(
+                    Comparator.comparing((NodeAddress it) -> passedOver.contains(it))
+                        .thenComparing(it -> busiest.equals(Optional.of(it)))),
+            workers.others().stream())
+        .anyMatch(worker -> fetch(worker, id, target, receiver));
+  }
+
+  private boolean fetch(NodeAddress member, BlobId id, RequestTarget target, Receiver receiver) {
+    try (NodeStream response = ask(member, target)) {
       if (response.status() != 200) {
         return false;
       }
@@ -300,9 +236,5 @@ final class HttpBlobPeers implements BlobPeers {
 
   private RequestTarget target(BlobId id) {
     return RequestTarget.ofGroup(group, "blobs/" + id.hex());
-  }
-
-  private RequestTarget target(BlobContent blob) {
-    return target(blob.id()).with("size", blob.size()).with("sha256", blob.digest().toString());
   }
 }

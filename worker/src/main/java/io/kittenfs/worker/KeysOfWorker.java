@@ -1,15 +1,21 @@
 package io.kittenfs.worker;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.cluster.LocalWorker;
+import io.kittenfs.cluster.RelayedBody;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.http.NonBlockingChannel;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.Listing;
 import io.kittenfs.store.Store;
@@ -24,9 +30,12 @@ import io.kittenfs.wire.UsagePage;
 import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.links.DiskLatency;
 import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +54,8 @@ record KeysOfWorker(
     WorkerIdentity identity,
     LongAdder requests,
     PeerWatch peers,
-    FileCache cache)
+    FileCache cache,
+    DiskLatency disk)
     implements LocalWorker {
   @Override
   public boolean answersFor(int slot) {
@@ -69,13 +79,45 @@ record KeysOfWorker(
     return copy.isEmpty()
         ? cache.open(key, version, part)
         : CompletableFuture.completedFuture(
-            openFile(copy.get(), key, version)
+            version
+                .digest()
+                .flatMap(digest -> openFile(copy.get(), key, digest))
                 .map(file -> NonBlockingChannel.of(file.read(part.first(), part.length()))));
   }
 
-  private static Optional<OpenValue> openFile(Replica copy, Key key, ValueInfo version) {
+  /** Not on a disk that would hold the upload up. */
+  @Override
+  public Optional<RelayedBody> relay(Key key, PutOptions options, ReplayableBody body) {
     try {
-      return copy.call(store -> version.digest().flatMap(digest -> store.openFile(key, digest)));
+      return replicas
+          .withSlot(key.slot())
+          .filter(copy -> copy.group().isReplicated() && !disk.hasStalled())
+          .map(copy -> copy.keys().relay(key, options, body))
+          .map(
+              kept ->
+                  new RelayedBody(
+                      body,
+                      new ValueSource.Relayed(identity.uuid(), kept.name().hex()),
+                      kept::write,
+                      kept::close));
+    } catch (KittenException e) {
+      // The copy is closed.
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Optional<InputStream> open(ValueSource.Copied source) {
+    Key key = Key.of(source.key());
+    return replicas
+        .withSlot(key.slot())
+        .flatMap(copy -> openFile(copy, key, HashCode.fromString(source.sha256())))
+        .map(file -> Channels.newInputStream(file.read(source.offset(), source.length())));
+  }
+
+  private static Optional<OpenValue> openFile(Replica copy, Key key, HashCode digest) {
+    try {
+      return copy.call(store -> store.openFile(key, digest));
     } catch (IOException | RuntimeException e) {
       // The copy is closed or damaged, which it reports itself. The leader has the value.
       return Optional.empty();

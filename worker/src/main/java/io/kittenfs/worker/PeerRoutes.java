@@ -1,8 +1,10 @@
 package io.kittenfs.worker;
 
 import com.google.common.base.Enums;
+import com.google.common.collect.ObjectArrays;
 import com.google.common.primitives.Longs;
 import io.kittenfs.cluster.KeyCallsJson;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.MapCache;
 import io.kittenfs.cluster.SlotRoute;
 import io.kittenfs.error.ErrorCode;
@@ -23,6 +25,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ReadSource;
+import io.kittenfs.kv.ForwardedPuts;
 import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.kv.ReadConsistency;
@@ -34,7 +37,6 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.Removal;
 import io.kittenfs.store.keys.StoreAccess;
-import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
@@ -46,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.eclipse.jetty.io.Content;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,16 +68,33 @@ import org.slf4j.LoggerFactory;
 final class PeerRoutes {
   private static final int MAX_PAGE = 1000;
   private static final long MAX_PAGE_BYTES = 128 << 10;
+  private static final List<String> PUT_PARAMETERS =
+      List.of(
+          "ttl",
+          KvProtocol.MODIFIED_AT,
+          KvProtocol.EXPIRES_AT,
+          KvProtocol.HOLD,
+          KvProtocol.VERSION,
+          "kind",
+          "null_version",
+          "ended_at");
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);
 
   private final KeysOfWorker keys;
   private final WorkerIdentity identity;
   private final MapCache maps;
-  private final Scheduler scheduler;
+  private final LocalWorkers local;
+  private final Function<Exchange, ProgressReports> reports;
   private final Bulkhead pages = Bulkhead.forPages();
 
-  PeerRoutes(KeysOfWorker keys, WorkerIdentity identity, MapCache maps, Scheduler scheduler) {
-    this.scheduler = scheduler;
+  PeerRoutes(
+      KeysOfWorker keys,
+      WorkerIdentity identity,
+      MapCache maps,
+      LocalWorkers local,
+      Function<Exchange, ProgressReports> reports) {
+    this.local = local;
+    this.reports = reports;
     this.keys = keys;
     this.identity = identity;
     this.maps = maps;
@@ -90,15 +110,8 @@ final class PeerRoutes {
             "/local/kv",
             this::tryPut,
             answering(this::put),
-            "ttl",
-            KvProtocol.MODIFIED_AT,
-            KvProtocol.EXPIRES_AT,
-            KvProtocol.HOLD,
-            KvProtocol.JOINED,
-            KvProtocol.VERSION,
-            "kind",
-            "null_version",
-            "ended_at")
+            ObjectArrays.concat(KvProtocol.JOINED, PUT_PARAMETERS.toArray(String[]::new)))
+        .putKey(KvProtocol.COPIES, answering(this::copy), PUT_PARAMETERS.toArray(String[]::new))
         .patchKey(
             "/local/kv",
             answering(this::change),
@@ -218,12 +231,14 @@ final class PeerRoutes {
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
-    try (ProgressReports reporting = new ProgressReports(exchange, scheduler)) {
-      if (exchange.query().flag(KvProtocol.JOINED)) {
-        values(key).putJoined(reporting, key);
-      } else {
-        values(key).put(reporting, key);
-      }
+    try (ProgressReports reporting = reports.apply(exchange)) {
+      new ForwardedPuts(keys.keys(key.slot())).put(reporting, key);
+    }
+  }
+
+  private void copy(Exchange exchange, Key key) throws IOException {
+    try (ProgressReports reporting = reports.apply(exchange)) {
+      new ForwardedPuts(keys.keys(key.slot())).copy(reporting, key, local);
     }
   }
 

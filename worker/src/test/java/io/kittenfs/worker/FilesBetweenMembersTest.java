@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.google.common.util.concurrent.MoreExecutors;
+import com.google.common.collect.Streams;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Group;
@@ -15,20 +15,18 @@ import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.ClusterView;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,26 +38,13 @@ class FilesBetweenMembersTest {
   private static final byte[] LARGE = new byte[3_000_000];
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration BRIEF = Duration.ofMillis(300);
-
-  /** Members sync what they receive, and a disk may take long for that. */
-  private static final ReplicationLimits PATIENT = limits(TIMEOUT, TIMEOUT);
-
-  /** The same until a majority has the file; then it waits only briefly. */
-  private static final ReplicationLimits SHORT_REST = limits(TIMEOUT, BRIEF);
-
-  private static final ReplicationLimits SHORT = limits(BRIEF, BRIEF);
 
   @TempDir Path directory;
   private final BlobContent blob = GroupMember.blob(LARGE);
   private final NodeClient client = TestClients.of(Optional::empty);
-  private final ExecutorService executor = Executors.newFixedThreadPool(4);
+  private final SenderPlaces places = new SenderPlaces();
   private GroupMember one;
   private GroupMember other;
-
-  private static ReplicationLimits limits(Duration silence, Duration restSilence) {
-    return new ReplicationLimits(TIMEOUT, 1 << 20, silence, 1 << 30, TIMEOUT, restSilence);
-  }
 
   @BeforeEach
   void start() {
@@ -72,28 +57,27 @@ class FilesBetweenMembersTest {
     client.close();
     one.close();
     other.close();
-    assertThat(MoreExecutors.shutdownAndAwaitTermination(executor, Duration.ofMinutes(2))).isTrue();
   }
 
   private HttpBlobPeers peers(NodeAddress... members) {
-    return peers(ReplicationLimits.DEFAULT, executor, members);
+    return peers(() -> true, members);
   }
 
-  private HttpBlobPeers peers(ReplicationLimits limits, Executor on, NodeAddress... members) {
+  private HttpBlobPeers peers(BooleanSupplier leads, NodeAddress... members) {
     return new HttpBlobPeers(
         client.http(),
         GroupMember.GROUP,
         () ->
             new ReplicaAddresses(
                 Math.max(1, (members.length + 1) / 2), List.of(members), List.of(), List.of()),
-        () -> List.of(members).stream().findFirst(),
-        on,
-        limits,
+        () -> Streams.findLast(Arrays.stream(members)),
+        leads,
+        places,
         () -> false);
   }
 
   private void replicate(HttpBlobPeers peers) {
-    peers.replicate(blob, List.of(), () -> new ByteArrayInputStream(LARGE));
+    GroupMember.replicate(peers, blob, LARGE);
   }
 
   private void assertRefused(HttpBlobPeers peers, ErrorCode code) {
@@ -121,10 +105,15 @@ class FilesBetweenMembersTest {
   }
 
   @Test
-  void itGoesToAllWhoAnswer() throws IOException {
-    replicate(peers(PATIENT, executor, one.address(), other.address()));
-    assertThat(one.file(blob.id())).contains(LARGE);
-    assertThat(other.file(blob.id())).contains(LARGE);
+  void itGoesToAllWhoAnswer() {
+    // So little is never left to the member to fetch.
+    byte[] bytes = Arrays.copyOf(LARGE, 500_000);
+    BlobContent smaller = GroupMember.blob(bytes);
+
+    GroupMember.replicate(peers(one.address(), other.address()), smaller, bytes);
+
+    await().untilAsserted(() -> assertThat(one.file(smaller.id())).contains(bytes));
+    await().untilAsserted(() -> assertThat(other.file(smaller.id())).contains(bytes));
   }
 
   @Test
@@ -135,9 +124,9 @@ class FilesBetweenMembersTest {
   }
 
   @Test
-  void oneThatIsSilentIsNotWaitedForWithoutEnd() throws IOException {
+  void oneThatIsSilentIsNotWaitedFor() throws IOException {
     try (ServerSocket silent = silent()) {
-      replicate(peers(SHORT_REST, executor, address(silent), other.address()));
+      replicate(peers(address(silent), other.address()));
       assertThat(other.file(blob.id())).contains(LARGE);
     }
   }
@@ -146,8 +135,7 @@ class FilesBetweenMembersTest {
   void withoutAMajorityItIsRefused() throws IOException {
     assertRefused(peers(nobody(), nobody()), ErrorCode.UNAVAILABLE);
     try (ServerSocket silent = silent()) {
-      assertRefused(
-          peers(SHORT, executor, address(silent), address(silent)), ErrorCode.UNAVAILABLE);
+      assertRefused(peers(() -> false, address(silent), address(silent)), ErrorCode.UNAVAILABLE);
     }
   }
 
@@ -156,8 +144,8 @@ class FilesBetweenMembersTest {
     assertRefused(peers(one.address(), nobody(), nobody(), nobody()), ErrorCode.UNAVAILABLE);
     // Another file: the one before may still be on its way to a member, which refuses a second
     // upload.
-    peers(one.address(), nobody(), nobody(), other.address())
-        .replicate(GroupMember.blob(LARGE), List.of(), () -> new ByteArrayInputStream(LARGE));
+    GroupMember.replicate(
+        peers(one.address(), nobody(), nobody(), other.address()), GroupMember.blob(LARGE), LARGE);
   }
 
   @Test
@@ -185,14 +173,22 @@ class FilesBetweenMembersTest {
   }
 
   @Test
-  void whenTooMuchIsSentAlreadyItIsRefused() {
-    Executor busy =
-        upload -> {
-          throw new RejectedExecutionException();
+  void whenTooMuchIsSentAlreadyItWaitsForItsTurn() throws IOException {
+    while (places.tryTake(true)) {
+      // Other files take all places.
+    }
+    AtomicBoolean hasWaited = new AtomicBoolean();
+    BooleanSupplier leads =
+        () -> {
+          if (!hasWaited.getAndSet(true)) {
+            places.release();
+          }
+          return true;
         };
-    assertRefused(
-        peers(ReplicationLimits.DEFAULT, busy, one.address(), other.address()),
-        ErrorCode.UNAVAILABLE);
+
+    replicate(peers(leads, one.address()));
+
+    assertThat(one.file(blob.id())).contains(LARGE);
   }
 
   @Test
@@ -246,7 +242,9 @@ class FilesBetweenMembersTest {
     try (GroupMember third = new GroupMember(directory.resolve("third"))) {
       assertThat(
               peers(one.address(), other.address())
-                  .fetch(blob.id(), bytes -> third.store.blobs().receive(blob, () -> bytes)))
+                  .fetch(
+                      blob.id(),
+                      bytes -> third.store.blobs().incoming().receive(blob, () -> bytes)))
           .isTrue();
       assertThat(third.file(blob.id())).contains(LARGE);
     }
@@ -260,7 +258,9 @@ class FilesBetweenMembersTest {
       assertThatThrownBy(
               () ->
                   peers(one.address())
-                      .fetch(blob.id(), bytes -> third.store.blobs().receive(blob, () -> bytes)))
+                      .fetch(
+                          blob.id(),
+                          bytes -> third.store.blobs().incoming().receive(blob, () -> bytes)))
           .isInstanceOfSatisfying(
               KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.DISK_FULL));
     }

@@ -1,6 +1,7 @@
 package io.kittenfs.worker;
 
 import com.google.common.hash.Hashing;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
@@ -15,7 +16,9 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.blob.BlobContent;
+import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReader;
+import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -64,7 +67,8 @@ final class GroupMember implements AutoCloseable {
                                 () ->
                                     new KittenException(
                                         ErrorCode.NOT_FOUND,
-                                        "This worker has no copy of group " + group + ".")))
+                                        "This worker has no copy of group " + group + ".")),
+                    new LocalWorkers())
                 ::addTo);
   }
 
@@ -72,6 +76,14 @@ final class GroupMember implements AutoCloseable {
   static BlobContent blob(byte[] bytes) {
     return new BlobContent(
         BlobId.random(new Random()), Hashing.sha256().hashBytes(bytes), bytes.length);
+  }
+
+  /** Sends a complete file, and waits for a majority. */
+  static void replicate(BlobPeers peers, BlobContent blob, byte[] bytes) {
+    peers
+        .replicate(
+            new OutgoingBlob.Whole(blob, Optional.empty(), () -> new ByteArrayInputStream(bytes)))
+        .awaitMajority();
   }
 
   static String upload(BlobContent blob) {
@@ -91,7 +103,7 @@ final class GroupMember implements AutoCloseable {
   }
 
   void receive(BlobContent blob, byte[] bytes) throws IOException {
-    store.blobs().receive(blob, () -> new ByteArrayInputStream(bytes));
+    store.blobs().incoming().receive(blob, () -> new ByteArrayInputStream(bytes));
   }
 
   /** The bytes of a file; empty when it is not here. */

@@ -3,7 +3,6 @@ package io.kittenfs.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.MoreExecutors;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.blob.BlobContent;
@@ -11,7 +10,6 @@ import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.transport.NamedRecipients;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -51,8 +49,7 @@ class MembersNameWhomTheyAskTest {
   /** All calls, by the name of their method. */
   private static Map<String, Consumer<BlobPeers>> calls() {
     Map<String, Consumer<BlobPeers>> calls = new TreeMap<>();
-    calls.put(
-        "replicate", to -> to.replicate(BLOB, List.of(), () -> new ByteArrayInputStream(BYTES)));
+    calls.put("replicate", to -> GroupMember.replicate(to, BLOB, BYTES));
     calls.put("discard", to -> to.discard(BLOB.id()));
     calls.put("fetch", to -> to.fetch(BLOB.id(), bytes -> {}));
     calls.put("isDropped", to -> to.isDropped(BLOB.id(), LogPosition.NONE));
@@ -81,8 +78,8 @@ class MembersNameWhomTheyAskTest {
                 GroupMember.GROUP,
                 () -> new ReplicaAddresses(1, List.of(node), List.of(), List.of()),
                 () -> Optional.of(node),
-                MoreExecutors.directExecutor(),
-                ReplicationLimits.DEFAULT,
+                () -> true,
+                new SenderPlaces(),
                 () -> false));
   }
 

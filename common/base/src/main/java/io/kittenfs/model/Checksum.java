@@ -16,6 +16,22 @@ public record Checksum(Sink sink, Supplier<byte[]> result) {
   /** Takes the bytes of the body. */
   public interface Sink {
     void update(byte[] bytes, int offset, int length);
+
+    /** Passes bytes on, after this has taken them. */
+    default OutputStream watching(OutputStream destination) {
+      return new FilterOutputStream(destination) {
+        @Override
+        public void write(int value) throws IOException {
+          write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+          update(bytes, offset, length);
+          out.write(bytes, offset, length);
+        }
+      };
+    }
   }
 
   /**
@@ -53,18 +69,7 @@ public record Checksum(Sink sink, Supplier<byte[]> result) {
 
   /** Passes bytes on, and adds them to this checksum. */
   public OutputStream watching(OutputStream destination) {
-    return new FilterOutputStream(destination) {
-      @Override
-      public void write(int value) throws IOException {
-        write(new byte[] {(byte) value}, 0, 1);
-      }
-
-      @Override
-      public void write(byte[] bytes, int offset, int length) throws IOException {
-        sink.update(bytes, offset, length);
-        out.write(bytes, offset, length);
-      }
-    };
+    return sink.watching(destination);
   }
 
   private static Checksum ofDigest(String name) {

@@ -51,7 +51,7 @@ public final class ThreadBudget {
   /** How many of the forwarding threads may wait for all workers that do not answer. */
   public static final int UNREACHABLE_WORKERS = 32;
 
-  /** Threads that wait until other members of a group have the file of a large value. */
+  /** Threads that wait until other members have copied or joined a large value. */
   public static final int REPLICATION = 16;
 
   /** Threads that wait for the file of a large value that this copy lacks. */

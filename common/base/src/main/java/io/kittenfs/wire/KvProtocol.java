@@ -134,5 +134,17 @@ public final class KvProtocol {
    */
   public static final String REPORT_PROGRESS = "Kitten-Report-Progress";
 
+  /**
+   * The route of an owner for a copy from its own disks, whose body is a {@link
+   * io.kittenfs.model.ValueSource.Copied}. A 404 if it lacks the source, and from earlier releases.
+   */
+  public static final String COPIES = "/local/copies";
+
+  /**
+   * Header field of a PUT between nodes: a worker's uuid, a slash, and the name of its relayed
+   * value.
+   */
+  public static final String RELAYED = "Kitten-Relayed";
+
   private KvProtocol() {}
 }

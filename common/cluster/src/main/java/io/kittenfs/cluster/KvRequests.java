@@ -16,6 +16,7 @@ import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ValuePart;
@@ -83,10 +84,28 @@ final class KvRequests {
     return request("PUT", key, parameters(options), headers(options));
   }
 
+  static KvRequest put(Key key, PutOptions options, ReplayableBody body) {
+    Map<String, String> headers = headers(options);
+    if (body.source().orElse(null) instanceof ValueSource.Relayed kept) {
+      headers.put(KvProtocol.RELAYED, kept.worker() + "/" + kept.name());
+    }
+    return request("PUT", key, parameters(options), headers).withBody(body);
+  }
+
+  static KvRequest copy(Key key, PutOptions options, ValueSource.Copied source) {
+    return new KvRequest(
+        "PUT",
+        KvProtocol.COPIES,
+        key,
+        parameters(options),
+        List.copyOf(headers(options).entrySet()),
+        Optional.of(new Instructions(source)));
+  }
+
   static KvRequest join(Key key, PutOptions options, List<ValuePart> parts) {
     Map<String, String> parameters = parameters(options);
     parameters.put(KvProtocol.JOINED, "true");
-    return request("PUT", key, parameters, headers(options)).withBody(new PartList(parts));
+    return request("PUT", key, parameters, headers(options)).withBody(new Instructions(parts));
   }
 
   /**

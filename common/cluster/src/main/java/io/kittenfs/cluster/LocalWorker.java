@@ -3,9 +3,12 @@ package io.kittenfs.cluster;
 import io.kittenfs.http.NonBlockingChannel;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
@@ -13,6 +16,7 @@ import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +75,19 @@ public interface LocalWorker {
   /** Whether it is a member of the group that owns a slot. Does not wait. */
   default boolean hasCopyOf(int slot) {
     return false;
+  }
+
+  /**
+   * Lets its copy of a key's group keep a large body that goes to the leader. The caller closes the
+   * result; empty if it keeps nothing.
+   */
+  default Optional<RelayedBody> relay(Key key, PutOptions options, ReplayableBody body) {
+    return Optional.empty();
+  }
+
+  /** Opens the source of a copy if it has those bytes on its disk. The caller closes it. */
+  default Optional<InputStream> open(ValueSource.Copied source) {
+    return Optional.empty();
   }
 
   /**

@@ -3,7 +3,9 @@ package io.kittenfs.cluster;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ValueSource;
 import java.io.Closeable;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,6 +51,17 @@ public final class LocalWorkers {
   public Optional<LocalWorker> ownerOf(Key key) {
     int slot = key.slot();
     return find(worker -> worker.answersFor(slot));
+  }
+
+  /** As {@link LocalWorker#open}, on any of them. */
+  public Optional<InputStream> open(ValueSource.Copied source) {
+    for (LocalWorker worker : workers) {
+      Optional<InputStream> bytes = worker.open(source);
+      if (bytes.isPresent()) {
+        return bytes;
+      }
+    }
+    return Optional.empty();
   }
 
   /** The first worker that meets a condition. */

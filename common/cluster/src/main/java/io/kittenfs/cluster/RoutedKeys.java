@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
+import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
@@ -25,6 +26,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.transport.NodeStream;
@@ -104,10 +106,41 @@ public final class RoutedKeys implements ClusterKeys {
 
   @Override
   public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
-    return write(
-        store -> store.put(key, options, body),
-        KvRequests.put(key, options).withBody(body),
-        OwnerResponse::written);
+    Function<KeyOperations, WriteResult> locally = store -> store.put(key, options, body);
+    Optional<WriteResult> copy =
+        body.source().orElse(null) instanceof ValueSource.Copied source
+            ? write(
+                locally.andThen(Optional::of),
+                KvRequests.copy(key, options, source),
+                OwnerResponse::changed)
+            : Optional.empty();
+    if (copy.isPresent()) {
+      return copy.get();
+    }
+    try (RelayedBody relayed = relay(key, options, body).orElse(null)) {
+      return write(
+          locally,
+          KvRequests.put(key, options, relayed == null ? body : relayed),
+          OwnerResponse::written);
+    }
+  }
+
+  private Optional<RelayedBody> relay(Key key, PutOptions options, ReplayableBody body) {
+    boolean isSmall =
+        body.contentLength() >= 0 && body.contentLength() <= ReplayableBody.SMALL_BYTES;
+    // The value in such a form is not its body.
+    boolean isEncoded =
+        options.isForm()
+            && options
+                .fields()
+                .contentType()
+                .map(MediaTypes::of)
+                .equals(Optional.of(MediaTypes.MULTIPART));
+    return isSmall || isEncoded || local.ownerOf(key).isPresent()
+        ? Optional.empty()
+        : local
+            .find(worker -> worker.hasCopyOf(key.slot()))
+            .flatMap(it -> it.relay(key, options, body));
   }
 
   @Override

@@ -3,10 +3,12 @@ package io.kittenfs.keys;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ValueSource;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stored values, one after the other, as the body of a copy. They are read anew each time it is
@@ -16,6 +18,7 @@ public final class CopiedValues extends ReplayableBody {
   private final KeyOperations keys;
   private final List<Source> sources = new ArrayList<>();
   private long length;
+  private Optional<ValueSource> copied = Optional.empty();
   private ReadSource source = ReadSource.CURRENT;
 
   private record Source(Key key, ReadOptions options) {}
@@ -36,9 +39,29 @@ public final class CopiedValues extends ReplayableBody {
     return this;
   }
 
-  /** Adds a part of a value. */
-  public CopiedValues add(Key key, String etag, ByteRange.Part part) {
-    return add(key, etag, ReadOptions.NONE.withRange(part), part.length());
+  /** The same, where machines that have the value need not be sent it. */
+  public CopiedValues add(Key key, ValueInfo value) {
+    return add(key, value.etag(), value.size()).from(key, value, 0);
+  }
+
+  /** The same for a part of a value. */
+  public CopiedValues add(Key key, ValueInfo value, ByteRange.Part part) {
+    return add(key, value.etag(), ReadOptions.NONE.withRange(part), part.length())
+        .from(key, value, part.first());
+  }
+
+  private CopiedValues from(Key key, ValueInfo value, long offset) {
+    copied =
+        value
+            .digest()
+            .filter(any -> sources.size() == 1 && length > SMALL_BYTES)
+            .map(sha256 -> new ValueSource.Copied(key.text(), sha256.toString(), offset, length));
+    return this;
+  }
+
+  @Override
+  public Optional<ValueSource> source() {
+    return copied.filter(any -> sources.size() == 1);
   }
 
   private CopiedValues add(Key key, String etag, ReadOptions options, long bytes) {

@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ValueSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,6 +36,11 @@ public abstract class ReplayableBody {
 
   /** The same for its MD5. */
   public Optional<HashCode> checkedMd5() {
+    return Optional.empty();
+  }
+
+  /** Where other machines may have its bytes already. */
+  public Optional<ValueSource> source() {
     return Optional.empty();
   }
 

@@ -9,17 +9,24 @@ import java.io.OutputStream;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
- * An exchange that tells another node each second that its request makes progress: while bytes of
- * the body arrive, and from its end until the answer. That node cannot see this by itself, because
- * the buffers of a slow line hold many seconds of data. So it needs no limit but that on silence. A
- * route that uses this must limit its own waits.
+ * An exchange that tells another node each second that its request makes progress. That node cannot
+ * see this by itself, because the buffers of a slow line hold many seconds of data. So it needs no
+ * limit but that on silence.
+ *
+ * <p>There is progress while bytes of the body are read, while the route waits for further nodes,
+ * and from the end of the body until the answer. A disk that hangs before that end means silence.
  */
 public final class ProgressReports extends ForwardingExchange implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final Scheduler scheduler;
+  private final BooleanSupplier isPassingOn;
+
+  /** A report would keep the connection from its idle timeout while the sender is silent. */
+  private volatile boolean waitsForSender = true;
 
   private volatile boolean hasRead;
   private volatile boolean hasReadAll;
@@ -29,9 +36,14 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   private CompletableFuture<?> sending = CompletableFuture.completedFuture(null);
   private boolean isOver;
 
-  /** Close it before anything else answers the request. */
-  public ProgressReports(Exchange exchange, Scheduler scheduler) {
+  /**
+   * Close it before anything else answers the request.
+   *
+   * @param isPassingOn whether this node sends data on, which a limit on silence ends, too
+   */
+  public ProgressReports(Exchange exchange, Scheduler scheduler, BooleanSupplier isPassingOn) {
     super(exchange);
+    this.isPassingOn = isPassingOn;
     this.scheduler = scheduler;
   }
 
@@ -45,17 +57,20 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
     return new FilterInputStream(body) {
       @Override
       public int read() throws IOException {
+        waitsForSender = true;
         return noted(super.read());
       }
 
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
+        waitsForSender = true;
         return noted(super.read(bytes, offset, length));
       }
     };
   }
 
   private int noted(int result) {
+    waitsForSender = false;
     hasRead = true;
     hasReadAll = result < 0;
     return result;
@@ -68,7 +83,8 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
 
   private synchronized void report() {
     if (!isOver) {
-      if ((hasRead || hasReadAll) && sending.isDone()) {
+      boolean isWorking = !waitsForSender && (hasReadAll || isPassingOn.getAsBoolean());
+      if ((hasRead || isWorking) && sending.isDone()) {
         hasRead = false;
         sending = sendProcessing();
       }

@@ -171,8 +171,7 @@ public final class ObjectRoutes {
               && change.condition() instanceof Precondition.None;
       PutOptions options =
           fields.with(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
-      CopiedValues body =
-          source.body(cluster).add(source.object().key(), value.etag(), value.size());
+      CopiedValues body = source.body(cluster).add(source.object().key(), value);
       return answer.await(() -> cluster.put(target.key(), options, body));
     } catch (KittenException e) {
       return CopySteps.earlierResult(cluster, target.key(), change, e);

@@ -196,8 +196,8 @@ public final class MultipartUploads {
           range.isPresent()
               ? source
                   .body(keys)
-                  .add(source.object().key(), value.etag(), range(range.get(), value.size()))
-              : source.body(keys).add(source.object().key(), value.etag(), value.size());
+                  .add(source.object().key(), value, range(range.get(), value.size()))
+              : source.body(keys).add(source.object().key(), value);
       String etag =
           ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));

@@ -2,7 +2,6 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Query;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,8 +51,11 @@ public final class ExchangeInMemory implements ServedExchange {
     /** The body, if all of it has arrived. */
     Optional<byte[]> arrivedBody();
 
-    /** Asks for the body if the client expects that, and waits for it. */
-    byte[] awaitBody() throws IOException;
+    /** Asks for the body if the client expects that. */
+    InputStream body();
+
+    /** Sends a sign of progress. */
+    void reportProgress();
 
     /** Sends the response. */
     void reply(Reply reply);
@@ -71,26 +73,33 @@ public final class ExchangeInMemory implements ServedExchange {
 
   /** Reads a source without waiting, and releases each chunk at once. */
   public static CompletableFuture<byte[]> readAll(Content.Source source) {
-    CompletableFuture<byte[]> all = new CompletableFuture<>();
-    readRest(source, new ByteArrayOutputStream(), all);
-    return all;
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    return readEach(source, all::writeBytes).thenApply(end -> all.toByteArray());
+  }
+
+  /** The same, piece by piece. The consumer runs on the writer's thread. */
+  public static CompletableFuture<Void> readEach(Content.Source source, Consumer<byte[]> pieces) {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    readRest(source, pieces, end);
+    return end;
   }
 
   private static void readRest(
-      Content.Source source, ByteArrayOutputStream read, CompletableFuture<byte[]> all) {
+      Content.Source source, Consumer<byte[]> pieces, CompletableFuture<Void> end) {
     for (Content.Chunk chunk = source.read(); chunk != null; chunk = source.read()) {
       if (Content.Chunk.isFailure(chunk)) {
-        all.completeExceptionally(chunk.getFailure());
+        end.completeExceptionally(chunk.getFailure());
         return;
       }
-      read.writeBytes(BufferUtil.toArray(chunk.getByteBuffer()));
+      byte[] piece = BufferUtil.toArray(chunk.getByteBuffer());
       chunk.release();
+      pieces.accept(piece);
       if (chunk.isLast()) {
-        all.complete(read.toByteArray());
+        end.complete(null);
         return;
       }
     }
-    source.demand(() -> readRest(source, read, all));
+    source.demand(() -> readRest(source, pieces, end));
   }
 
   void setPathParameters(Map<String, String> parameters) {
@@ -149,22 +158,13 @@ public final class ExchangeInMemory implements ServedExchange {
 
   @Override
   public InputStream body() {
-    try {
-      return new ByteArrayInputStream(client.awaitBody());
-    } catch (IOException e) {
-      return new ClientStream(
-          new InputStream() {
-            @Override
-            public int read() throws IOException {
-              throw e;
-            }
+    return new ClientStream(client.body());
+  }
 
-            @Override
-            public int read(byte[] bytes, int offset, int length) throws IOException {
-              throw e;
-            }
-          });
-    }
+  @Override
+  public CompletableFuture<?> sendProcessing() {
+    client.reportProgress();
+    return CompletableFuture.completedFuture(null);
   }
 
   /** A small body arrives together with its head. */

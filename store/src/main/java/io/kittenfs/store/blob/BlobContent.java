@@ -3,6 +3,7 @@ package io.kittenfs.store.blob;
 import com.google.common.hash.HashCode;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Formats;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
  * content.
  *
  * @param id the name of the file
- * @param digest the SHA-256 of its bytes
+ * @param digest that of its bytes, as in its record
  * @param size the number of its bytes
  */
 public record BlobContent(BlobId id, HashCode digest, long size) {
@@ -37,6 +38,16 @@ public record BlobContent(BlobId id, HashCode digest, long size) {
   public static Optional<BlobContent> of(StoredRecord record) {
     Metadata metadata = record.metadata();
     return record.blob().map(id -> new BlobContent(id, metadata.digest(), metadata.size()));
+  }
+
+  /** The inverse of {@link #asPart}. */
+  public static BlobContent of(ValueSource.Joined.Part part) {
+    return new BlobContent(
+        new BlobId(part.name()), HashCode.fromString(part.digest()), part.size());
+  }
+
+  ValueSource.Joined.Part asPart() {
+    return new ValueSource.Joined.Part(id.hex(), size, digest.toString());
   }
 
   /** A large value that a record names, or will name. */

@@ -1,11 +1,13 @@
 package io.kittenfs.store.blob;
 
+import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.io.ByteStreams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.Directories;
+import io.kittenfs.files.IoAction;
 import io.kittenfs.store.record.BlobId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -36,6 +38,8 @@ public final class BlobFiles {
 
   /** The joined blobs that are open. Their readers open each part when they reach it. */
   private final Multiset<BlobId> reading = HashMultiset.create();
+
+  private final Multiset<BlobId> pinned = ConcurrentHashMultiset.create();
 
   /**
    * @param directory used only for these files; its parent exists
@@ -96,6 +100,19 @@ public final class BlobFiles {
   FileChannel stage(BlobId id) throws IOException {
     return FileChannel.open(
         staging.resolve(id.hex()), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+  }
+
+  /** Opens a file that is being written, or was a moment ago. The caller closes it. */
+  FileChannel openStaged(BlobId id) throws IOException {
+    try {
+      return FileChannel.open(staging.resolve(id.hex()));
+    } catch (NoSuchFileException e) {
+      return FileChannel.open(path(id));
+    }
+  }
+
+  void renameStaged(BlobId from, BlobId to) throws IOException {
+    Files.move(staging.resolve(from.hex()), staging.resolve(to.hex()));
   }
 
   /** Makes the names of staged files durable. */
@@ -209,10 +226,20 @@ public final class BlobFiles {
     }
   }
 
-  /** Whether a blob cannot be removed yet, because a reader needs its name. */
+  /** Delays the removal of these blobs, which need not exist yet, for the time of an action. */
+  void whilePinned(List<BlobId> ids, IoAction action) throws IOException {
+    pinned.addAll(ids);
+    try {
+      action.run();
+    } finally {
+      ids.forEach(pinned::remove);
+    }
+  }
+
+  /** Whether a blob cannot be removed yet, because it is pinned or a reader needs its name. */
   boolean isInUse(BlobId id) {
     synchronized (reading) {
-      return reading.contains(id);
+      return reading.contains(id) || pinned.contains(id);
     }
   }
 

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,7 +53,7 @@ public final class BlobKeeper implements AutoCloseable {
 
   private final BlobFiles files;
   private final BlobPeers peers;
-  private final StagedValues receiver;
+  private final IncomingBlobs receiver;
   private final BlobReaper reaper;
   private final Damage damage;
   private final InstantSource clock;
@@ -97,7 +98,7 @@ public final class BlobKeeper implements AutoCloseable {
 
   public BlobKeeper(
       BlobPeers peers,
-      StagedValues receiver,
+      IncomingBlobs receiver,
       BlobReaper reaper,
       BlobScan scan,
       Damage damage,
@@ -138,7 +139,8 @@ public final class BlobKeeper implements AutoCloseable {
       return;
     }
     if (missing.add(blob)) {
-      task.wake();
+      // The leader may still be sending it.
+      Future<?> unused = receiver.endOfTransfer(blob.id()).thenRun(task::wake);
     } else {
       scanAgain = true;
     }
@@ -393,7 +395,9 @@ public final class BlobKeeper implements AutoCloseable {
         if (task.isClosed() || failed.get() >= MAX_FAILURES) {
           break;
         }
-        fetches.start(blob, () -> (settle(blob) ? fetched : failed).incrementAndGet());
+        if (!receiver.isReceiving(blob.id())) {
+          fetches.start(blob, () -> (settle(blob) ? fetched : failed).incrementAndGet());
+        }
       }
     }
     pause = failed.get() > 0 && fetched.get() == 0 ? longer(pause) : Duration.ZERO;
@@ -429,6 +433,9 @@ public final class BlobKeeper implements AutoCloseable {
    *     takes minutes
    */
   private boolean fetch(BlobContent blob, BooleanSupplier isUseless) {
+    if (receiver.isReceiving(blob.id())) {
+      return false;
+    }
     try {
       if (!files.has(blob.id(), blob.size())
           && !peers.fetch(

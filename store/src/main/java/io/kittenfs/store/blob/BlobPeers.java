@@ -7,7 +7,6 @@ import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.SnapshotInstall;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -24,16 +23,8 @@ public interface BlobPeers {
   /** Whether so many disks are known to be full that no majority has room. Does not block. */
   boolean areFull();
 
-  /**
-   * Sends a file to the other copies, and waits until a majority of all copies, including this one,
-   * has it durably. Copies that are still receiving it then get a moment more.
-   *
-   * @param parts the blobs that it was joined from, if any; a copy that has them joins them, too
-   * @param file complete and durable here
-   * @throws KittenException UNAVAILABLE when no majority has the file in time, DISK_FULL when too
-   *     many disks are full for a majority; some copies may have it then: {@link #discard} it
-   */
-  void replicate(BlobContent blob, List<BlobId> parts, Source file);
+  /** Begins to send a file to the other copies. Does not block. */
+  Replication replicate(OutgoingBlob blob);
 
   /** Asks the other copies to remove a file that no record names. Does not wait for them. */
   void discard(BlobId id);
@@ -48,6 +39,9 @@ public interface BlobPeers {
    * @throws KittenException when the receiver throws one, other than BAD_GATEWAY
    */
   boolean fetch(BlobId id, Receiver receiver);
+
+  /** The same for a range of a file. */
+  boolean fetch(BlobId id, long offset, long length, Receiver receiver);
 
   /**
    * Asks the other copies whether the log has dropped a file, so that no copy needs it.
@@ -85,6 +79,28 @@ public interface BlobPeers {
 
   /** Asks the leader for {@link Store#forgetDeleted}. Does not wait, and ignores failures. */
   void forgetDeleted(long upToMillis);
+
+  /** The sending of one file. Used by one thread at a time. */
+  @FunctionalInterface
+  interface Replication {
+    /**
+     * Called whenever the file has grown, and when its content is known. Waits while the file is
+     * far ahead of a majority, so that its client is never left waiting long at the end.
+     */
+    default void keepPace() {}
+
+    /**
+     * Waits until a majority of all copies has the file durably. It must be so here. The others
+     * receive the rest meanwhile, or fetch the file later.
+     *
+     * @throws KittenException UNAVAILABLE when too many copies fail or are silent, DISK_FULL when
+     *     too many disks are full; some copies may have it then: {@link #discard} it
+     */
+    void awaitMajority();
+
+    /** Ends what is still being sent. Does not block. */
+    default void cancel() {}
+  }
 
   /** A file that can be read once for each copy that needs it. */
   @FunctionalInterface

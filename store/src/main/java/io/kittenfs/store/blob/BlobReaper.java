@@ -112,6 +112,10 @@ public final class BlobReaper implements AutoCloseable {
 
   /** Removes a file that should have no record. Keeps it if a record names it after all. */
   public void discard(BlobId id) {
+    if (files.isInUse(id)) {
+      remove(List.of(id));
+      return;
+    }
     try {
       removeUnlessNamed(id);
     } catch (IOException e) {

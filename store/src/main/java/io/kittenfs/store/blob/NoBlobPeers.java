@@ -5,9 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.store.record.BlobId;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import okio.Source;
 
 /** Stands for the other copies of a store that has none. */
 final class NoBlobPeers implements BlobPeers {
@@ -22,7 +20,14 @@ final class NoBlobPeers implements BlobPeers {
   }
 
   @Override
-  public void replicate(BlobContent blob, List<BlobId> parts, Source file) {}
+  public Replication replicate(OutgoingBlob blob) {
+    return () -> {};
+  }
+
+  @Override
+  public boolean fetch(BlobId id, long offset, long length, Receiver receiver) {
+    return false;
+  }
 
   @Override
   public void discard(BlobId id) {}

@@ -81,6 +81,13 @@ final class StagedFile implements AutoCloseable {
     }
   }
 
+  /** Gives it another id, before it is complete. */
+  void rename(BlobId other) throws IOException {
+    files.renameStaged(id, other);
+    id = other;
+    syncMeanwhile(files::syncStaged);
+  }
+
   /** Ends the file, and makes it a blob that survives a loss of power. */
   void complete() throws IOException {
     write(trailer.finish(id));

@@ -1,41 +1,30 @@
 package io.kittenfs.store.blob;
 
+import com.google.common.collect.Lists;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.files.IoAction;
-import io.kittenfs.model.ValueDigests;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.StagedValue;
-import io.kittenfs.store.record.TransferFormat;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Complete values that no record of the store names yet. Thread-safe. */
 public final class StagedValues {
-  private static final Logger LOGGER = LoggerFactory.getLogger(StagedValues.class);
-
   /**
    * A record may only name a blob that was staged less than this long ago. Older ones may be
    * removed as orphans.
    */
   private static final long MAX_STAGED_MILLIS = Duration.ofHours(1).toMillis();
-
-  private static final int COPY_BYTES = 64 << 10;
 
   private final int inlineMax;
   private final BlobFiles files;
@@ -45,11 +34,10 @@ public final class StagedValues {
   private final BlobPeers peers;
   private final Scheduler scheduler;
 
-  /** The blobs that were sent to other copies, and that no record names yet. */
-  private final Set<BlobId> replicated = ConcurrentHashMap.newKeySet();
+  private final IncomingBlobs incoming;
 
-  /** The blobs that other copies are sending, each with the end of its transfer. */
-  private final Map<BlobId, CompletableFuture<Void>> receiving = new ConcurrentHashMap<>();
+  /** The blobs that are sent to other copies, and that no record names yet. */
+  private final Map<BlobId, BlobPeers.Replication> replications = new ConcurrentHashMap<>();
 
   /**
    * @param inlineMax as {@link StoreOptions#inlineMax}
@@ -70,6 +58,7 @@ public final class StagedValues {
     this.clock = clock;
     this.random = random;
     this.peers = peers;
+    this.incoming = new IncomingBlobs(files, room, clock, random, scheduler);
   }
 
   /** As {@link StoreOptions#inlineMax}. */
@@ -79,7 +68,7 @@ public final class StagedValues {
 
   /** Starts a value. */
   public ValueWriter newValue() {
-    return writer(inlineMax, () -> BlobId.random(random));
+    return writer(inlineMax);
   }
 
   /** Names a large value whose file is lost. */
@@ -89,52 +78,52 @@ public final class StagedValues {
 
   /** Starts a value that gets a file even if it is small. */
   public ValueWriter newBlob() {
-    return writer(0, () -> BlobId.random(random));
+    return writer(0);
   }
 
-  private ValueWriter writer(int inMemory, Supplier<BlobId> id) {
-    return new ValueWriter(inMemory, () -> new StagedFile(files, id.get(), scheduler), clock, room);
+  private ValueWriter writer(int inMemory) {
+    return new ValueWriter(
+        inMemory,
+        () -> new StagedFile(files, BlobId.random(random), scheduler),
+        peers.hasOthers() ? new Sending() : ValueWriter.Listener.NONE,
+        clock,
+        room);
   }
 
-  /**
-   * Stores a file that another copy sends, durably, unless it is already here.
-   *
-   * @param sent the bytes of the file; opened only if needed, read to the end and closed
-   * @throws KittenException BAD_GATEWAY when the bytes are damaged, DISK_FULL when there is no
-   *     room, CONFLICT while another thread receives the same file; nothing is stored then
-   * @throws IOException when the transfer breaks off
-   */
-  public void receive(BlobContent blob, BlobPeers.Source sent) throws IOException {
-    create(
-        blob,
-        () -> {
-          room.require(blob.size());
-          copy(blob, sent);
-        });
-  }
+  /** Sends a file to the other copies while it is written. */
+  private final class Sending implements ValueWriter.Listener {
+    private FollowedFile file;
+    private BlobPeers.Replication replication;
 
-  /** Completes when the current transfer of this file succeeds or fails; at once without one. */
-  CompletableFuture<Void> endOfTransfer(BlobId id) {
-    return receiving.getOrDefault(id, CompletableFuture.completedFuture(null));
-  }
-
-  /**
-   * Joins blobs of this copy, as another copy has, unless the result is already here.
-   *
-   * @return false if that is impossible here, see {@link BlobFiles#join}
-   * @throws KittenException CONFLICT while another thread receives the same file
-   */
-  public boolean join(BlobContent blob, List<BlobId> parts) {
-    try {
-      create(blob, () -> files.join(blob, parts));
-      return true;
-    } catch (IOException | UnsupportedOperationException e) {
-      LOGGER.info(
-          "The parts of blob {} cannot be linked, so they are copied: {}",
-          blob.id().hex(),
-          e.toString());
-      return false;
+    @Override
+    public void created(BlobId id, ValueWriter.Plan plan) {
+      file = new FollowedFile(id, plan, files, scheduler);
+      replication = peers.replicate(file);
+      replications.put(id, replication);
     }
+
+    @Override
+    public void grewTo(long size) {
+      file.grewTo(size);
+      replication.keepPace();
+    }
+
+    @Override
+    public void ended(BlobContent content) {
+      file.end(content);
+      replication.keepPace();
+    }
+
+    @Override
+    public void givenUp() {
+      file.giveUp();
+      discardElsewhere(file.id());
+    }
+  }
+
+  /** The files that other copies send. */
+  public IncomingBlobs incoming() {
+    return incoming;
   }
 
   /**
@@ -143,48 +132,24 @@ public final class StagedValues {
    * @return empty if they cannot be joined here
    * @throws KittenException as {@link #replicate}
    */
-  public Optional<StagedValue> join(List<BlobId> parts, long size, byte[] digest) {
+  public Optional<StagedValue> join(List<BlobContent> parts, long size, byte[] digest) {
     BlobValue whole = new BlobValue(BlobId.random(random), size, digest, clock.millis());
-    if (!join(BlobContent.of(whole), parts)) {
+    if (!incoming.join(BlobContent.of(whole), Lists.transform(parts, BlobContent::id))) {
       return Optional.empty();
     }
     try {
-      replicate(whole, parts);
+      replications.put(
+          whole.id(),
+          peers.replicate(
+              new OutgoingBlob.Whole(
+                  BlobContent.of(whole),
+                  Optional.of(new ValueSource.Joined(Lists.transform(parts, BlobContent::asPart))),
+                  () -> files.read(whole.id()).stream())));
+      replicate(whole);
       return Optional.of(whole);
     } catch (KittenException e) {
       discard(whole);
       throw e;
-    }
-  }
-
-  private void create(BlobContent blob, IoAction creation) throws IOException {
-    if (receiving.putIfAbsent(blob.id(), new CompletableFuture<>()) != null) {
-      throw new KittenException(
-          ErrorCode.CONFLICT, "The file " + blob.id().hex() + " is already being received.");
-    }
-    try {
-      if (!files.has(blob.id(), blob.size())) {
-        creation.run();
-      }
-    } finally {
-      receiving.remove(blob.id()).complete(null);
-    }
-  }
-
-  private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
-    try (InputStream bytes = sent.open();
-        ValueWriter writer = writer(0, blob::id)) {
-      writer.useSha256(ValueDigests.isSha256(blob.digest()));
-      byte[] buffer = new byte[COPY_BYTES];
-      long left = blob.size();
-      for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {
-        left -= read;
-        if (left < 0) {
-          throw TransferFormat.damaged();
-        }
-        writer.write(buffer, 0, read);
-      }
-      writer.finish(blob.digest());
     }
   }
 
@@ -218,29 +183,25 @@ public final class StagedValues {
   }
 
   /**
-   * Waits until a majority of the store's copies has the value. Call this once for each value,
-   * before a record names it. If it fails, {@linkplain #discard discard} the value.
+   * Waits until a majority of the store's copies has the value. Call this for each value, before a
+   * record names it. If it fails, {@linkplain #discard discard} the value.
    *
-   * @throws KittenException UNAVAILABLE when no majority has the value in time, DISK_FULL when too
+   * @throws KittenException UNAVAILABLE when no majority can store the value, DISK_FULL when too
    *     many disks are full for a majority
    */
   public void replicate(StagedValue value) {
-    replicate(value, List.of());
-  }
-
-  private void replicate(StagedValue value, List<BlobId> parts) {
-    if (peers.hasOthers()
-        && value instanceof BlobValue blob
-        // First, because some copies may have the value even if this fails.
-        && replicated.add(blob.id())) {
-      peers.replicate(BlobContent.of(blob), parts, () -> files.read(blob.id()).stream());
+    if (peers.hasOthers() && value instanceof BlobValue blob) {
+      Optional.ofNullable(replications.get(blob.id()))
+          .orElseThrow(
+              () -> new IllegalStateException("blob " + blob.id().hex() + " is not staged"))
+          .awaitMajority();
     }
   }
 
   /** Ends the staging of a value when a record names it, or may name it. */
   public void handOver(StagedValue value) {
     if (value instanceof BlobValue blob) {
-      replicated.remove(blob.id());
+      replications.remove(blob.id());
     }
   }
 
@@ -260,14 +221,20 @@ public final class StagedValues {
   /** Removes a staged value that will have no record, also from the other copies. */
   public void discard(StagedValue value) {
     if (value instanceof BlobValue blob) {
-      if (replicated.remove(blob.id())) {
-        peers.discard(blob.id());
-      }
+      discardElsewhere(blob.id());
       try {
         files.delete(blob.id());
       } catch (IOException e) {
         // It has no record.
       }
+    }
+  }
+
+  private void discardElsewhere(BlobId id) {
+    BlobPeers.Replication replication = replications.remove(id);
+    if (replication != null) {
+      replication.cancel();
+      peers.discard(id);
     }
   }
 }

@@ -4,6 +4,8 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ValueDigests;
+import io.kittenfs.model.ValueSource;
+import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.StagedValue;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
 
@@ -31,6 +34,7 @@ public final class ValueWriter extends OutputStream {
 
   private final int inlineMax;
   private final NewFile newFile;
+  private final Listener listener;
   private final InstantSource clock;
   private final Room room;
 
@@ -50,6 +54,9 @@ public final class ValueWriter extends OutputStream {
   private byte[] knownDigest;
 
   private long size;
+  private long expectedSize;
+  private Optional<ValueSource> source = Optional.empty();
+  private boolean isFinished;
   private long nextSpaceCheck;
   private LongConsumer sizeCheck = any -> {};
 
@@ -64,6 +71,28 @@ public final class ValueWriter extends OutputStream {
     void require(long bytes);
   }
 
+  /**
+   * What is known of a value before its first byte.
+   *
+   * @param size 0 if it is unknown
+   */
+  record Plan(long size, boolean hasSha256, Optional<ValueSource> source) {}
+
+  /** Is told how the file of a value grows. */
+  interface Listener {
+    Listener NONE = new Listener() {};
+
+    default void created(BlobId id, Plan plan) {}
+
+    /** May wait. */
+    default void grewTo(long size) {}
+
+    /** Called before the file is synced. */
+    default void ended(BlobContent content) {}
+
+    default void givenUp() {}
+  }
+
   /** Creates the file of a value that needs one. */
   @FunctionalInterface
   interface NewFile {
@@ -73,7 +102,8 @@ public final class ValueWriter extends OutputStream {
   /**
    * @param inlineMax the maximum number of bytes that are kept in memory
    */
-  ValueWriter(int inlineMax, NewFile newFile, InstantSource clock, Room room) {
+  ValueWriter(int inlineMax, NewFile newFile, Listener listener, InstantSource clock, Room room) {
+    this.listener = listener;
     this.inlineMax = inlineMax;
     this.newFile = newFile;
     this.clock = clock;
@@ -110,7 +140,8 @@ public final class ValueWriter extends OutputStream {
    * @throws KittenException DISK_FULL
    */
   public void expect(long length) {
-    sizeCheck.accept(Math.max(0, length));
+    expectedSize = Math.max(0, length);
+    sizeCheck.accept(expectedSize);
     if (length > inlineMax) {
       room.require(length);
     }
@@ -129,6 +160,11 @@ public final class ValueWriter extends OutputStream {
   /** Chooses the kind of its digest, first of all; see {@link ValueDigests}. */
   public void useSha256(boolean isWanted) {
     hasSha256 = isWanted;
+  }
+
+  /** Says where other copies may have the bytes, before the first one. */
+  public void comesFrom(ValueSource where) {
+    source = Optional.of(where);
   }
 
   /** Lets the SHA-256 of a large value take one of these cores, before the first byte. */
@@ -170,10 +206,12 @@ public final class ValueWriter extends OutputStream {
       }
       if (file == null) {
         file = newFile.create();
+        listener.created(file.id(), new Plan(expectedSize, hasSha256, source));
         file.append(buffer, 0, buffered);
         buffer = new byte[0];
       }
       file.append(bytes, offset, length);
+      listener.grewTo(size);
     } catch (IOException e) {
       throw failed(e);
     }
@@ -190,7 +228,9 @@ public final class ValueWriter extends OutputStream {
       return new InlineValue(buffer, 0, buffered, digest());
     }
     try {
+      listener.ended(new BlobContent(file.id(), HashCode.fromBytes(digest()), size));
       file.complete();
+      isFinished = true;
       return new BlobValue(file.id(), size, digest(), clock.millis());
     } catch (IOException e) {
       throw failed(e);
@@ -209,6 +249,16 @@ public final class ValueWriter extends OutputStream {
     return finish();
   }
 
+  /** Finishes it as this blob; false if it has other bytes, or no file. */
+  boolean finishAs(BlobContent blob) throws IOException {
+    if (file == null || size != blob.size() || !Arrays.equals(digest(), blob.digest().asBytes())) {
+      return false;
+    }
+    file.rename(blob.id());
+    StagedValue unused = finish();
+    return true;
+  }
+
   private KittenException failed(IOException cause) {
     room.require(0);
     return new KittenException(
@@ -223,7 +273,9 @@ public final class ValueWriter extends OutputStream {
     if (digest != null) {
       digest.release();
     }
-    if (file != null) {
+    if (file != null && !isFinished) {
+      isFinished = true;
+      listener.givenUp();
       file.close();
     }
   }

@@ -81,6 +81,7 @@ public final class BodyRules {
     RepresentationFields fields = options.fields();
     String contentType = fields.contentType().orElse("");
     writer.digestOn(cores);
+    body.source().ifPresent(writer::comesFrom);
     body.checkedSha256().ifPresent(writer::useCheckedDigest);
     try (DigestCheck digests = new DigestCheck(options, writer, body.checkedMd5(), cores)) {
       GuessedType guess = new GuessedType(writer);

@@ -87,7 +87,8 @@ final class DigestCheck implements AutoCloseable {
       return watched;
     }
     md5 = new ParallelDigest(Digests.of("MD5"), cores);
-    return new Checksum(md5::update, md5::digest).watching(watched);
+    Checksum.Sink sink = md5::update;
+    return sink.watching(watched);
   }
 
   private MessageDigest begin(DigestClaims.Claim claim) {

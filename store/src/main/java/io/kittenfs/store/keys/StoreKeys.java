@@ -35,6 +35,7 @@ import io.kittenfs.store.StaleView;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
+import io.kittenfs.store.blob.RelayedValue;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
@@ -165,6 +166,18 @@ public final class StoreKeys implements KeyOperations {
   @Override
   public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
     return call(store -> result(store(store, key, options, body, Optional.empty())));
+  }
+
+  /** Begins to keep a body that goes to the leader. The caller closes the result. */
+  public RelayedValue relay(Key key, PutOptions options, ReplayableBody body) {
+    return call(
+        store -> {
+          long length = body.contentLength();
+          RelayedValue value = store.blobs().incoming().relay();
+          value.expect(
+              length, PartDigests.needsSha256(store, key, options, length), body.checkedSha256());
+          return value;
+        });
   }
 
   @Override

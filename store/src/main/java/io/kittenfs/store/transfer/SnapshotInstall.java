@@ -12,7 +12,7 @@ import io.kittenfs.log.LogPosition;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobReaper;
-import io.kittenfs.store.blob.StagedValues;
+import io.kittenfs.store.blob.IncomingBlobs;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.Formats;
@@ -40,7 +40,7 @@ public final class SnapshotInstall implements Closeable {
   private final StoreDatabases databases;
   private final BlobFiles files;
   private final SpaceGuard space;
-  private final StagedValues receiver;
+  private final IncomingBlobs receiver;
   private final Switchover switchover;
   private final Runnable ended;
 
@@ -69,7 +69,7 @@ public final class SnapshotInstall implements Closeable {
       StoreDatabases databases,
       BlobFiles files,
       SpaceGuard space,
-      StagedValues receiver,
+      IncomingBlobs receiver,
       Switchover switchover,
       Runnable ended) {
     this.databases = databases;

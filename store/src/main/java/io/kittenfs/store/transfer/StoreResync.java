@@ -4,8 +4,7 @@ import io.kittenfs.files.Directories;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.store.blob.BlobFiles;
-import io.kittenfs.store.blob.BlobPeers;
-import io.kittenfs.store.blob.StagedValues;
+import io.kittenfs.store.blob.IncomingBlobs;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
@@ -64,8 +63,7 @@ public final class StoreResync {
     BlobFiles files = new BlobFiles(directory.resolve("blobs"));
     files.open();
     databases.removeOthers();
-    StagedValues values =
-        new StagedValues(0, files, space::check, clock, random, BlobPeers.NONE, scheduler);
+    IncomingBlobs values = new IncomingBlobs(files, space::check, clock, random, scheduler);
     return new SnapshotInstall(
         databases,
         files,

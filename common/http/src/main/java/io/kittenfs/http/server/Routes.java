@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -91,12 +92,13 @@ public final class Routes {
     return new Routes(others, keys, metrics, control, access, wrapping);
   }
 
-  /** The same for routes that tell the calling node of their progress. */
-  public Routes reportingProgress(Scheduler scheduler) {
+  /** The same for routes that tell the calling node of their {@link ProgressReports progress}. */
+  public Routes reportingProgress(Scheduler scheduler, BooleanSupplier isPassingOn) {
     return wrappedBy(
         route ->
             exchange -> {
-              try (ProgressReports reporting = new ProgressReports(exchange, scheduler)) {
+              try (ProgressReports reporting =
+                  new ProgressReports(exchange, scheduler, isPassingOn)) {
                 route.handle(reporting);
               }
             });

@@ -10,9 +10,9 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
-import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReader;
+import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.tasks.SystemScheduler;
@@ -22,12 +22,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import okio.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,7 +161,14 @@ class SnapshotDownloadTest {
     }
 
     @Override
-    public void replicate(BlobContent blob, List<BlobId> parts, Source file) {}
+    public Replication replicate(OutgoingBlob blob) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean fetch(BlobId id, long offset, long length, Receiver receiver) {
+      throw new UnsupportedOperationException();
+    }
 
     @Override
     public void discard(BlobId id) {}

@@ -1,23 +1,21 @@
 package io.kittenfs.cluster;
 
 import io.kittenfs.keys.ReplayableBody;
-import io.kittenfs.wire.ValuePart;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 
-/** The list of parts that the owner of a key joins. */
-final class PartList extends ReplayableBody {
-  private final byte[] list;
+/** A body that tells the owner of a key from which values it makes a new one. */
+final class Instructions extends ReplayableBody {
+  private final byte[] json;
 
-  PartList(List<ValuePart> parts) {
-    this.list = WireJson.write(parts);
+  Instructions(Object document) {
+    this.json = WireJson.write(document);
   }
 
   @Override
   public long contentLength() {
-    return list.length;
+    return json.length;
   }
 
   /** The owner may need long, and reports its progress only for such a body. */
@@ -28,6 +26,6 @@ final class PartList extends ReplayableBody {
 
   @Override
   public void writeTo(OutputStream out) throws IOException {
-    out.write(list);
+    out.write(json);
   }
 }

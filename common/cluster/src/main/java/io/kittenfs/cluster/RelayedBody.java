@@ -1,0 +1,62 @@
+package io.kittenfs.cluster;
+
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Checksum;
+import io.kittenfs.model.ValueSource;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+
+/** A body on its way to a leader, of which a member in this process keeps the bytes. */
+public final class RelayedBody extends ReplayableBody implements AutoCloseable {
+  private final ReplayableBody body;
+  private final ValueSource.Relayed source;
+  private final Checksum.Sink member;
+  private final Runnable release;
+
+  private boolean wasWritten;
+
+  /**
+   * @param member takes each byte before the leader does
+   * @param release lets it drop them, unless the leader has asked for them
+   */
+  public RelayedBody(
+      ReplayableBody body, ValueSource.Relayed source, Checksum.Sink member, Runnable release) {
+    this.body = body;
+    this.source = source;
+    this.member = member;
+    this.release = release;
+  }
+
+  @Override
+  public long contentLength() {
+    return body.contentLength();
+  }
+
+  @Override
+  public Optional<ValueSource> source() {
+    return Optional.of(source);
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return body.isOneShot();
+  }
+
+  @Override
+  public boolean isConsumed() {
+    return body.isConsumed();
+  }
+
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    boolean isFirst = !wasWritten;
+    wasWritten = true;
+    body.writeTo(isFirst ? member.watching(out) : out);
+  }
+
+  @Override
+  public void close() {
+    release.run();
+  }
+}

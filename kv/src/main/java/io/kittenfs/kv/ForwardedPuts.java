@@ -1,0 +1,107 @@
+package io.kittenfs.kv;
+
+import com.google.common.base.Splitter;
+import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ValueSource;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.ValuePart;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Stores the large values that other nodes pass on to the owner of a key. Thread-safe. */
+public record ForwardedPuts(KeyOperations keys) {
+  /** The longest list of parts, in bytes: ten thousand of the longest keys that S3 gives them. */
+  private static final int MAX_LIST_BYTES = 4 << 20;
+
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** Stores the body, or joins the values of the same slot that it lists. */
+  public void put(Exchange exchange, Key key) throws IOException {
+    if (exchange.query().flag(KvProtocol.JOINED)) {
+      PutOptions options = PutHead.ofRaw(exchange);
+      ValuePart[] parts =
+          JsonBodies.read(
+              exchange, ValuePart[].class, MAX_LIST_BYTES, "Send a list of parts with ETags.");
+      KvResponses.written(exchange, key, keys.join(key, options, List.of(parts)));
+    } else {
+      ClientBody body =
+          new ClientBody(exchange, exchange.header(KvProtocol.RELAYED).map(ForwardedPuts::relayed));
+      KvResponses.written(exchange, key, keys.put(key, PutHead.of(exchange), body));
+    }
+  }
+
+  private static ValueSource relayed(String field) {
+    if (!field.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[0-9a-f]{32}")) {
+      throw KittenException.invalid("Only nodes send " + KvProtocol.RELAYED + ".");
+    }
+    List<String> halves = Splitter.on('/').splitToList(field);
+    return new ValueSource.Relayed(UUID.fromString(halves.get(0)), halves.get(1));
+  }
+
+  /** Copies the value that the body names from the disks of this process; 404 if they lack it. */
+  public void copy(Exchange exchange, Key key, LocalWorkers local) throws IOException {
+    PutOptions options = PutHead.ofRaw(exchange);
+    ValueSource.Copied source =
+        JsonBodies.read(
+            exchange, ValueSource.Copied.class, MAX_LIST_BYTES, "Send the source of a copy.");
+    try (InputStream bytes =
+        local
+            .open(source)
+            .orElseThrow(
+                () ->
+                    new KittenException(
+                        ErrorCode.NOT_FOUND, "The source is not here. Send its bytes."))) {
+      KvResponses.written(exchange, key, keys.put(key, options, new LocalCopy(source, bytes)));
+    }
+  }
+
+  private static final class LocalCopy extends ReplayableBody {
+    private final ValueSource.Copied source;
+    private final InputStream bytes;
+
+    LocalCopy(ValueSource.Copied source, InputStream bytes) {
+      this.source = source;
+      this.bytes = bytes;
+    }
+
+    @Override
+    public long contentLength() {
+      return source.length();
+    }
+
+    @Override
+    public Optional<ValueSource> source() {
+      return Optional.of(source);
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      byte[] buffer = new byte[BUFFER_BYTES];
+      for (int read = read(buffer); read >= 0; read = read(buffer)) {
+        out.write(buffer, 0, read);
+      }
+    }
+
+    /** The other node may have an intact source. */
+    private int read(byte[] buffer) {
+      try {
+        return bytes.read(buffer);
+      } catch (IOException e) {
+        throw new KittenException(
+            ErrorCode.NOT_FOUND, "The source cannot be read here. Send its bytes.", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package io.kittenfs.store.blob;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.IoAction;
+import io.kittenfs.model.ValueDigests;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.TransferFormat;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the files that the leader has named, on any copy. Thread-safe. */
+public final class IncomingBlobs {
+  private static final Logger LOGGER = LoggerFactory.getLogger(IncomingBlobs.class);
+
+  private static final int COPY_BYTES = 64 << 10;
+
+  private final BlobFiles files;
+  private final ValueWriter.Room room;
+  private final InstantSource clock;
+  private final RandomGenerator random;
+  private final Scheduler scheduler;
+
+  /** The blobs that are being created, each with the end of that. */
+  private final Map<BlobId, CompletableFuture<Void>> receiving = new ConcurrentHashMap<>();
+
+  private final Map<BlobId, RelayedValue> relayed = new ConcurrentHashMap<>();
+
+  /**
+   * @param random thread-safe
+   */
+  public IncomingBlobs(
+      BlobFiles files,
+      ValueWriter.Room room,
+      InstantSource clock,
+      RandomGenerator random,
+      Scheduler scheduler) {
+    this.files = files;
+    this.room = room;
+    this.clock = clock;
+    this.random = random;
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * Stores a file that another copy sends, durably, unless it is already here.
+   *
+   * @param sent the bytes of the file; opened only if needed, read to the end and closed
+   * @throws KittenException BAD_GATEWAY when the bytes are damaged, DISK_FULL when there is no
+   *     room, CONFLICT while another thread receives the same file; nothing is stored then
+   * @throws IOException when the transfer breaks off
+   */
+  public void receive(BlobContent blob, BlobPeers.Source sent) throws IOException {
+    create(
+        blob,
+        () -> {
+          room.require(blob.size());
+          copy(blob, sent);
+        });
+  }
+
+  /**
+   * The same for a file that the other copy is still writing.
+   *
+   * @param hasSha256 the kind of its digest; see {@link ValueDigests}
+   * @param expectedSize 0 if it is unknown
+   * @param sent the bytes of the file, and then those of its digest
+   */
+  public void receiveGrowing(BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source sent)
+      throws IOException {
+    exclusively(
+        id,
+        () -> {
+          if (!files.has(id)) {
+            room.require(expectedSize);
+            copyWithDigest(id, hasSha256, sent);
+          }
+        });
+  }
+
+  private void copyWithDigest(BlobId id, boolean hasSha256, BlobPeers.Source sent)
+      throws IOException {
+    try (InputStream bytes = sent.open();
+        ValueWriter writer = writer(id)) {
+      writer.useSha256(hasSha256);
+      byte[] last = new byte[ValueDigests.BYTES];
+      byte[] buffer = new byte[last.length + COPY_BYTES];
+      if (bytes.readNBytes(buffer, 0, last.length) < last.length) {
+        throw TransferFormat.damaged();
+      }
+      // The buffer always begins with the last bytes that were read.
+      for (int read; (read = bytes.read(buffer, last.length, COPY_BYTES)) >= 0; ) {
+        writer.write(buffer, 0, read);
+        System.arraycopy(buffer, read, buffer, 0, last.length);
+      }
+      System.arraycopy(buffer, 0, last, 0, last.length);
+      if (!(writer.finish(HashCode.fromBytes(last)) instanceof BlobValue)) {
+        throw TransferFormat.damaged();
+      }
+    }
+  }
+
+  /** Begins to keep the bytes of a value that goes to the leader. The caller closes it. */
+  public RelayedValue relay() {
+    BlobId name = BlobId.random(random);
+    RelayedValue value =
+        new RelayedValue(name, writer(name), scheduler, () -> relayed.remove(name));
+    relayed.put(name, value);
+    return value;
+  }
+
+  /**
+   * Makes a file of the bytes that were kept under a name; false if that is impossible.
+   *
+   * @throws KittenException CONFLICT while another thread receives the same file
+   */
+  public boolean takeRelayed(BlobContent blob, BlobId name) throws IOException {
+    RelayedValue value = relayed.get(name);
+    if (value != null) {
+      create(blob, () -> value.become(blob));
+    }
+    return files.has(blob.id(), blob.size());
+  }
+
+  boolean isReceiving(BlobId id) {
+    return receiving.containsKey(id);
+  }
+
+  /** Completes when the current transfer of this file succeeds or fails; at once without one. */
+  CompletableFuture<Void> endOfTransfer(BlobId id) {
+    return receiving.getOrDefault(id, CompletableFuture.completedFuture(null));
+  }
+
+  /**
+   * Joins blobs of this copy, as another copy has, unless the result is already here.
+   *
+   * @return false if that is impossible here, see {@link BlobFiles#join}
+   * @throws KittenException CONFLICT while another thread receives the same file
+   */
+  public boolean join(BlobContent blob, List<BlobId> parts) {
+    try {
+      create(blob, () -> files.join(blob, parts));
+      return true;
+    } catch (IOException | UnsupportedOperationException e) {
+      LOGGER.info(
+          "The parts of blob {} cannot be linked, so they are copied: {}",
+          blob.id().hex(),
+          e.toString());
+      return false;
+    }
+  }
+
+  /** Runs an action that creates a blob, unless it is here. */
+  void create(BlobContent blob, IoAction creation) throws IOException {
+    exclusively(
+        blob.id(),
+        () -> {
+          if (!files.has(blob.id(), blob.size())) {
+            creation.run();
+          }
+        });
+  }
+
+  /** Its record may come and go meanwhile; it is then removed afterwards. */
+  private void exclusively(BlobId id, IoAction creation) throws IOException {
+    if (receiving.putIfAbsent(id, new CompletableFuture<>()) != null) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, "The file " + id.hex() + " is already being received.");
+    }
+    try {
+      files.whilePinned(List.of(id), creation);
+    } finally {
+      receiving.remove(id).complete(null);
+    }
+  }
+
+  private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
+    try (InputStream bytes = sent.open();
+        ValueWriter writer = writer(blob.id())) {
+      writer.useSha256(ValueDigests.isSha256(blob.digest()));
+      byte[] buffer = new byte[COPY_BYTES];
+      long left = blob.size();
+      for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {
+        left -= read;
+        if (left < 0) {
+          throw TransferFormat.damaged();
+        }
+        writer.write(buffer, 0, read);
+      }
+      writer.finish(blob.digest());
+    }
+  }
+
+  private ValueWriter writer(BlobId id) {
+    return new ValueWriter(
+        0, () -> new StagedFile(files, id, scheduler), ValueWriter.Listener.NONE, clock, room);
+  }
+}

@@ -1,0 +1,68 @@
+package io.kittenfs.store.blob;
+
+import io.kittenfs.model.ValueDigests;
+import io.kittenfs.model.ValueSource;
+import io.kittenfs.store.record.BlobId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/** A file that other copies should get, and that may still be written. Thread-safe. */
+public interface OutgoingBlob {
+  BlobId id();
+
+  /** Where they may have its bytes already. */
+  Optional<ValueSource> source();
+
+  /** The kind of its digest; see {@link ValueDigests}. */
+  boolean hasSha256();
+
+  /** The size that it will have; 0 if that is unknown. */
+  long expectedSize();
+
+  /** The number of its bytes so far. */
+  long written();
+
+  /** Empty until its last byte is written. */
+  Optional<BlobContent> content();
+
+  /**
+   * Opens it at its beginning. Reads wait for further bytes, and fail if the value is given up. The
+   * caller closes it.
+   */
+  InputStream open() throws IOException;
+
+  /** A file that is complete. */
+  record Whole(BlobContent blob, Optional<ValueSource> source, BlobPeers.Source bytes)
+      implements OutgoingBlob {
+    @Override
+    public BlobId id() {
+      return blob.id();
+    }
+
+    @Override
+    public boolean hasSha256() {
+      return ValueDigests.isSha256(blob.digest());
+    }
+
+    @Override
+    public long expectedSize() {
+      return blob.size();
+    }
+
+    @Override
+    public long written() {
+      return blob.size();
+    }
+
+    @Override
+    public Optional<BlobContent> content() {
+      return Optional.of(blob);
+    }
+
+    @Override
+    public InputStream open() throws IOException {
+      return bytes.open();
+    }
+  }
+}

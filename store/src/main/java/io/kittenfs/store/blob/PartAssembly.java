@@ -1,0 +1,104 @@
+package io.kittenfs.store.blob;
+
+import com.google.common.collect.Lists;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Joins the parts of an upload as the leader has, on a copy that may lack some. It fetches only
+ * those, from the joined value, because the parts themselves are deleted by then. Thread-safe.
+ */
+public final class PartAssembly {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PartAssembly.class);
+
+  /** Each holds a request thread. */
+  private static final int MAX_FETCHING = 4;
+
+  private final BlobFiles files;
+  private final IncomingBlobs incoming;
+  private final BlobPeers peers;
+  private final BlobReaper reaper;
+  private final Scheduler scheduler;
+  private final Semaphore fetching = new Semaphore(MAX_FETCHING);
+
+  public PartAssembly(
+      BlobFiles files,
+      IncomingBlobs incoming,
+      BlobPeers peers,
+      BlobReaper reaper,
+      Scheduler scheduler) {
+    this.files = files;
+    this.incoming = incoming;
+    this.peers = peers;
+    this.reaper = reaper;
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * Returns whether the whole is here, durably.
+   *
+   * @throws KittenException CONFLICT while another thread receives it, DISK_FULL
+   */
+  public boolean join(BlobContent whole, List<BlobContent> parts) {
+    List<BlobId> ids = Lists.transform(parts, BlobContent::id);
+    List<BlobId> fetched = new ArrayList<>();
+    try {
+      incoming.create(
+          whole,
+          () ->
+              files.whilePinned(
+                  ids,
+                  () -> {
+                    fetchMissing(whole, parts, fetched);
+                    files.join(whole, ids);
+                  }));
+      return true;
+    } catch (IOException | UnsupportedOperationException e) {
+      LOGGER.info("The parts of blob {} cannot be linked: {}", whole.id().hex(), e.toString());
+      return false;
+    } finally {
+      fetched.forEach(reaper::discard);
+    }
+  }
+
+  private void fetchMissing(BlobContent whole, List<BlobContent> parts, List<BlobId> fetched) {
+    if (parts.stream().allMatch(part -> files.has(part.id())) || !fetching.tryAcquire()) {
+      return;
+    }
+    try (Fetches fetches = new Fetches(scheduler)) {
+      long next = 0;
+      for (BlobContent part : parts) {
+        long offset = next;
+        next += part.size();
+        scheduler.join(incoming.endOfTransfer(part.id()));
+        if (!files.has(part.id())) {
+          fetched.add(part.id());
+          fetches.start(part, () -> fetch(whole, offset, part));
+        }
+      }
+    } finally {
+      fetching.release();
+    }
+  }
+
+  private void fetch(BlobContent whole, long offset, BlobContent part) {
+    try {
+      boolean unused =
+          peers.fetch(
+              whole.id(), offset, part.size(), bytes -> incoming.receive(part, () -> bytes));
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.CONFLICT) {
+        throw e;
+      }
+      scheduler.join(incoming.endOfTransfer(part.id()));
+    }
+  }
+}

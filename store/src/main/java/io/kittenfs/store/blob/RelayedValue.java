@@ -1,0 +1,90 @@
+package io.kittenfs.store.blob;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.store.record.BlobId;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * The bytes of a value that this machine passes on to the leader, kept so that the leader need not
+ * send them back. They become a blob only if the leader names one with the same digest. A failure
+ * here only loses them. Thread-safe.
+ */
+public final class RelayedValue implements AutoCloseable {
+  private final BlobId name;
+  private final ValueWriter writer;
+  private final Mutex lock;
+  private final Runnable onClose;
+
+  /** Guarded by the lock. */
+  private boolean isClosed;
+
+  RelayedValue(BlobId name, ValueWriter writer, Scheduler scheduler, Runnable onClose) {
+    this.name = name;
+    this.writer = writer;
+    this.lock = new Mutex(scheduler);
+    this.onClose = onClose;
+  }
+
+  /** The name by which the leader asks for them. */
+  public BlobId name() {
+    return name;
+  }
+
+  /**
+   * Says what is known before the first byte, as to a {@link ValueWriter}.
+   *
+   * @param length negative if it is unknown
+   */
+  public void expect(long length, boolean hasSha256, Optional<HashCode> checkedSha256) {
+    attempt(
+        () -> {
+          writer.useSha256(hasSha256);
+          checkedSha256.ifPresent(writer::useCheckedDigest);
+          writer.expect(length);
+        });
+  }
+
+  public void write(byte[] bytes, int offset, int length) {
+    attempt(() -> writer.write(bytes, offset, length));
+  }
+
+  private void attempt(Runnable step) {
+    lock.run(
+        () -> {
+          try {
+            if (!isClosed) {
+              step.run();
+            }
+          } catch (KittenException e) {
+            close();
+          }
+        });
+  }
+
+  /** Makes them this blob, durably, unless they are other bytes or lost. */
+  void become(BlobContent blob) throws IOException {
+    lock.run(
+        () -> {
+          try {
+            boolean unused = !isClosed && writer.finishAs(blob);
+          } finally {
+            close();
+          }
+        });
+  }
+
+  /** Removes them, unless they have become a blob. Idempotent. */
+  @Override
+  public void close() {
+    lock.run(
+        () -> {
+          isClosed = true;
+          writer.close();
+          onClose.run();
+        });
+  }
+}
