@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import okhttp3.ConnectionPool;
@@ -37,8 +39,9 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * The load from which Java learns for its AOT cache: three machines with TLS and three copies. They
- * share this process, so that it sees the work of leaders and of followers.
+ * The load from which Java learns for its AOT cache: three machines with TLS and three copies,
+ * under {@code /kv} and S3. They share this process, so that it sees the work of leaders and of
+ * followers.
  */
 final class TrainingRun {
   /** The system property with the seconds of load; {@code archive.sh} sets it. */
@@ -46,11 +49,17 @@ final class TrainingRun {
 
   private static final int MACHINES = 3;
   private static final int CLIENTS = 24;
+
+  /** So many of them use S3. */
+  private static final int S3_CLIENTS = 6;
+
+  private static final String S3_USER = "training";
   private static final int KEYS = 500;
   private static final int LARGE_BYTES = 300_000;
 
   private final Path directory;
   private final String secret = UUID.randomUUID().toString();
+  private final LongAdder objects = new LongAdder();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   private TrainingRun(Path directory) {
@@ -88,10 +97,18 @@ final class TrainingRun {
             .mapToObj(
                 client ->
                     CompletableFuture.runAsync(
-                        () -> use(http, ports.get(client % MACHINES), new Random(client), end),
+                        () -> {
+                          int port = ports.get(client % MACHINES);
+                          if (client < S3_CLIENTS) {
+                            useS3(http, port, new Random(client), end);
+                          } else {
+                            use(http, port, new Random(client), end);
+                          }
+                        },
                         threads))
             .toList();
     clients.forEach(CompletableFuture::join);
+    System.err.println("The training has stored " + objects.sum() + " objects through S3.");
   }
 
   private static List<Integer> freePorts() throws IOException {
@@ -122,7 +139,18 @@ final class TrainingRun {
     threads.execute(
         () -> {
           int exitCode =
-              Main.commandLine(Map.of("KITTEN_CLUSTER_SECRET", secret, "KITTEN_MIN_FREE", "0"))
+              Main.commandLine(
+                      Map.of(
+                          "KITTEN_CLUSTER_SECRET",
+                          secret,
+                          "KITTEN_MIN_FREE",
+                          "0",
+                          "KITTEN_ROOT_USER",
+                          S3_USER,
+                          "KITTEN_ROOT_PASSWORD",
+                          secret,
+                          "KITTEN_KEEP_DELETED",
+                          "0"))
                   .setOut(new PrintWriter(out, true))
                   .execute(
                       "serve",
@@ -156,6 +184,18 @@ final class TrainingRun {
         byte[] unused = answer.body().bytes();
       } catch (IOException e) {
         // A slow machine may need an election, which is worth learning, too.
+      }
+    }
+  }
+
+  private void useS3(OkHttpClient http, int port, Random random, long end) {
+    TrainingObjects s3 =
+        new TrainingObjects(http, "127.0.0.1:" + port, S3_USER, secret, InstantSource.system());
+    while (System.nanoTime() - end < 0) {
+      try {
+        objects.add(s3.storeAndRead(random) ? 1 : 0);
+      } catch (IOException e) {
+        // As above.
       }
     }
   }
