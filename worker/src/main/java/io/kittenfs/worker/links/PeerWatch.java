@@ -48,6 +48,9 @@ public final class PeerWatch {
   /** More rounds than a member that has just stopped still counts as answering. */
   private static final int PROBES_UNTIL_CLOSED = 5;
 
+  /** Each probe is a new connection of seven packets. */
+  private static final Duration PROBE_PAUSE = Duration.ofSeconds(10);
+
   private final WorkerIdentity identity;
   private final NodeHttp http;
   private final Replicas replicas;
@@ -87,6 +90,8 @@ public final class PeerWatch {
     /** How many probes of its Raft port have begun since one succeeded. */
     private int probes;
 
+    private Long probedAt;
+
     /** A refusal is an answer, too: earlier releases do not have the route. */
     synchronized void called(long began, Throwable failure) {
       if (!(failure instanceof NodeUnreachableException)) {
@@ -110,8 +115,14 @@ public final class PeerWatch {
       return failingSince != null && !isWithin(failingSince, TIMEOUT);
     }
 
-    synchronized void countProbe() {
+    /** Returns whether one is due: in each round after a failure, and otherwise seldom. */
+    synchronized boolean beginProbe() {
+      if (probes == 0 && isWithin(probedAt, PROBE_PAUSE)) {
+        return false;
+      }
+      probedAt = now();
       probes++;
+      return true;
     }
 
     synchronized void resetProbes() {
@@ -199,11 +210,10 @@ public final class PeerWatch {
   /** Raft itself calls the port of a leader only in the next election, when it is too late. */
   private void probeRaftPort(Peer peer) {
     Optional<Member.Vote> vote = peer.report().map(PeerReport::vote);
-    if (vote.isPresent() && peer.isAnswering() && raft.vote().isPresent()) {
-      peer.countProbe();
-      raft.probe(vote.get().peer(), peer::resetProbes);
-    } else {
+    if (vote.isEmpty() || !peer.isAnswering() || raft.vote().isEmpty()) {
       peer.resetProbes();
+    } else if (peer.beginProbe()) {
+      raft.probe(vote.get().peer(), peer::resetProbes);
     }
   }
 
