@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Measures kittenfs serve beside other programs, in turn, and prints the table of docs/performance.md.
-# usage: bench/table.sh [keys] [s3] [large] [copies]     (all by default, in 15 minutes; nothing else should run on the machine)
+# usage: bench/table.sh [keys] [s3] [large] [copies] [lines]     (all by default, in 35 minutes; nothing else should run on the machine)
 # ROUNDS (3) is the number of repetitions, SECONDS_EACH (2) the duration of one, WARM (20) that of the load before.
-# Needs wrk, rclone, nginx, webdis, redis-server, minio, weed and etcd.
+# Needs wrk, rclone, nginx, webdis, redis-server, minio, weed and etcd; for lines, see lines.sh.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 root=$(cd "$bench/.." && pwd -P)
@@ -179,7 +179,7 @@ copies() {
   row "three copies, TLS: linearizable GET" reads etcd
 }
 
-[ $# -gt 0 ] || set -- keys s3 large copies
+[ $# -gt 0 ] || set -- keys s3 large copies lines
 circumstances
 printf '\n| requests a second | KittenFS | others | ratio (least–most) |\n|---|---|---|---|\n'
 for part in "$@"; do
@@ -189,7 +189,8 @@ for part in "$@"; do
     s3) s3 ;;
     large) large ;;
     copies) copies ;;
-    *) echo "error: the parts are keys, s3, large and copies" >&2 && exit 2 ;;
+    lines) ;;
+    *) echo "error: the parts are keys, s3, large, copies and lines" >&2 && exit 2 ;;
   esac
   end_nodes
 done
@@ -199,3 +200,5 @@ for setup in 1-http 1-https 3-https; do
   [ ! -f "$scratch/result.load-$setup" ] ||
     echo "| ${setup/-/, } | $(summary start-$setup 1 1 %.1f) | $(median rest-$setup 1 1 %.0f) | $(median load-$setup 1 1 %.0f) |"
 done
+
+[[ " $* " != *" lines "* ]] || "$bench/lines.sh"
