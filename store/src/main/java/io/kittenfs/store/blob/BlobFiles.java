@@ -115,14 +115,9 @@ public final class BlobFiles {
     Files.move(staging.resolve(from.hex()), staging.resolve(to.hex()));
   }
 
-  /** Makes the names of staged files durable. */
-  void syncStaged() throws IOException {
-    Directories.sync(staging);
-  }
-
   /**
-   * Gives a staged file its final name. Its bytes and its first name must be durable. The rename
-   * needs no sync: a crash leaves one of the two names, and {@link #open} repeats it.
+   * Gives a staged file its final name. It must be synced, which makes its first name durable, too.
+   * The rename needs no sync: a crash leaves one of the two names, and {@link #open} repeats it.
    */
   void complete(BlobId id) throws IOException {
     Path target = path(id);
@@ -140,7 +135,7 @@ public final class BlobFiles {
         StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** The same for a blob whose first name may not be durable. */
+  /** The same with a sync, for a directory, which {@link #open} would not complete. */
   private void completeDurably(BlobId id) throws IOException {
     Path fanOut = path(id).getParent();
     makeDurable(fanOut);

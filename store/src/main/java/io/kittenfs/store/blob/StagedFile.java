@@ -1,6 +1,5 @@
 package io.kittenfs.store.blob;
 
-import io.kittenfs.files.IoAction;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
@@ -10,9 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * The file of a large value while it is written. Its name and most of its bytes are synced on
- * another thread meanwhile, so that one short sync is left at the end. Used by one thread at a
- * time.
+ * The file of a large value while it is written. A very large one is synced on another thread
+ * meanwhile, so that the sync at its end is short. Used by one thread at a time.
  */
 final class StagedFile implements AutoCloseable {
   private static final long BYTES_PER_SYNC = 16 << 20;
@@ -32,7 +30,6 @@ final class StagedFile implements AutoCloseable {
     this.scheduler = scheduler;
     this.id = id;
     this.channel = files.stage(id);
-    syncMeanwhile(files::syncStaged);
   }
 
   BlobId id() {
@@ -45,7 +42,7 @@ final class StagedFile implements AutoCloseable {
     unsynced += length;
     if (unsynced >= BYTES_PER_SYNC) {
       unsynced = 0;
-      syncMeanwhile(() -> channel.force(false));
+      syncMeanwhile();
     }
   }
 
@@ -56,7 +53,7 @@ final class StagedFile implements AutoCloseable {
   }
 
   /** The system reports a failed write to only one sync, so each result is awaited. */
-  private void syncMeanwhile(IoAction action) throws IOException {
+  private void syncMeanwhile() throws IOException {
     awaitSync();
     CompletableFuture<Void> result = new CompletableFuture<>();
     scheduler
@@ -64,7 +61,7 @@ final class StagedFile implements AutoCloseable {
         .execute(
             () -> {
               try {
-                action.run();
+                channel.force(false);
                 result.complete(null);
               } catch (IOException | RuntimeException | Error e) {
                 result.completeExceptionally(e);
@@ -85,7 +82,6 @@ final class StagedFile implements AutoCloseable {
   void rename(BlobId other) throws IOException {
     files.renameStaged(id, other);
     id = other;
-    syncMeanwhile(files::syncStaged);
   }
 
   /** Ends the file, and makes it a blob that survives a loss of power. */

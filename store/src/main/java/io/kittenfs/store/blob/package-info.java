@@ -6,25 +6,26 @@
  *
  * <p>Values up to 64 KiB lie in their LevelDB record, larger ones in a file that the record names.
  * LevelDB rewrites what it holds: with values of 1 MB it wrote four bytes for each byte stored, at
- * 75 MB/s; files take 600 MB/s. A file costs two syncs and a later removal, so small values stay
+ * 75 MB/s; files take 600 MB/s. A file costs a sync and a later removal, so small values stay
  * inside. Files draw level between 64 and 256 KiB ({@code bench/threshold.sh}); the lower bound
  * also keeps 256 writes at once within 16 MiB of heap.
  *
  * <p>A file is complete, synced and renamed before the command that names it, and removed only when
  * the batch that dropped the last reference is durable and no request reads it. A crash in between
- * leaves an orphan, removed after a day.
+ * leaves an orphan, removed after a day. The rename is not synced: a store that opens gives each
+ * staged file with correct checksums its final name.
  *
  * <p><b>Checksums.</b> The value in a file is followed by a CRC-32C for each 256 KiB ({@code
  * BlobTrailer}). Reads check these, also for a range; the daily verification and each transfer
- * between workers check the SHA-256, too. Files of format 3 and earlier stay without a trailer, and
- * a read of the whole value checks their SHA-256.
+ * between workers check the record's digest, too. Files of format 3 and earlier stay without a
+ * trailer, and a read of the whole value checks their SHA-256.
  *
  * <ul>
  *   <li>For each byte: read. Copies: from the file to a buffer, from there to the socket. Digests:
  *       CRC. System calls for 1 MiB: 12; 68 for more than 32 readers.
  *   <li>For each byte: write. Copies: socket, Jetty, heap, Java's own buffer, file. Digests:
- *       SHA-256, CRC; with S3 also MD5, and for parts the SHA-256 of the whole. System calls for 1
- *       MiB: about 65.
+ *       SHA-256, CRC; with S3 also MD5. For a part, the SHA-256 is only that of the whole ({@code
+ *       ValueDigests}). System calls for 1 MiB: about 65.
  * </ul>
  *
  * <p>A SHA-256 or MD5 that an S3 client sends is computed once, if the process that receives the
@@ -33,8 +34,9 @@
  * <p><b>Uploads in parts.</b> Completing an upload creates a directory with hard links to the files
  * of its parts, and an index ({@code JoinedBlob}). The key's record refers to this directory by a
  * blob id, as it would to a single file. So log commands, undo and slot moves treat both alike.
- * Each member of a group links its own files; a member that cannot link them receives the value as
- * one file. The owner computes the SHA-256 of the whole in the background as parts arrive ({@code
- * UploadDigests}), and the completion reads only the parts that are not hashed yet.
+ * Each member of a group links its own files; one that lacks some fetches only those ({@code
+ * PartAssembly}), and one that cannot link them receives the value as one file. The owner computes
+ * the SHA-256 of the whole in the background as parts arrive ({@code UploadDigests}), and the
+ * completion reads only the parts that are not hashed yet.
  */
 package io.kittenfs.store.blob;
