@@ -49,7 +49,8 @@
  *
  * <ul>
  *   <li>Routes below {@code /local} never wait for a request thread of another node. The one
- *       exception, files of large values, asks {@code /local/groups}, which sends no requests.
+ *       exception, files of large values, asks {@code /local/groups}, which sends no requests but
+ *       for the missing parts of an upload, a few at a time.
  *   <li>Whatever waits is bounded. Of 608 threads at most 96 wait for owners of keys, 16 for lists,
  *       batches and ZIP files, 192 for a turn at those, 32 for frozen slots, 32 for files of large
  *       values, and 128 for bodies of large values. 48 are left for {@code /local} and moves. A
@@ -112,6 +113,8 @@
  *   <li>Jetty, in {@code NodeHttp.sent}, {@code AwaitedResponse}: that a request without a
  *       connection has sent nothing, and that an early response can be read. Check {@code
  *       ClusterClientTest}, {@code BodiesOnTheWayTest}.
+ *   <li>Jetty, in {@code ProgressReports}: that a 102 may be sent and read while the body of its
+ *       request is under way. Check {@code ProgressReportsTest}.
  *   <li>Javalin, in {@code HttpService}, {@code JettySetup}: {@code unsafe}: our own Jetty server
  *       and servlet, and the list of routes. Check {@code GuardsTest}, {@code
  *       RoutesOfAMasterAreGuardedTest}.
