@@ -112,7 +112,16 @@ record KeysOfWorker(
     return replicas
         .withSlot(key.slot())
         .flatMap(copy -> openFile(copy, key, HashCode.fromString(source.sha256())))
-        .map(file -> Channels.newInputStream(file.read(source.offset(), source.length())));
+        .map(file -> range(file, source));
+  }
+
+  /** A read beyond the end would count as damage. */
+  private static InputStream range(OpenValue file, ValueSource.Copied source) {
+    if (source.length() > file.metadata().size() - source.offset()) {
+      file.close();
+      throw KittenException.invalid("The source has only " + file.metadata().size() + " bytes.");
+    }
+    return Channels.newInputStream(file.read(source.offset(), source.length()));
   }
 
   private static Optional<OpenValue> openFile(Replica copy, Key key, HashCode digest) {
